@@ -91,6 +91,7 @@ const ONCE_BLAMED = [
   ['answers that wait for a slow disk', 'as it is', 726089535, '2036'],
   ['a change of members that brings one back and removes another', 'as it is', -124883137, '2114'],
   ['messages that wait for a slow disk while their receivers are removed', 'as it is', 994313585, '4057'],
+  ['a paused server that refuses stale requests and accepts the next ones', 'as it is', 1224, '1934'],
 ] as const
 
 test.each(ONCE_BLAMED)('%s: no problem', (_, name, seed, path) => {

@@ -38,7 +38,7 @@ export class AnswerJudge {
     // If lines are missing, nobody knows what an answer in a line of its own belongs to.
     const isJudged = kind === 'send' && !this.hasGaps
     const findings = isJudged
-      ? [this.requests.judgeAnswer(moment, message, this.judgeAnswer), judgeKept(moment, message)]
+      ? [this.judgeSent(moment, message), judgeKept(moment, message)]
       : []
     if (kind === 'recv') findings.push(...this.judgeReceived(moment, message))
     return findings.flatMap((what) => (what === null ? [] : [{ line, server: idOf(node), what }]))
@@ -47,6 +47,14 @@ export class AnswerJudge {
   /** What can be said only once all lines are known. */
   end(): Problem[] {
     return this.unseenVotes.judge()
+  }
+
+  private judgeSent(moment: Moment, answer: Said): Finding | null {
+    if (answer.kind !== 'AppendEntriesReply' || answer.success)
+      return this.requests.judgeAnswer(moment, answer, this.judgeAnswer)
+    this.requests.refuse(moment, answer, judgeAnswer)
+    this.accepted.delete(`${moment.event.node} ${moment.event.peer}`)
+    return null
   }
 
   private judgeReceived(moment: Moment, message: Said): (Finding | null)[] {

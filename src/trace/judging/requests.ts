@@ -76,6 +76,23 @@ export class Requests {
     return isComplete ? finding : null
   }
 
+  /**
+   * Pairs a refusal with a request that had to be refused, if there is one. The others stay open for the answers that say
+   * yes. A stale request is refused with the server's own, later term.
+   */
+  refuse(moment: Moment, refusal: Said & { kind: 'AppendEntriesReply' }, judge: JudgeAnswer): void {
+    const { node, peer, before } = moment.event
+    const { requests = [] } = this.open.get(`${node} ${peer} ${refusal.kind}`) ?? {}
+    const yes = { ...refusal, success: true }
+    const isOfTerm = ({ request }: Open) => request.term === refusal.term
+    const hadTo = (open: Open) =>
+      isOfTerm(open)
+        ? judge(moment, open.request, yes, [open.event.before, before]) !== null
+        : (open.request.term ?? 0) < refusal.term
+    const refused = requests.find(hadTo) ?? requests.find(isOfTerm)
+    if (refused !== undefined) requests.splice(requests.indexOf(refused), 1)
+  }
+
   /** Of the open requests of a term, the one that says least of the log: an answer may be to any of them. */
   least({ node, peer }: TraceEvent, request: Append): Append {
     const { requests = [] } = this.open.get(`${node} ${peer} ${request.kind}Reply`) ?? {}
