@@ -1,7 +1,7 @@
 import { opensFresh } from '../store/keeping/opens-fresh.ts'
 import { progress } from '../store/lesson/progress.ts'
 import { isOneLine, lowScreen, sizesFor, styleOf } from '../views/logs/sizes.ts'
-import { insetsOf, layOut, placeText } from '../views/stage/geometry.ts'
+import { insetsOf, placeServers, placeText } from '../views/stage/geometry.ts'
 import { LEAST_WORDS, wordsAt } from '../views/stage/glyph-size.ts'
 import { hasRoom } from '../views/stage/has-room.ts'
 import { laneY, layoutOf } from '../views/timeline/layout.ts'
@@ -42,7 +42,7 @@ function arrangeCluster(root: HTMLElement): void {
   root.querySelector('.legend')?.toggleAttribute('open', hasRoom())
   const { clientWidth: width = 0, clientHeight: height = 0 } = root.querySelector('.stage') ?? {}
   const servers = all(root, '.server')
-  const layout = layOut(servers.length, width, height, insetsOf(width))
+  const layout = placeServers(servers.length, width, height, insetsOf(width))
   const words = wordsAt(layout.scale, LEAST_WORDS)
   for (const picture of all(root, '.stage-picture, .stage-flights svg')) put(picture, { width, height })
   const roles = all(root, '.stage-flights use')

@@ -80,8 +80,19 @@ export function hallInsets(servers: number, rows: number, words: number): Insets
 export const hallWords = (): number =>
   Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
 
-/** Servers on an ellipse, S1 on top, then clockwise; a single one in the middle. */
+/** Where everything stands on a stage of this size. */
 export function layOut(count: number, width: number, height: number, insets: Insets): Layout {
+  const places = placeServers(count, width, height, insets)
+  return { ...places, walls: wallsIn(places.servers, places.scale, insets.words ?? LEAST_WORDS) }
+}
+
+/** Servers on an ellipse, S1 on top, then clockwise; a single one in the middle. */
+export function placeServers(
+  count: number,
+  width: number,
+  height: number,
+  insets: Insets,
+): Omit<Layout, 'walls'> {
   const isShallow = height < SHALLOW
   const spare = isShallow && count <= 5 ? (insets.spare ?? 0) : 0
   const top = insets.top - spare
@@ -118,9 +129,7 @@ export function layOut(count: number, width: number, height: number, insets: Ins
       ? { x: width - 58 * clientScale, y: dock.y }
       : { x: dock.x, y: dock.y - 46 * clientScale },
   ]
-  const servers = place(scale)
-  const walls = wallsIn(servers, scale, words)
-  return { width, height, servers, clients, clientScale, scale, radius: DISC * scale, tail, walls }
+  return { width, height, servers: place(scale), clients, clientScale, scale, radius: DISC * scale, tail }
 }
 
 /** Whether a server stands on the log or the label of one that is higher up. */
