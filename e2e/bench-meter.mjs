@@ -16,10 +16,15 @@ export function startMeter() {
     drawn: null,
     /** When what is drawn could be used. @type {number | null} */
     usable: null,
+    /** When the first answer of the simulation was on the screen: no step or crash shows sooner. @type {number | null} */
+    running: null,
     /** @type {number | null} */
     led: null,
     /** The simulated time on the screen, as of the latest answer. */
     time: -1,
+    events: 0,
+    hasEnded: false,
+    hasWorker: false,
     reset() {
       frames = []
       longTasks = 0
@@ -51,9 +56,12 @@ export function startMeter() {
     /** @param {ConstructorParameters<typeof Worker>} given */
     constructor(...given) {
       super(...given)
+      meter.hasWorker = true
       this.addEventListener('message', ({ data: { answer } }) => {
         if (answer?.flights === undefined) return
         meter.time = answer.time
+        meter.events = answer.events
+        meter.hasEnded = answer.end !== null
         flights = answer.flights.length
         entries = Math.max(...answer.servers.map((/** @type {{ lastIndex: number }} */ one) => one.lastIndex))
       })
@@ -85,7 +93,7 @@ export function startMeter() {
     // By this mark a trace tells where a frame begins.
     performance.mark('frame')
     performance.clearMarks('frame')
-    const isDrawn = hasDrawn || document.querySelector('.stage-picture .server') !== null
+    const isDrawn = hasDrawn || document.querySelector('svg .server') !== null
     if (!hasDrawn && isDrawn) {
       hasDrawn = true
       // Painted is not yet on the screen: if it is part of the first picture, the browser tells when it was.
@@ -94,9 +102,14 @@ export function startMeter() {
         meter.drawn = Math.max(painted, await firstPaint)
       })
     }
-    if (meter.usable === null && isDrawn && document.querySelector('[aria-busy=true]') === null)
+    const isUsable = meter.usable !== null || (isDrawn && document.querySelector('[aria-busy=true]') === null)
+    if (meter.usable === null && isUsable)
       onceOnScreen(() => {
         meter.usable ??= performance.now()
+      })
+    if (meter.running === null && isUsable && meter.time >= 0)
+      onceOnScreen(() => {
+        meter.running ??= performance.now()
       })
     if (meter.led === null && document.querySelector('.stage-picture .server.leads') !== null)
       onceOnScreen(() => {

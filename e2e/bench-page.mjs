@@ -2,7 +2,7 @@
 import { chromium } from '@playwright/test'
 import { startMeter } from './bench-meter.mjs'
 import { CATEGORIES, frameWork } from './bench-trace.mjs'
-import { findBrowser } from './browser.mjs'
+import { launchOptions } from './launch.mjs'
 import { serve } from './serve.mjs'
 
 /**
@@ -12,23 +12,15 @@ import { serve } from './serve.mjs'
  * @typedef {import('../src/bench/report.ts').Seen} Seen
  * @typedef {import('../src/bench/report.ts').Watched} Watched
  */
-/** @typedef {{ drawn: number, usable: number, led: number, start: number }} Started */
+/** @typedef {{ usable: number, led: number, start: number }} Started */
 
-const QUIET = [
-  '--disable-gpu',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-]
 const WARM_UP_MS = 3000
 /** By then most first visits have a leader. */
 const STARTED_MS = 3000
 
 /** @param {Order} order @returns {Promise<Report>} */
 async function measure({ dist, scenes, loads, splits }) {
-  const root = process.getuid?.() === 0 // Chromium refuses to sandbox itself under root
-  const args = root ? ['--no-sandbox', ...QUIET] : QUIET
-  const browser = await chromium.launch({ executablePath: findBrowser(), args })
+  const browser = await chromium.launch(launchOptions())
   const site = await serve(dist)
   try {
     const first = await load(browser, site)
@@ -39,17 +31,7 @@ async function measure({ dist, scenes, loads, splits }) {
     for (const scene of scenes) watched.push(await watch(browser, site.url, scene))
     const split = scenes[0] === undefined ? [] : await splitTimes(browser, site.url, scenes[0], splits)
     const { loaded, soon, later } = first
-    const all = (/** @type {'drawn' | 'usable' | 'led'} */ name) => cold.map((it) => it[name])
-    return {
-      watched,
-      drawn: all('drawn'),
-      usable: all('usable'),
-      led: all('led'),
-      loaded,
-      soon,
-      later,
-      split,
-    }
+    return { watched, led: cold.map(({ led }) => led), loaded, soon, later, split }
   } finally {
     await browser.close()
     site.close()
@@ -78,7 +60,7 @@ async function load(browser, site) {
   await page.waitForTimeout(STARTED_MS)
   // A text would have to be evaluated in the page, which its policy forbids.
   await page.waitForFunction(() => Reflect.get(window, 'meter').led, null, { timeout: 60_000 })
-  const { drawn, usable, led, start } = /** @type {Started} */ (
+  const { usable, led, start } = /** @type {Started} */ (
     await page.evaluate('({ ...meter, start: performance.timeOrigin })')
   )
   await page.waitForTimeout(2000)
@@ -91,7 +73,7 @@ async function load(browser, site) {
   const soon = between(usable, led).filter(isNew)
   const later = between(led, Infinity).filter((file) => isNew(file) && !soon.includes(file))
   await context.close()
-  return { drawn, usable, led, loaded, soon, later }
+  return { led, loaded, soon, later }
 }
 
 /**

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from '@playwright/test'
-import { findBrowser } from './browser.mjs'
+import { launchOptions } from './launch.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const PORT = process.env['WHITEWATER_PORT'] || '4179'
@@ -9,36 +9,6 @@ const URL_BASE = `http://127.0.0.1:${PORT}/`
 const DIST = process.env['WHITEWATER_DIST'] || 'dist'
 /** Pictures of the page for people to look at test nothing: `WHITEWATER_SHOTS=some/folder npm run test:e2e -- screenshots`. */
 const hasShots = Boolean(process.env['WHITEWATER_SHOTS'])
-
-/** With each visit, the browser would load pages for its address bar, which takes it as long as to load ours. */
-const ADDRESS_BAR = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup']
-/** Only the last list of features counts, so Playwright's own has to be repeated. */
-const SWITCHED_OFF = [
-  'AvoidUnnecessaryBeforeUnloadCheckSync',
-  'DestroyProfileOnBrowserClose',
-  'HttpsUpgrades',
-  'HttpsFirstBalancedModeAutoEnable',
-  'LensOverlay',
-  'MediaRouter',
-  'PaintHolding',
-  'SuppressFullscreenFromUnfocusedView',
-  'ThirdPartyStoragePartitioning',
-  'AvoidCorsURLLoaderRestartOnRedirect',
-  'OptimizationHints',
-  'NetworkTimeServiceQuerying',
-  'AimEnabled',
-  'PreconnectToSearch',
-]
-// Nothing the page does needs these, and each could reach for a network or a graphics card.
-const QUIET = [
-  `--disable-features=${[...SWITCHED_OFF, ...ADDRESS_BAR].join()}`,
-  '--disable-gpu',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--disable-quic',
-]
-const root = process.getuid?.() === 0 // Chromium refuses to sandbox itself under root
 
 export default defineConfig({
   testDir: '.',
@@ -54,7 +24,7 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Each test is a first visit: to keep the whole page for the next one would only take time.
     serviceWorkers: 'block',
-    launchOptions: { executablePath: findBrowser(), args: root ? ['--no-sandbox', ...QUIET] : QUIET },
+    launchOptions: launchOptions(),
   },
   webServer: {
     command: `node e2e/serve.mjs "${DIST}" ${PORT}`,

@@ -10,7 +10,7 @@ import type { Order, Report, Scene, Watched } from './report.ts'
 import { gzipped } from './size.ts'
 import { median, quantile } from './statistics.ts'
 
-const LOADS = 9
+const LOADS = 3
 const KB = 1000
 
 /** Nine servers whose leader sends so often, over such long links, that some 200 messages are always on their way. */
@@ -56,7 +56,7 @@ const long: Scenario = {
   view: { at: millis(9500), skip: null, selection: null, slowdown: 1 },
 }
 
-/** What the page costs and how soon it is there, in a browser. */
+/** What the page loads and what its frames cost, in a browser. */
 export async function measurePage(given: string | undefined): Promise<Figure[]> {
   const dist = builtPage(given)
   const scenes = await Promise.all([
@@ -85,34 +85,27 @@ export async function sceneOf(name: string, scenario: Scenario, seconds: number)
   return { name, fragment: await encodeLink(scenario, null), at: micros(scenario.view.at), seconds }
 }
 
-export function watchPage(order: Order): Report {
-  const args = ['e2e/bench-page.mjs', JSON.stringify(order)]
+export const watchPage = (order: Order): Report => inBrowser('page', order)
+
+/** Has one of the scripts in `e2e` measure the page. */
+export function inBrowser<Asked, Answer>(script: 'page' | 'start' | 'strain', order: Asked): Answer {
+  const args = [`e2e/bench-${script}.mjs`, JSON.stringify(order)]
   const { status, stdout } = spawnSync(process.execPath, args, {
     stdio: ['ignore', 'pipe', 2],
     encoding: 'utf8',
     maxBuffer: 1e8,
   })
   if (status !== 0) throw new Error('the page could not be measured')
-  return JSON.parse(stdout) as Report
+  return JSON.parse(stdout) as Answer
 }
 
-function loading({ drawn, usable, led, loaded, soon, later }: Report, dist: string): Figure[] {
+function loading({ led, loaded, soon, later }: Report, dist: string): Figure[] {
   const kilobytes = (files: readonly string[]) =>
     files.reduce((sum, file) => sum + gzipped(dist, file), 0) / KB
   const scripts = loaded.filter((file) => file.endsWith('.js'))
   const figure = { section: 'page', unit: 'kB', target: null, note: '' }
-  const note = `median of ${drawn.length} first visits over this machine’s own network`
+  const note = `median of ${led.length} first visits over this machine’s own network`
   return [
-    {
-      ...figure,
-      name: 'servers on the screen',
-      measured: median(drawn),
-      unit: 'ms',
-      target: atMost(200),
-      note,
-    },
-    { ...figure, name: '  slowest', measured: Math.max(...drawn), unit: 'ms' },
-    { ...figure, name: '  of use', measured: median(usable), unit: 'ms' },
     {
       ...figure,
       name: 'a leader on the screen',

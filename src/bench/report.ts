@@ -3,7 +3,7 @@ export interface Order {
   /** The folder of the built page. */
   readonly dist: string
   readonly scenes: readonly Scene[]
-  /** How often the page is opened to see how soon it is there. */
+  /** How often the page is opened to see how soon it has a leader. */
   readonly loads: number
   /** How often the screen is split for “What if”, in the first scene. */
   readonly splits: number
@@ -17,13 +17,13 @@ export interface Scene {
   readonly at: number
   /** How long it is watched. */
   readonly seconds: number
+  /** How many times slower the page's thread runs under strain. */
+  readonly throttling?: number
 }
 
 export interface Report {
   readonly watched: readonly Watched[]
-  /** Milliseconds from each navigation to the servers on the screen, to their use, and to a leader. */
-  readonly drawn: readonly number[]
-  readonly usable: readonly number[]
+  /** Milliseconds from each navigation to a leader on the screen. */
   readonly led: readonly number[]
   /** The files asked for until the servers could be used, then until there was a leader, and in the seconds after. */
   readonly loaded: readonly string[]
@@ -59,4 +59,31 @@ export interface Watched extends Seen {
   readonly work: readonly number[]
   /** The same in processor time: what is left where nothing else on the machine interrupts them. */
   readonly processor: readonly number[]
+}
+
+export interface StartOrder {
+  /** Built pages, which are visited in turn. */
+  readonly folders: readonly string[]
+  readonly visits: number
+  /** How many times slower the page's thread runs. */
+  readonly throttling: number
+}
+
+/** Milliseconds from a navigation to the servers on the screen, to their use, and to the simulation's first answer. */
+export interface Start {
+  readonly drawn: number
+  readonly usable: number
+  readonly running: number
+}
+
+export type StrainOrder = Pick<Order, 'dist' | 'scenes'>
+
+export interface Strained extends Seen {
+  readonly name: string
+  /** How many were simulated in the end. */
+  readonly events: number
+  /** The most megabytes that the tab had; `null` where the system does not tell. */
+  readonly memory: number | null
+  /** The most milliseconds from a key to the next paint. */
+  readonly reaction: number
 }

@@ -37,9 +37,7 @@ export class AnswerJudge {
     if (isUnsent && kind === 'recv' && !this.hasGaps) this.unseenVotes.arrive(moment.event, message)
     // If lines are missing, nobody knows what an answer in a line of its own belongs to.
     const isJudged = kind === 'send' && !this.hasGaps
-    const findings = isJudged
-      ? [this.judgeSent(moment, message), judgeKept(moment, message)]
-      : []
+    const findings = isJudged ? [this.judgeSent(moment, message), judgeKept(moment, message)] : []
     if (kind === 'recv') findings.push(...this.judgeReceived(moment, message))
     return findings.flatMap((what) => (what === null ? [] : [{ line, server: idOf(node), what }]))
   }
