@@ -22,15 +22,19 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()
   const ref = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
-    const digits = document.createTextNode('')
-    ref.current?.replaceChildren(digits)
+    const digits = ref.current?.firstChild
+    if (!(digits instanceof Text)) return
     const write = (now: number) => {
       const text = `${msText(Math.max(0, sign * (at - now)))} ms`
       if (text !== digits.data) digits.data = text
     }
     return running(run, write)
   }, [run, at, sign])
-  return <span ref={ref} className="tabular" />
+  return (
+    <span ref={ref} className="tabular">
+      …
+    </span>
+  )
 }
 
 type Write = (now: number) => void

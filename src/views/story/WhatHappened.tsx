@@ -6,7 +6,7 @@ import { foretell } from '../../words/upcoming.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { Button } from '../kit/Button.tsx'
 import { termColor } from '../kit/format.ts'
-import { aheadOf, keyOf } from '../next/ahead.ts'
+import { aheadOf } from '../next/ahead.ts'
 import { useCalm, useRun } from '../run-context.ts'
 import {
   type Filter,
@@ -105,11 +105,12 @@ function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
   )
   const ends = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
   const last = cut ? undefined : rows[ends - 1]
-  // Where all lines change at once, those out of view would cost as much as the others.
-  const begins = pacedOf(run).isCrowded() && !away ? Math.max(0, ends - inView.past) : 0
+  // Where all lines change at once, those out of view would cost as much as the others, and new rows more than new words.
+  const isRushing = pacedOf(run).isCrowded() && !away
+  const begins = isRushing ? Math.max(0, ends - inView.past) : 0
   const lineOf = (row: Row, i: number, lines: readonly Row[]) => (
     <StoryRow
-      key={row.key}
+      key={isRushing ? `place ${i}` : row.key}
       event={row.event}
       at={row.at}
       cause={row.cause}
@@ -159,9 +160,10 @@ function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
 
 function Foretold({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
-  return frame.upcoming.slice(0, FORETOLD).map((next) => {
+  // The rows stay and get other words: that costs less than new rows, ten times a second.
+  return frame.upcoming.slice(0, FORETOLD).map((next, place) => {
     const ahead = aheadOf(next, script)
-    return ahead && <ComingRow key={keyOf(next)} at={next.at} sentence={foretell(ahead)} />
+    return ahead && <ComingRow key={place} at={next.at} sentence={foretell(ahead)} />
   })
 }
 
@@ -172,8 +174,7 @@ function NothingYet({ frame }: { frame: Frame }) {
       <div className="panel-empty">
         <p>
           <b>Nothing yet.</b>
-          Each server waits out its election timeout, drawn at random; the first to run out stands for
-          election.
+          Each server waits for a random time. The first one to time out starts an election.
         </p>
         <Button small onClick={() => goToEvents(run, frame.events + 1)}>
           Go to the first event
