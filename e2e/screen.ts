@@ -67,8 +67,11 @@ export const clusterOf = (servers: number, settings: Partial<Settings> = {}): Sc
 export const play = (page: Page): Promise<void> =>
   playback(page).getByRole('button', { name: 'Play', exact: true }).click()
 
-export const pause = (page: Page): Promise<void> =>
-  playback(page).getByRole('button', { name: 'Pause', exact: true }).click()
+/** Resolves when the moment of the pause is drawn: while it plays, the time is written only now and then. */
+export async function pause(page: Page): Promise<void> {
+  await playback(page).getByRole('button', { name: 'Pause', exact: true }).click()
+  await page.evaluate(() => new Promise(requestAnimationFrame))
+}
 
 /** Real time is this many times slower than simulated time: 0 is 1/1000, 9 is 1. */
 export const setSpeed = (page: Page, step: number): Promise<void> =>
