@@ -10,7 +10,7 @@ const APART = 256
 /** … or one event to so many messages on their way, since each keyframe holds a copy of where they all are. */
 const CROWD = 16
 /** How many bytes those may hold that the first simulation made; those made where somebody went back to, a third. */
-export const KEYFRAMES = 20_000_000
+export const KEYFRAMES = 5_000_000
 
 /** A moment to go back to. */
 export interface Keyframe {

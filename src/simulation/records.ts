@@ -3,7 +3,7 @@ import type { ServerId } from '../base/ids.ts'
 import type { Condition, FactRecord, MessageRecord } from './columns.ts'
 
 /** So many of the latest messages and facts are kept at least, and at most twice as many. */
-export const RECORDS = 40_000
+export const RECORDS = 20_000
 /** Of the changes of servers' conditions, which are few, one to so many messages. */
 const CONDITIONS = 8
 

@@ -50,16 +50,20 @@ test('when more happens than anybody reads, frames come less often, but the cloc
   expect(Math.max(...gaps)).toBeLessThan(350)
 })
 
-test('on the way to a far moment, three frames a second are followed', () => {
+test('on the way to a far moment few frames are followed, and its end at once', () => {
+  const stores = [pacedOf(run).calm, pacedOf(run).brisk]
+  run.state.setState({ playing: false })
   let changes = 0
-  const stops = [pacedOf(run).calm, pacedOf(run).brisk].map((store) => store.subscribe(() => changes++))
-  for (let i = 1; i <= 60; i++) {
+  const stops = stores.map((store) => store.subscribe(() => changes++))
+  for (let i = 1; i <= 300; i++) {
     run.state.setState({ frame: { ...frameOf(i), reached: false } })
     vi.advanceTimersByTime(1000 / 60)
   }
   for (const stop of stops) stop()
-  expect(changes).toBeGreaterThanOrEqual(6)
-  expect(changes).toBeLessThanOrEqual(8)
+  expect(changes).toBeGreaterThanOrEqual(4)
+  expect(changes).toBeLessThanOrEqual(6)
+  run.state.setState({ frame: { ...frameOf(301), reached: true } })
+  expect(stores.map((store) => store.getState().frame?.events)).toEqual([301, 301])
 })
 
 test('a single step is followed at once', () => {

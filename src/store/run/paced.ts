@@ -4,11 +4,10 @@ import type { RunState } from './state.ts'
 
 /** How far apart frames come to the panels of words while time runs: people do not read faster. */
 const CALM_MS = 100
-/**
- * As far apart they come when there is more to tell than anybody reads, or on the way to a far moment: not so far that
- * the clock runs away from them.
- */
+/** As far apart they come when there is more to tell than anybody reads: not so far that the clock runs away from them. */
 const CROWDED_MS = 300
+/** As far apart they come on the way to a far moment. Each replaces all cells and lines, and the browser frees them late. */
+const ON_WAY_MS = 2000
 /** How far apart they come to what is looked at beside the stage. */
 const BRISK_MS = 50
 /** So many new facts in a second of real time are more than anybody reads. */
@@ -25,7 +24,7 @@ class Follower {
   private readonly state: Run['state']
   private readonly every: () => number
   private readonly onTurn: (elapsed: number) => void
-  private lastAt = -CROWDED_MS
+  private lastAt = -ON_WAY_MS
   private waiting: ReturnType<typeof setTimeout> | null = null
 
   /** `every` tells how far apart frames are followed, in ms; `onTurn` is told how far apart they were. */
@@ -37,7 +36,7 @@ class Follower {
     this.every = every
     this.onTurn = onTurn
     state.subscribe((now, before) => {
-      if (differsOnlyInFrame(now, before)) this.waiting ??= this.await()
+      if (differsOnlyInFrame(now, before) && (isOnWay(now) || !isOnWay(before))) this.waiting ??= this.await()
       else this.follow()
     })
   }
@@ -72,6 +71,9 @@ class Follower {
   }
 }
 
+/** Play that the simulation cannot keep up with is no such way. */
+const isOnWay = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
+
 /** The player sets the status anew with each frame, so it counts only if its kind changed. */
 function differsOnlyInFrame(a: RunState, b: RunState): boolean {
   if (a.status.kind !== b.status.kind || (a.frame === null) !== (b.frame === null)) return false
@@ -93,15 +95,15 @@ class Paced {
   constructor(run: Run) {
     this.run = run
     const isPlaying = () => run.state.getState().playing
-    const isOnWay = () => run.state.getState().frame?.reached === false
+    const isFar = () => isOnWay(run.state.getState())
     const readers = new Follower(
       run.state,
-      () => (isOnWay() || this.isCrowded() ? CROWDED_MS : CALM_MS),
+      () => (isFar() ? ON_WAY_MS : this.isCrowded() ? CROWDED_MS : CALM_MS),
       (elapsed) => this.count(elapsed),
     )
     this.calm = readers.store
     this.brisk = new Follower(run.state, () => {
-      if (isOnWay()) return CROWDED_MS
+      if (isFar()) return ON_WAY_MS
       return isPlaying() ? BRISK_MS : 0
     }).store
   }

@@ -17,6 +17,7 @@ import {
   play,
   stepEvent,
   stepTime,
+  stopSimulating,
 } from '../playback/navigate.ts'
 import { Run } from './run.ts'
 import { holdFrames, tick } from './test-frames.ts'
@@ -141,6 +142,17 @@ describe('a far moment', () => {
     tick(5)
     await answerAll()
     expect([run.player.now, frame().events]).toEqual([0, 0])
+  })
+
+  test('that is given up leaves a moment like any other, with what led to it', async () => {
+    void run.open(far)
+    await port.answer()
+    await port.answer()
+    stopSimulating(run)
+    await answerAll()
+    expect(frame().time).toBeLessThan(far.view.at)
+    expect(frame().reached).toBe(true)
+    expect(run.records.lacksFactsUpTo(frame().events)).toBe(false)
   })
 
   test('is reached although the logs get another size meanwhile, and the scenario another name', async () => {

@@ -153,6 +153,9 @@ export class Player {
     this.endTrip()
     this.goal = null
     this.arrive()
+    // It was only on the way to another moment, and has no records around it yet.
+    this.stale = true
+    this.pump()
   }
 
   /** Whoever pauses means what is on the screen, not what play has asked for since. */

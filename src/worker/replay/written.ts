@@ -1,7 +1,7 @@
 import { countWhile } from '../../base/count-while.ts'
 import type { FactRecord } from '../../simulation/columns.ts'
 import { weightOf } from '../../simulation/notable.ts'
-import { Records } from '../../simulation/records.ts'
+import { RECORDS, Records } from '../../simulation/records.ts'
 import { factsOf } from '../../trace/playing/facts.ts'
 import type { Replay } from '../../trace/playing/replay.ts'
 import type { Written } from '../telling.ts'
@@ -9,7 +9,8 @@ import { recordIn } from './flights.ts'
 
 /** How many steps before a place are written down with it, and how many after it. */
 const BEFORE = 3000
-const AFTER = 20_000
+/** With more, the place itself could be forgotten. */
+const AFTER = RECORDS / 2
 
 /** What the page is told of a recorded run: what happened around one place in it. */
 export class WrittenReplay extends Records implements Written {
