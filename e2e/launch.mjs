@@ -21,7 +21,6 @@ const SWITCHED_OFF = [
 ]
 // Nothing the page does needs these, and each could reach for a network or a graphics card.
 const QUIET = [
-  `--disable-features=${[...SWITCHED_OFF, ...ADDRESS_BAR].join()}`,
   '--disable-gpu',
   '--disable-background-networking',
   '--disable-component-update',
@@ -29,8 +28,17 @@ const QUIET = [
   '--disable-quic',
 ]
 
-/** How tests and benchmarks start the browser. */
-export function launchOptions() {
-  const isRoot = process.getuid?.() === 0 // Chromium refuses to sandbox itself under root
-  return { executablePath: findBrowser(), args: isRoot ? ['--no-sandbox', ...QUIET] : QUIET }
+/** A process that is started ahead serves only its own profile, and each test has a new one. */
+const SPARE_PROCESS = 'SpareRendererForSitePerProcess'
+/** Under a debugger, the first `Error()` would have its whole script parsed again to find its line. */
+const KEEP_LINES = '--js-flags=--no-enable-lazy-source-positions'
+
+/** How the browser is started. Tests save work that benchmarks must not: a visitor's browser does it too. */
+export function launchOptions({ isForTests = false } = {}) {
+  const features = [...SWITCHED_OFF, ...ADDRESS_BAR, ...(isForTests ? [SPARE_PROCESS] : [])]
+  const args = [...QUIET, `--disable-features=${features.join()}`]
+  if (isForTests) args.push(KEEP_LINES)
+  // Chromium refuses to sandbox itself under root.
+  if (process.getuid?.() === 0) args.push('--no-sandbox')
+  return { executablePath: findBrowser(), args }
 }

@@ -17,6 +17,8 @@ export default defineConfig({
   reporter: 'list',
   // More at a time are hardly faster on two cores, and some would wait too long for a picture.
   workers: 2,
+  // Otherwise the last file runs alone.
+  fullyParallel: true,
   // A busy machine may stop a browser for seconds. What passes only when tried again is listed as flaky.
   timeout: 60_000,
   retries: 1,
@@ -24,7 +26,7 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Each test is a first visit: to keep the whole page for the next one would only take time.
     serviceWorkers: 'block',
-    launchOptions: launchOptions(),
+    launchOptions: launchOptions({ isForTests: true }),
   },
   webServer: {
     command: `node e2e/serve.mjs "${DIST}" ${PORT}`,

@@ -19,6 +19,15 @@ function hashesAlong(world: World, end = END): Map<number, number> {
   return hashes
 }
 
+const straightRuns = new Map<Setup, Map<number, number>>()
+
+/** The hashes of a run from its start to its end, which all other ways through it are compared with. */
+function straightHashes(setup: Setup): Map<number, number> {
+  const hashes = straightRuns.get(setup) ?? hashesAlong(new World(setup))
+  straightRuns.set(setup, hashes)
+  return hashes
+}
+
 describe('a setup', () => {
   it('has the history that it always had', () => {
     // Where this fails on purpose, ENGINE in scenario.ts rises and the table is written anew.
@@ -26,7 +35,7 @@ describe('a setup', () => {
   })
 
   it.each(corpus)('has one history: %s', (_, setup) => {
-    const first = hashesAlong(new World(setup))
+    const first = straightHashes(setup)
     expect(first.size).toBe(END / EVERY)
     expect(hashesAlong(new World(setup))).toEqual(first)
     expect(hashesOf(setup).at(-1)).toBe(first.get(END))
@@ -38,7 +47,7 @@ describe('a setup', () => {
   })
 
   it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {
-    const straight = hashesAlong(new World(setup))
+    const straight = straightHashes(setup)
     const world = new World(setup)
     const keyframes = [world.snapshot()]
     while (world.events < END && world.advance())
