@@ -35,7 +35,7 @@ export function measureSeek(): Figure[] {
     ({ section: 'seek', name, measured, unit: 'ms', target: null, note: '' }) satisfies Figure
   return [
     figure('p50', quantile(times, 0.5)),
-    { ...figure('p95', quantile(times, 0.95)), target: below(8), note },
+    { ...figure('p95', quantile(times, 0.95)), target: below(2), note },
     figure('longest', Math.max(...times)),
     { ...figure('copying the frame, p95', quantile(copies, 0.95)), note: 'as a message to the page does' },
   ]

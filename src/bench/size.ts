@@ -5,8 +5,8 @@ import { builtPage } from './build.ts'
 import { atMost, type Figure } from './figures.ts'
 
 const KB = 1000
-/** The page can start these workers, and does so only for a search, or on the log board. */
-const ON_DEMAND = /\/(futures-worker|searcher|board-worker)-/
+/** The page can start these workers, and does so only for a search, the log board or a trace. */
+const ON_DEMAND = /\/(futures-worker|searcher|board-worker|trace-worker)-/
 
 /** What has to be loaded before anything is seen, as the built files tell it, gzipped. */
 export function measureSize(given: string | undefined): Figure[] {
