@@ -116,6 +116,12 @@ describe('the log of etcd/raft', () => {
     .trim()
     .split('\n')
 
+  test('is read behind what a logger puts before each line', () => {
+    const votes = [1, 3].map((to) => `2->${to} MsgVoteResp Term:2 Log:0/0`)
+    expect(found(votes)).toHaveLength(1)
+    expect(found(votes.map((line) => `2024/01/01 12:00:00 DEBUG: ${line}`))).toEqual(found(votes))
+  })
+
   test('is read with all that is between its lines', () => {
     expect(found(trace)).toEqual([])
     expect(found(['Starting…', ...trace, 'ok'])).toEqual([])
