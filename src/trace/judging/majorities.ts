@@ -21,11 +21,13 @@ export class MajorityJudge {
   private readonly heard: number[] = []
   private readonly isUndisputed: boolean
   private readonly isComplete: boolean
+  private readonly names: readonly string[]
   private readonly servers: number
   private readonly canJudgeCommits: boolean
 
   constructor(recording: Recording, { isUndisputed, isComplete }: Pairs) {
     this.members = membersIn(recording)
+    this.names = recording.names
     this.servers = recording.names.length
     this.isUndisputed = isUndisputed
     this.isComplete = isComplete
@@ -54,7 +56,13 @@ export class MajorityJudge {
   /** A vote shows where it was given and where it arrives. One of the two lines may be missing. */
   private noteVotes({ cluster, event }: Moment): void {
     const { node, peer, kind, message, after } = event
-    const candidate = after.vote.isSure ? cluster.voteOf(node, after) : null
+    // A vote for the same candidate as in the term before looks like no new one.
+    const mayRepeat =
+      kind === 'recv' &&
+      message?.kind === 'RequestVote' &&
+      event.reply === null &&
+      after.vote.to === this.names[peer]
+    const candidate = mayRepeat ? idOf(peer) : after.vote.isSure ? cluster.voteOf(node, after) : null
     if (candidate !== null) this.votersFor(after.term, candidate).add(idOf(node))
     if (kind === 'recv' && message?.kind === 'RequestVoteReply' && message.granted)
       this.votersFor(message.term, idOf(node)).add(idOf(peer))
