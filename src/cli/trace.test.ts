@@ -79,3 +79,18 @@ test('the exit code tells a right trace from what is none', () => {
   expect(missing.status).toBe(2)
   expect(missing.stderr).toMatch(/^There is no file .*missing\.\n$/)
 })
+
+test('a missing file has its object too, and the next file is still judged', () => {
+  const { status, lines } = trace('--json', join(folder, 'missing'), write('wrong', ...START, asked(3, 2)))
+  expect(lines.map((line) => JSON.parse(line).events)).toEqual([0, 4])
+  expect(status).toBe(1)
+})
+
+test('what a lost line may explain is undecided, and the trace is not called right', () => {
+  const heartbeat =
+    '{"t":5,"node":2,"event":"recv","peer":1,"type":"AppendEntries","msg":{"Term":1,"PrevLogIndex":2,"PrevLogTerm":1,"Entries":[],"LeaderCommit":0}}'
+  const applies = '{"t":7,"node":2,"event":"apply","index":1}'
+  const { status, lines } = trace(write('damaged', ...START, heartbeat, '{"t":6,"node":2,"ev', applies))
+  expect(status).toBe(0)
+  expect(lines.at(-1)).toMatch(/^Undecided\. Line 6 looks wrong: S2 applied entry 1 before it was committed/)
+})

@@ -15,9 +15,9 @@ async function main(args: readonly string[]): Promise<void> {
   let code = 0
   for (const file of positionals) {
     const recording = await read(file)
-    const report = reportOf(recording)
+    const report = reportOf(recording ?? new Reading().end())
     if (values.json) console.log(JSON.stringify(report))
-    else console.log(asText(positionals.length > 1 ? `${file}: ` : '', report))
+    else if (recording !== null) console.log(asText(positionals.length > 1 ? `${file}: ` : '', report))
     if (report.problems.length > 0) code = 1
     else if (report.events === 0 && code === 0) code = 2
   }
@@ -36,18 +36,20 @@ function parse(args: readonly string[]) {
   }
 }
 
-async function read(file: string): Promise<Recording> {
-  if (!existsSync(file)) throw new Mistake(`There is no file ${file}.`)
+/** `null` if the file cannot be opened: that is said, and the other files are still judged. */
+async function read(file: string): Promise<Recording | null> {
   const reading = new Reading()
   try {
     for await (const piece of createReadStream(file, { encoding: 'utf8' })) reading.write(piece)
   } catch (error) {
-    throw new Mistake(`${file} cannot be read: ${error instanceof Error ? error.message : error}`)
+    const why = error instanceof Error ? error.message : error
+    console.error(existsSync(file) ? `${file} cannot be read: ${why}` : `There is no file ${file}.`)
+    return null
   }
   return reading.end()
 }
 
-function asText(file: string, { servers, events, problems, unreadable }: TraceReport): string {
+function asText(file: string, { servers, events, problems, unreadable, undecided }: TraceReport): string {
   const lines = [`${file}${servers} servers, ${grouped(events)} events.`]
   for (const problem of problems) lines.push('', ...linesOf(problem))
   if (unreadable.length > 0) lines.push('')
@@ -57,6 +59,7 @@ function asText(file: string, { servers, events, problems, unreadable }: TraceRe
     lines.push(`${grouped(unreadable.length - MOST_LINES)} more lines cannot be read.`)
   if (events === 0)
     lines.push('There is no line that says what a server did. docs/trace.md shows the format.')
+  else if (undecided !== undefined) lines.push('', `Undecided. ${undecided}`)
   else if (problems.length === 0) lines.push('Raft allows everything in this trace.')
   return lines.join('\n')
 }

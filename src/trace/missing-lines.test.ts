@@ -153,3 +153,30 @@ describe('if the clocks differ', () => {
     expect(found(one, two, three, first, refused, heard, two, second)).toEqual([])
   })
 })
+
+describe('where lines hold only what has changed', () => {
+  const heartbeat = (answer: Line) => recv(2, 1, 'AppendEntries', append(2, [0, 0], []), answer)
+
+  test('an answer in a later term shows that the line with that term is lost', () => {
+    expect(found(one, two, three, heartbeat(yes(2)), heartbeat(yes(2)))).toEqual([])
+  })
+
+  test('an answer in the old term is still a mistake', () => {
+    const [first] = found(one, two, three, heartbeat(yes(1)), heartbeat(yes(1)))
+    expect(first).toMatch(/^4: S2 stayed in term 1/)
+  })
+})
+
+test('a vote for the same candidate as in the term before counts, whatever term its answer has', () => {
+  const election = (term: number): Line[] => [
+    { node: 1, event: 'timeout', term, vote: 1, role: 'candidate' },
+    ...[2, 3].flatMap((voter) => [
+      send(1, voter, 'RequestVote', vote(term, 0, 0)),
+      recv(voter, 1, 'RequestVote', vote(term, 0, 0), null, { term, vote: 1 }),
+      send(voter, 1, 'RequestVoteReply', yes(term - 1)),
+    ]),
+  ]
+  // So many that no line seems to be missing.
+  const elections = Array.from({ length: 30 }, (_, i) => election(i + 2)).flat()
+  expect(found(one, two, three, ...elections, { node: 1, event: 'state', role: 'leader' })).toEqual([])
+})

@@ -1,4 +1,4 @@
-import { type ToldProblem, tellProblem } from '../words/trace/problems.ts'
+import { type ToldProblem, tellDoubt, tellProblem } from '../words/trace/problems.ts'
 import { groupProblems } from './judging/groups.ts'
 import { judge } from './judging/judge.ts'
 import type { Problem } from './judging/problem.ts'
@@ -11,6 +11,8 @@ export interface TraceReport {
   /** The first one is the one to look at first. */
   readonly problems: readonly ReportedProblem[]
   readonly unreadable: readonly UnreadableLine[]
+  /** What cannot be decided because lines are missing, in sentences. */
+  readonly undecided?: string
 }
 
 export interface ReportedProblem extends ToldLine, ToldProblem {
@@ -32,9 +34,15 @@ export function reportOf(recording: Recording, found: readonly Problem[] = judge
     const node = names[problem.server - 1] ?? ''
     return { line: problem.line, node, ...tellProblem(problem, names) }
   }
-  const problems = groupProblems(found).map(({ first, again, led }): ReportedProblem => {
-    const then = led.map(told).map(({ line, node, section, sentence }) => ({ line, node, section, sentence }))
-    return { ...told(first), again: again.map(({ line }) => line), then }
-  })
-  return { servers: names.length, events: events.length, problems, unreadable }
+  const problems = groupProblems(found.filter(({ isDoubtful }) => !isDoubtful)).map(
+    ({ first, again, led }): ReportedProblem => {
+      const then = led
+        .map(told)
+        .map(({ line, node, section, sentence }) => ({ line, node, section, sentence }))
+      return { ...told(first), again: again.map(({ line }) => line), then }
+    },
+  )
+  const report = { servers: names.length, events: events.length, problems, unreadable }
+  const doubt = found.find(({ isDoubtful }) => isDoubtful)
+  return doubt === undefined ? report : { ...report, undecided: tellDoubt(doubt, names) }
 }

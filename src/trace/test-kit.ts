@@ -12,12 +12,14 @@ export function problemsIn(lines: readonly (string | object)[]): Found[] {
   const reading = new Reading()
   for (const line of lines) reading.take(line)
   const recording = reading.end()
-  return judge(recording).map((problem) => ({
-    ...tellProblem(problem, recording.names),
-    line: problem.line,
-    node: recording.names[problem.server - 1] ?? '',
-    kind: problem.what.kind,
-  }))
+  return judge(recording)
+    .filter(({ isDoubtful }) => !isDoubtful)
+    .map((problem) => ({
+      ...tellProblem(problem, recording.names),
+      line: problem.line,
+      node: recording.names[problem.server - 1] ?? '',
+      kind: problem.what.kind,
+    }))
 }
 
 /** Writes the trace of a run into `lines`. */

@@ -20,7 +20,7 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceJob>) =>
     const player = canPlay ? new Player(new Replay(recording), lines, port) : null
     if (player !== null) tell({ kind: 'read', read: player.about })
     const found = await judgeSlowly(recording)
-    player?.judged(found)
+    player?.judged(found.filter(({ isDoubtful }) => !isDoubtful))
     const judged = await tellFound(recording, found, lines, (line) => player?.placeOf(line) ?? NOWHERE)
     tell({ kind: 'judged', judged })
   } catch {

@@ -8,6 +8,7 @@ import { AppliedJudge } from './applied.ts'
 import { ClaimJudge } from './claims.ts'
 import { judgeLeaderCommit } from './commits.ts'
 import { judgeCommitted } from './committed-entries.ts'
+import { doubtsIn } from './doubts.ts'
 import { lostLinesIn } from './lost-lines.ts'
 import { MajorityJudge } from './majorities.ts'
 import type { Moment } from './moment.ts'
@@ -85,7 +86,10 @@ class Judge {
       const { line } = events[place] as TraceEvent
       if (when.has(line)) when.set(line, i)
     })
-    return this.problems.sort((a, b) => (when.get(a.line) ?? 0) - (when.get(b.line) ?? 0))
+    const isDoubtful = doubtsIn(this.recording, this.pairs)
+    return this.problems
+      .map((problem) => (isDoubtful(problem) ? { ...problem, isDoubtful: true } : problem))
+      .sort((a, b) => (when.get(a.line) ?? 0) - (when.get(b.line) ?? 0))
   }
 
   private see(recorded: TraceEvent, place: number): void {

@@ -1,25 +1,16 @@
 import type { TraceEvent } from '../event.ts'
 import { isAnswer } from '../recorded.ts'
 
-/**
- * How many lines are missing for sure, as far as the other lines of the same server show it: a request that it answers
- * had reached it, and an entry that it skips was applied.
- */
-export function lostLinesIn(events: readonly TraceEvent[]): number {
+/** How many lines are missing for sure, as far as the other lines of the same server show it. */
+export const lostLinesIn = (events: readonly TraceEvent[]): number =>
+  unaskedAnswers(events) + skippedEntries(events)
+
+/** A request that a server answers had reached it. */
+export function unaskedAnswers(events: readonly TraceEvent[]): number {
   /** How many requests each server has not answered yet, by server, asker and kind of answer. */
   const asked = new Map<string, number>()
-  const applied: number[] = []
-  /** Entries that a server has skipped, by server and index. One that it applies later was only out of order. */
-  const skipped = new Set<string>()
   let lost = 0
-  for (const { kind, node, peer, message, reply, index, starts, after } of events) {
-    if (starts) delete applied[node]
-    if (kind === 'apply' && index !== null) {
-      const last = applied[node] ?? index
-      if (index > Math.max(last, after.log.base) + 1) skipped.add(`${node} ${index - 1}`)
-      skipped.delete(`${node} ${index}`)
-      applied[node] = Math.max(last, index)
-    }
+  for (const { kind, node, peer, message, reply } of events) {
     if (message === null || reply !== null) continue
     if (kind === 'recv' && !isAnswer(message)) {
       const key = `${node} ${peer} ${message.kind}Reply`
@@ -32,5 +23,20 @@ export function lostLinesIn(events: readonly TraceEvent[]): number {
     if (open === 0) lost++
     else if (open !== undefined) asked.set(key, open - 1)
   }
-  return lost + skipped.size
+  return lost
+}
+
+/** An entry that a server skips was applied. One that it applies later was only out of order. */
+function skippedEntries(events: readonly TraceEvent[]): number {
+  const applied: number[] = []
+  const skipped = new Set<string>()
+  for (const { kind, node, index, starts, after } of events) {
+    if (starts) delete applied[node]
+    if (kind !== 'apply' || index === null) continue
+    const last = applied[node] ?? index
+    if (index > Math.max(last, after.log.base) + 1) skipped.add(`${node} ${index - 1}`)
+    skipped.delete(`${node} ${index}`)
+    applied[node] = Math.max(last, index)
+  }
+  return skipped.size
 }

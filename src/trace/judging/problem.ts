@@ -8,6 +8,8 @@ export interface Problem {
   readonly line: number
   readonly server: ServerId
   readonly what: Finding
+  /** A line that is missing may explain it: then it is not held against the server. */
+  readonly isDoubtful?: boolean
 }
 
 /** The last entry of a log. */

@@ -18,6 +18,10 @@ export interface Recording {
   readonly knowsCommit: boolean
   /** Whether it shows states that no line led to, so some lines are missing. */
   readonly hasGaps: boolean
+  /** Whether its lines hold only what has changed. */
+  readonly tellsChanges: boolean
+  /** The first line that begins as a JSON object, but is none; Infinity if there is no such line. */
+  readonly firstDamaged: number
 }
 
 export interface UnreadableLine {
@@ -44,6 +48,8 @@ export class Reading {
   private line = 0
   private knowsCommit = false
   private hasGaps = false
+  private tellsChanges = false
+  private firstDamaged = Infinity
   /** The time of the line before, for lines without one. */
   private at = 0
   /** The start of a line that is not complete yet. */
@@ -67,10 +73,10 @@ export class Reading {
     const known = this.unreadable.length
     this.take(this.rest)
     this.rest = ''
-    const { unreadable, logs, knowsCommit, hasGaps } = this
+    const { unreadable, logs, knowsCommit, hasGaps, tellsChanges, firstDamaged } = this
     if (this.events.length > 0) unreadable.length = known
     const names = inOrder(this.names.all, this.events)
-    return { names, events: this.events, unreadable, logs, knowsCommit, hasGaps }
+    return { names, events: this.events, unreadable, logs, knowsCommit, hasGaps, tellsChanges, firstDamaged }
   }
 
   /** Takes the next line of the file, as text or as the object that it holds. */
@@ -78,6 +84,8 @@ export class Reading {
     this.line++
     const content = typeof line === 'string' ? (parse(line.trim()) ?? line.trim()) : line
     if (content === '') return
+    if (typeof content === 'string' && content.startsWith('{"'))
+      this.firstDamaged = Math.min(this.firstDamaged, this.line)
     const read = this.readLine(content)
     if (read === null) return
     if ('why' in read) this.unreadable.push({ line: this.line, why: read.why })
@@ -114,6 +122,8 @@ export class Reading {
     const { state } = server
     if (read.at !== null) this.at = read.at
     if (read.state.commit !== undefined) this.knowsCommit = true
+    const isHandled = (read.event === 'recv' || read.event === 'propose') && !read.early
+    if (isHandled && read.state.term === undefined) this.tellsChanges = true
     const after = server.after(read)
     const wasDown = this.down.delete(node)
     if (read.event === 'crash') this.down.add(node)

@@ -34,7 +34,13 @@ export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) 
           ))}
         </section>
       )}
-      {first === undefined && events > 0 && <NoProblem />}
+      {first === undefined && events > 0 && judged.undecided === undefined && <NoProblem />}
+      {judged.undecided !== undefined && (
+        <section className="trace-card">
+          <h2>Undecided</h2>
+          <p>{judged.undecided}</p>
+        </section>
+      )}
       {events === 0 && (
         <section className="trace-card">
           <h2>No line says what a server did</h2>

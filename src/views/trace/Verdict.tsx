@@ -11,11 +11,17 @@ export function Verdict({ here }: { here: ShownProblem | null }) {
   const others = judged.problems.filter((problem) => problem !== here)
   return (
     <section className="trace-verdict" aria-label="The whole trace">
-      {judged.problems.length === 0 && <Allowed />}
+      {judged.problems.length === 0 && judged.undecided === undefined && <Allowed />}
       {others.length > 0 && (
         <>
           <h3>{here === null ? 'What is wrong in this trace' : 'Other problems'}</h3>
           <LineList lines={others} />
+        </>
+      )}
+      {judged.undecided !== undefined && (
+        <>
+          <h3>Undecided</h3>
+          <p>{judged.undecided}</p>
         </>
       )}
       <Unreadable judged={judged} />

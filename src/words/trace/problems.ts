@@ -309,3 +309,8 @@ function tellAppend(who: string, leader: string, why: AppendRefusal): Half {
 }
 
 const short = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
+
+/** What looks like a problem, but may come from a missing line. */
+export const tellDoubt = (problem: Problem, names: readonly string[]): string =>
+  `Line ${problem.line.toLocaleString('en')} looks wrong: ${tellProblem(problem, names).sentence} ` +
+  'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'

@@ -1,0 +1,60 @@
+import type { TraceEvent } from '../event.ts'
+import type { Recording } from '../reading/reading.ts'
+import type { Said } from '../recorded.ts'
+import { unaskedAnswers } from './lost-lines.ts'
+import type { Pairs } from './pairs.ts'
+import type { Finding, Problem } from './problem.ts'
+
+/**
+ * Where lines hold only what has changed, a lost line takes its change with it, and the server's state is wrong from there
+ * on. Tells which problems may come only from that. The loss may show long after them.
+ */
+export function doubtsIn(recording: Recording, pairs: Pairs): (problem: Problem) => boolean {
+  const { events, tellsChanges, firstDamaged } = recording
+  if (!tellsChanges) return () => false
+  const ungiven = ungivenAnswers(events, pairs)
+  // A single message without its line can also be a line that is there, but wrong.
+  const isChangeLost = events.some(isAheadOfState) || unaskedAnswers(events) + ungiven > 1
+  // What two servers apply is written in the lines themselves.
+  if (isChangeLost) return ({ what }) => what.kind !== 'AppliedDifferently'
+  const from = pairs.lostLines + ungiven > 1 ? 0 : firstDamaged
+  return ({ line, what }) => line > from && needsLaterState(what)
+}
+
+/** Whether a later term, a longer log or a higher commitIndex would make it right. */
+const needsLaterState = (what: Finding): boolean =>
+  what.kind === 'PromiseBroken' ? what.violation.kind === 'IndexOrder' : BEHIND.has(what.kind)
+
+const BEHIND: ReadonlySet<Finding['kind']> = new Set([
+  'AcceptedAgainstRule',
+  'AnnouncedTooMuch',
+  'AppliedEarly',
+  'ClaimedOtherLog',
+  'CommittedTooMuch',
+  'EntryMissing',
+  'HigherTermIgnored',
+  'SentOtherEntry',
+  'SnapshotTooLong',
+])
+
+/** Whether a server speaks in a term that no line has given it. A pre-vote is about the next term. */
+function isAheadOfState({ kind, message, reply, after }: TraceEvent): boolean {
+  const said = kind === 'send' ? message : reply
+  return said !== null && IN_OWN_TERM.has(said.kind) && (said.term ?? 0) > after.term
+}
+
+const IN_OWN_TERM: ReadonlySet<Said['kind']> = new Set([
+  'RequestVote',
+  'RequestVoteReply',
+  'AppendEntries',
+  'AppendEntriesReply',
+])
+
+/** Answers that arrive without a line that gave them, in a trace that writes them into the line of their request. */
+function ungivenAnswers(events: readonly TraceEvent[], { senders }: Pairs): number {
+  const given = new Set(events.map(({ node, reply }) => `${node} ${reply?.kind}`))
+  return events.filter(
+    ({ kind, peer, message }, place) =>
+      kind === 'recv' && message !== null && senders[place] === -1 && given.has(`${peer} ${message.kind}`),
+  ).length
+}
