@@ -161,6 +161,12 @@ describe('where lines hold only what has changed', () => {
     expect(found(one, two, three, heartbeat(yes(2)), heartbeat(yes(2)))).toEqual([])
   })
 
+  test('a log that skips entries shows it too', () => {
+    const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
+    expect(found(one, two, three, apply(1, 1))).toHaveLength(1)
+    expect(found(one, two, three, apply(1, 1), skips)).toEqual([])
+  })
+
   test('an answer in the old term is still a mistake', () => {
     const [first] = found(one, two, three, heartbeat(yes(1)), heartbeat(yes(1)))
     expect(first).toMatch(/^4: S2 stayed in term 1/)

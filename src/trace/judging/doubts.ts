@@ -14,14 +14,15 @@ export function doubtsIn(recording: Recording, pairs: Pairs): (problem: Problem)
   if (!tellsChanges) return () => false
   const ungiven = ungivenAnswers(events, pairs)
   // A single message without its line can also be a line that is there, but wrong.
-  const isChangeLost = events.some(isAheadOfState) || unaskedAnswers(events) + ungiven > 1
+  const isChangeLost =
+    events.some(isAheadOfState) || events.some(skipsEntries) || unaskedAnswers(events) + ungiven > 1
   // What two servers apply is written in the lines themselves.
   if (isChangeLost) return ({ what }) => what.kind !== 'AppliedDifferently'
-  const from = pairs.lostLines + ungiven > 1 ? 0 : firstDamaged
+  const from = pairs.lostLines + ungiven > 0 ? 0 : firstDamaged
   return ({ line, what }) => line > from && needsLaterState(what)
 }
 
-/** Whether a later term, a longer log or a higher commitIndex would make it right. */
+/** Whether a later term or vote, a longer log or a higher commitIndex would make it right. */
 const needsLaterState = (what: Finding): boolean =>
   what.kind === 'PromiseBroken' ? what.violation.kind === 'IndexOrder' : BEHIND.has(what.kind)
 
@@ -35,6 +36,7 @@ const BEHIND: ReadonlySet<Finding['kind']> = new Set([
   'HigherTermIgnored',
   'SentOtherEntry',
   'SnapshotTooLong',
+  'VoteNotKept',
 ])
 
 /** Whether a server speaks in a term that no line has given it. A pre-vote is about the next term. */
@@ -49,6 +51,10 @@ const IN_OWN_TERM: ReadonlySet<Said['kind']> = new Set([
   'AppendEntries',
   'AppendEntriesReply',
 ])
+
+/** Whether a log goes on after entries that no line has shown. They are read as a snapshot of unknown term. */
+const skipsEntries = ({ before, after, starts }: TraceEvent): boolean =>
+  !starts && after.log.base > before.log.length && after.log.baseTerm === 0
 
 /** Answers that arrive without a line that gave them, in a trace that writes them into the line of their request. */
 function ungivenAnswers(events: readonly TraceEvent[], { senders }: Pairs): number {
