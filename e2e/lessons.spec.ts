@@ -68,15 +68,17 @@ test('who can win is answered by the cluster, on the stage or beside it', async 
   await expect(results.filter({ hasText: /^S4/ })).toContainText('loses: S2, S3 and S5 have newer logs')
 })
 
-test('a viewer takes over at a stop, and comes back to it', async ({ page }) => {
-  await openLesson(page, 'two-leaders', 3)
-  await page.getByRole('button', { name: 'Try it yourself' }).click()
-  await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible()
-  await expect(server(page, 5, 'leader')).toBeVisible()
-  await page.getByRole('button', { name: 'Back to the lesson' }).click()
-  await expect(stop(page)).toContainText('two leaders')
-  await expect(page).toHaveURL(/two-leaders\/3$/)
-})
+for (const width of [1280, 390])
+  test(`${width} px wide, a viewer takes over at a stop, and comes back to it`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 720 })
+    await openLesson(page, 'two-leaders', 3)
+    await page.getByRole('button', { name: 'Try it yourself' }).click()
+    await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible()
+    await expect(server(page, 5, 'leader')).toBeVisible()
+    await page.getByRole('button', { name: 'Back to the lesson' }).click()
+    await expect(stop(page)).toContainText('two leaders')
+    await expect(page).toHaveURL(/two-leaders\/3$/)
+  })
 
 test('the words of a stop wait for its picture, however long the simulation takes', async ({ page }) => {
   // A busy machine: the page hears nothing from its workers until we let it.

@@ -1,9 +1,10 @@
+import { Button } from '../kit/Button.tsx'
 import { StopWords } from './StopWords.tsx'
 import { useTour } from './use-tour.ts'
 import { type Onward, Ways } from './Ways.tsx'
 
 /** A stop of a lesson: its words, and the buttons that lead on. */
-export function StopPanel({ onward }: { onward: Onward | null }) {
+export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () => void }) {
   const isTravelling = useTour((tour) => tour.isTravelling)
   const isAwaited = useTour((tour) => tour.isAwaited)
   return (
@@ -11,7 +12,14 @@ export function StopPanel({ onward }: { onward: Onward | null }) {
       <div className="stop-words" aria-live="polite" data-travelling={isTravelling ? '' : undefined}>
         {/* The words speak of the picture: they come with it. */}
         {isAwaited && <p className="stop-awaited">Simulating …</p>}
-        {!isAwaited && !isTravelling && <StopWords />}
+        {!isAwaited && !isTravelling && (
+          <>
+            <StopWords />
+            <Button look="quiet" className="stop-try" aria-live="off" onClick={onTry}>
+              Try it yourself
+            </Button>
+          </>
+        )}
       </div>
       <Ways onward={onward} hotkey="Space" />
     </section>

@@ -87,6 +87,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
   useEffect(() => {
     if (isAway) void comeBack(run)
   }, [run, isAway])
+  const takeOver = () => onExplore({ ...presentScenario(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
       <header className="lesson-head">
@@ -118,7 +119,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
         >
           <Printer aria-hidden="true" />
         </Button>
-        <Button look="quiet" onClick={() => onExplore({ ...presentScenario(run), stops: [] })}>
+        <Button look="quiet" onClick={takeOver}>
           Try it yourself
         </Button>
         <Button hotkey="P" onClick={() => page.setState({ presenting: true })}>
@@ -137,7 +138,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
               </Area>
             </div>
           )}
-          <StopPanel onward={onward} />
+          <StopPanel onward={onward} onTry={takeOver} />
         </div>
       </main>
       {shows.includes('timeline') && (
