@@ -74,7 +74,8 @@ test('a trace is opened, pasted, or dropped, also onto the cluster', async ({ pa
     mimeType: 'text/plain',
     buffer: Buffer.from(ALLOWED),
   })
-  await expect(page.getByRole('heading', { name: 'Raft allows everything in this trace' })).toBeVisible()
+  await now(page).getByRole('button', { name: 'No problem found' }).click()
+  await expect(page.getByRole('heading', { name: 'Raft allows everything in this trace' })).toBeInViewport()
   await page.getByText('one line could not be read').click()
   await expect(page.getByText('Line 3', { exact: true })).toBeVisible()
   await page.evaluate((text) => {

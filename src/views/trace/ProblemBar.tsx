@@ -18,11 +18,15 @@ export function ProblemBar() {
   return (
     <section className="now" aria-label="Now" data-broken={problem !== null || undefined}>
       {problem === null ? <Now /> : <ProblemWords problem={problem} />}
-      {problem !== null && <Button onClick={showCauses}>How it came about</Button>}
+      {problem !== null && <Button onClick={() => showInPanel('.safety-broken')}>How it came about</Button>}
       {judged === null ? (
         <p className="trace-judging" role="status">
           Comparing with the rules of Raft …
         </p>
+      ) : problems.length === 0 ? (
+        <Button onClick={() => showInPanel('.trace-verdict')}>
+          {judged.undecided === undefined ? 'No problem found' : 'Undecided: lines are missing'}
+        </Button>
       ) : next === undefined ? null : (
         <Button onClick={() => goToEvents(run, next.events)}>
           {problem === null && problems.length === 1 ? 'To the problem' : 'Next problem'}
@@ -32,8 +36,8 @@ export function ProblemBar() {
   )
 }
 
-function showCauses(): void {
+function showInPanel(part: string): void {
   showPanel('trace')
   // Another panel may have been open.
-  requestAnimationFrame(() => bring(document.querySelector('.trace-panel .safety-broken'), 'nearest'))
+  requestAnimationFrame(() => bring(document.querySelector(`.trace-panel ${part}`), 'nearest'))
 }
