@@ -167,6 +167,12 @@ describe('where lines hold only what has changed', () => {
     expect(found(one, two, three, apply(1, 1), skips)).toEqual([])
   })
 
+  test('skipped entries do not excuse a second vote', () => {
+    const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
+    const votes = [1, 3].map((to) => recv(2, to, 'RequestVote', vote(2, 0, 0), yes(2), { term: 2, vote: to }))
+    expect(found(one, two, three, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
+  })
+
   test('an answer in the old term is still a mistake', () => {
     const [first] = found(one, two, three, heartbeat(yes(1)), heartbeat(yes(1)))
     expect(first).toMatch(/^4: S2 stayed in term 1/)

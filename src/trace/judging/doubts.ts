@@ -14,11 +14,10 @@ export function doubtsIn(recording: Recording, pairs: Pairs): (problem: Problem)
   if (!tellsChanges) return () => false
   const ungiven = ungivenAnswers(events, pairs)
   // A single message without its line can also be a line that is there, but wrong.
-  const isChangeLost =
-    events.some(isAheadOfState) || events.some(skipsEntries) || unaskedAnswers(events) + ungiven > 1
+  const isChangeLost = events.some(isAheadOfState) || unaskedAnswers(events) + ungiven > 1
   // What two servers apply is written in the lines themselves.
   if (isChangeLost) return ({ what }) => what.kind !== 'AppliedDifferently'
-  const from = pairs.lostLines + ungiven > 0 ? 0 : firstDamaged
+  const from = pairs.lostLines + ungiven > 0 || events.some(skipsEntries) ? 0 : firstDamaged
   return ({ line, what }) => line > from && needsLaterState(what)
 }
 
