@@ -22,7 +22,7 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()
   const ref = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
-    const digits = ref.current?.firstChild
+    const digits = ref.current?.firstChild ?? ref.current?.appendChild(new Text())
     if (!(digits instanceof Text)) return
     const write = (now: number) => {
       const text = `${msText(Math.max(0, sign * (at - now)))} ms`
@@ -30,11 +30,7 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
     }
     return running(run, write)
   }, [run, at, sign])
-  return (
-    <span ref={ref} className="tabular">
-      …
-    </span>
-  )
+  return <span ref={ref} className="tabular" />
 }
 
 type Write = (now: number) => void
