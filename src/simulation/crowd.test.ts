@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { History } from './history.ts'
 import type { Keyframe } from './keyframes.ts'
+import { RECORDS } from './records.ts'
 import { stateHash } from './state-hash.ts'
 import { at, firstLeader, Run, setupOf } from './test-kit.ts'
 import { World } from './world.ts'
@@ -67,7 +68,8 @@ describe('a run with too many messages on their way', () => {
   })
 
   it('has keyframes that do not hold all messages over and over', () => {
-    const history = new History(flood, judge)
+    // Without a limit on their bytes: their distance alone has to keep them small.
+    const history = new History(flood, judge, { keyframes: Infinity, records: RECORDS })
     history.goTo(FAR)
     const keyframes: readonly Keyframe[] = history['keyframes']['made']
     expect(keyframes.length).toBeGreaterThan(5)
