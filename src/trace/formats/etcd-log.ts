@@ -12,8 +12,9 @@ export const etcdLog: Format = {
 
 type Groups = Readonly<Record<string, string>>
 
+/** A logger may put a time before it. A dropped message reached no server. */
 const MESSAGE =
-  /(?:^|\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/
+  /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/
 const ENTRY = /^(?<term>\d+)\/(?<index>\d+) Entry\w+ ?(?<command>.*)$/
 const HARD_STATE = /^HardState Term:(?<term>\d+)(?: Vote:(?<vote>\w+))? Commit:(?<commit>\d+)/
 /** Whose messages, or whose new state, the next lines show. */

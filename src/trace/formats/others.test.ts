@@ -122,6 +122,11 @@ describe('the log of etcd/raft', () => {
     expect(found(votes.map((line) => `2024/01/01 12:00:00 DEBUG: ${line}`))).toEqual(found(votes))
   })
 
+  test('has no event for a message that was dropped', () => {
+    const dropped = 'dropped: 2->3 MsgVoteResp Term:2 Log:0/0'
+    expect(found(['2->1 MsgVoteResp Term:2 Log:0/0', dropped])).toEqual([])
+  })
+
   test('is read with all that is between its lines', () => {
     expect(found(trace)).toEqual([])
     expect(found(['Starting…', ...trace, 'ok'])).toEqual([])
