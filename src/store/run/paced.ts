@@ -6,7 +6,7 @@ import type { RunState } from './state.ts'
 const CALM_MS = 100
 /** As far apart they come when there is more to tell than anybody reads: not so far that the clock runs away from them. */
 const CROWDED_MS = 300
-/** As far apart they come on the way to a far moment. Each replaces all cells and lines, and the browser frees them late. */
+/** How far apart they come on the way to a far moment. Each replaces all cells and lines, and the browser frees them late. */
 const ON_WAY_MS = 2000
 /** How far apart they come to what is looked at beside the stage. */
 const BRISK_MS = 50
@@ -71,7 +71,7 @@ class Follower {
   }
 }
 
-/** Play that the simulation cannot keep up with is no such way. */
+/** Whether the viewer waits for a far moment. During play, a late frame only means a slow simulation. */
 const isOnWay = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
 
 /** The player sets the status anew with each frame, so it counts only if its kind changed. */
