@@ -87,7 +87,7 @@ export class History<Verdict, Note extends Noted = Noted> implements Trace {
     this.recording = new Recording(this.world, [], budget.records)
     const { atStart } = this.judge
     if (atStart !== null) this.end = { event: -1, at: this.world.now, fact: null, verdict: atStart }
-    this.addKeyframe(true)
+    this.keyframes.add(this.keyframe(true))
   }
 
   /** The event that the cursor stands behind. */
@@ -150,10 +150,14 @@ export class History<Verdict, Note extends Noted = Noted> implements Trace {
   /** Puts on record what is around a place. False if it was late before that was done. It leaves the cursor anywhere. */
   record(place: number, isLate = never): boolean {
     if (this.hasOnRecord(place)) return true
+    if (this.world.events === place) this.keyframes.bookmark('shown', this.keyframe(false))
+    const isDone = this.recordAround(place, isLate)
+    if (!isDone) this.keyframes.bookmark('work', this.keyframe(false))
+    return isDone
+  }
+
+  private recordAround(place: number, isLate: () => boolean): boolean {
     const { records } = this.budget
-    // The cursor is at this place, and will come back to it: a keyframe makes that quick.
-    const { state } = this.keyframes.lastUpTo({ kind: 'events', events: place })
-    if (this.world.events === place && state.events !== place) this.addKeyframe(false)
     if (!this.isNearRecord(place)) {
       const start = Math.max(0, Math.floor(place - records / 2))
       if (!this.goTo({ kind: 'events', events: start }, isLate)) return false
@@ -264,7 +268,7 @@ export class History<Verdict, Note extends Noted = Noted> implements Trace {
       this.knownTo = world.now
       this.passJudgement()
     }
-    if (this.keyframes.isDue(world, isNew)) this.addKeyframe(isNew)
+    if (this.keyframes.isDue(world, isNew)) this.keyframes.add(this.keyframe(isNew))
     return true
   }
 
@@ -276,9 +280,9 @@ export class History<Verdict, Note extends Noted = Noted> implements Trace {
     if (halted !== null || verdict !== null) this.end = { event, at, fact: halted?.fact ?? null, verdict }
   }
 
-  private addKeyframe(isNew: boolean): void {
+  private keyframe(isNew: boolean): Keyframe {
     const judge = isNew ? { mark: this.judge.mark() } : null
-    this.keyframes.add({ state: this.world.snapshot(), past: copyPast(this.past), judge })
+    return { state: this.world.snapshot(), past: copyPast(this.past), judge }
   }
 
   private restore({ state, past }: Keyframe): void {

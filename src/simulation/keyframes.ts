@@ -20,6 +20,9 @@ export interface Keyframe {
   readonly judge: { readonly mark: unknown } | null
 }
 
+/** While a record is made, the cursor goes to and fro: between the moment that is shown, and how far the work has come. */
+export type Bookmark = 'shown' | 'work'
+
 interface Kept extends Keyframe {
   /** Roughly what it holds that those before it do not. */
   readonly bytes: number
@@ -32,6 +35,7 @@ interface Kept extends Keyframe {
 export class Keyframes {
   private made: Kept[] = []
   private remade: Kept[] = []
+  private readonly bookmarks = new Map<Bookmark, Keyframe>()
   private madeBytes = 0
   private remadeBytes = 0
   /** How many events are over at the one that was made or gone back to last. */
@@ -64,11 +68,16 @@ export class Keyframes {
     }
   }
 
+  /** It stays until the next of its name. Otherwise the way to one could push out the other, again and again. */
+  bookmark(name: Bookmark, keyframe: Keyframe): void {
+    this.bookmarks.set(name, keyframe)
+  }
+
   /** The last one that is not beyond a position. */
   lastUpTo(position: Position): Keyframe {
     const isUpTo = ({ state }: Keyframe) => !isBeyond(state, position)
     let last = this.lastMade(isUpTo)
-    for (const keyframe of this.remade)
+    for (const keyframe of [...this.remade, ...this.bookmarks.values()])
       if (keyframe.state.events > last.state.events && isUpTo(keyframe)) last = keyframe
     this.latest = last.state.events
     return last
@@ -88,6 +97,7 @@ export class Keyframes {
     this.keep((keyframe) => keyframe.state.events <= events)
     this.remade = this.remade.filter(({ state }) => state.events <= events)
     this.remadeBytes = sum(this.remade)
+    this.bookmarks.clear()
   }
 
   /** Takes out about every second one, so that the others stand evenly. The first stays. */
