@@ -63,7 +63,7 @@ export function startMeter() {
         meter.events = answer.events
         meter.hasEnded = answer.end !== null
         flights = answer.flights.length
-        entries = Math.max(...answer.servers.map((/** @type {{ lastIndex: number }} */ one) => one.lastIndex))
+        for (const { lastIndex = 0 } of answer.servers) entries = Math.max(entries, lastIndex)
       })
     }
   }

@@ -61,6 +61,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   trace: { deterministic: true, values: ['base', 'raft', 'simulation', 'check', 'words'] },
   worker: {
     values: ['base', 'raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace'],
+    packages: ['dequal'],
   },
   store: {
     values: ['base', 'scenario', 'words'],
@@ -80,9 +81,10 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   views: {
     values: ['base', 'store', 'words', 'lessons'],
     types: ['raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace', 'worker'],
-    // What makes a majority, what a scenario or lecture may hold, and how logs are written, is said in one place.
+    // Said in one place: what makes a majority, what a fact weighs, what a scenario may hold, how logs are written.
     files: [
       'raft/configuration.ts',
+      'simulation/notable.ts',
       'scenario/scenario.ts',
       'scenario/lecture.ts',
       'scenario/stops.ts',

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { judgeClients } from '../check/client-watch.ts'
 import { fresh } from '../scenario/fresh.ts'
+import { at } from '../simulation/test-kit.ts'
 import type { Frame, Reply } from './protocol.ts'
 import { Session } from './session.ts'
 import { Receiver, Sender } from './wire.ts'
@@ -48,6 +49,30 @@ describe('frames that cross to the page', () => {
     expect(before.sent.answer.flights.every((it) => typeof it === 'object')).toBe(true)
     expect(after.sent.answer.flights.every((it) => typeof it === 'number')).toBe(true)
     expect(after.got.answer.flights[0]).toBe(before.got.answer.flights[0])
+  })
+
+  test('keep what has not changed as the same object', () => {
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    const [before, after] = [1000, 2000].map(
+      (ms) => (receiver.unpack(structuredClone(sender.pack(frameAt(ms)))) as { answer: Frame }).answer,
+    )
+    expect(after?.servers[0]).not.toEqual(before?.servers[0])
+    expect(after?.servers[0]?.entries).toHaveLength(1)
+    expect(after?.servers[0]?.entries).toBe(before?.servers[0]?.entries)
+    expect(after?.settings).toBe(before?.settings)
+  })
+
+  test('arrive as they were while clients act, servers pause, and the cluster is replaced by another', () => {
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    const settings = { ...fresh.settings, clientRate: 50, snapshotAt: 5, diskLatency: micros(3000) }
+    const script = [at(400, { kind: 'Pause', server: 2 }), at(600, { kind: 'Resume', server: 2 })]
+    for (const servers of [5, 3, 7]) {
+      session.answer({ kind: 'load', scenario: { ...fresh, servers, settings, script }, epoch: servers })
+      for (let ms = 0; ms < 1600; ms += 53) {
+        const reply = frameAt(ms % 800)
+        expect(receiver.unpack(structuredClone(sender.pack(reply)))).toEqual(reply)
+      }
+    }
   })
 
   test('other replies cross untouched', () => {
