@@ -19,8 +19,8 @@ async function withhold(page: Page): Promise<() => void> {
 /** Everything that is seen of the page, with where it is, in whole pixels, and how it looks. */
 const looksOf = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
-    // What comes with the program: the canvases, the veil on one, and the grid of the logs, which is still empty.
-    const later = 'canvas, .timeline-canvas, .timeline-veil, .logs-grid, .logs-grid *'
+    // What comes with the program: the canvases and the grid of the logs, which is still empty.
+    const later = 'canvas, .timeline-canvas, .logs-grid, .logs-grid *'
     const parts = [...document.querySelectorAll(`#root *:not(${later})`)]
     return parts
       .filter((part) => part.checkVisibility())

@@ -82,7 +82,6 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
   const canvas = useRef<HTMLDivElement>(null)
   const term = useRef<HTMLDivElement>(null)
   const run = useRun()
-  const veil = useRef<HTMLDivElement>(null)
   const playhead = useRef<HTMLDivElement>(null)
   const tip = useRef<HTMLDivElement>(null)
 
@@ -91,7 +90,6 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
       plot: present(plot.current),
       canvas: present(canvas.current),
       term: present(term.current),
-      veil: present(veil.current),
       playhead: present(playhead.current),
       tip: present(tip.current),
       onServers,
@@ -111,7 +109,6 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
         <div className="timeline-canvas" ref={canvas} />
         <div className="timeline-term" ref={term} hidden />
       </div>
-      <div className="timeline-veil" ref={veil} />
       {children}
       <div
         className="timeline-playhead"

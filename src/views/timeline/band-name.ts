@@ -10,9 +10,14 @@ export const INSET = 7
 export const bandFont = (bandHeight: number, palette: Palette): string =>
   `650 ${bandHeight - 3.5}px ${palette['font-ui']}`
 
+/** Any name fits into so many heights of the band. */
+const AMPLE = 16
+
+const wholeName = (term: number): string => (term === 0 ? 'no term yet' : `term ${term}`)
+
 /** The name of a term as far as there is room. */
 export function nameThatFits(context: Pen, term: number, room: number): string {
-  const name = term === 0 ? 'no term yet' : `term ${term}`
+  const name = wholeName(term)
   if (context.measureText(name).width <= room) return name
   return term > 0 && context.measureText(`${term}`).width <= room ? `${term}` : ''
 }
@@ -56,8 +61,10 @@ export class TermName {
     const i = firstAt(reigns, view.start)
     const reign = reigns[i]
     if (reign === undefined || reign.at >= view.start) return null
-    this.measuring.font = bandFont(bandHeight, palette)
     const end = xIn(view, Math.min(reigns[i + 1]?.at ?? Infinity, known)) - 1.5
+    // To measure in each frame would cost more than the rest of the timeline.
+    if (end > AMPLE * bandHeight) return { text: wholeName(reign.term), term: reign.term }
+    this.measuring.font = bandFont(bandHeight, palette)
     const text = nameThatFits(this.measuring, reign.term, end - INSET - 5)
     return text === '' ? null : { text, term: reign.term }
   }

@@ -62,5 +62,5 @@ export function linesIn(messages: MessageIndex, layout: Layout, { start, perPixe
     const look = LOOKS.indexOf(lookOf(record))
     numbers.push(look, x(t1), y1, x(t2), y2, record.lost ? 1 : 0, candidateOf(record))
   })
-  return Float32Array.from(numbers)
+  return new Float32Array(numbers)
 }

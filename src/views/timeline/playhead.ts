@@ -1,58 +1,46 @@
 import type { Run } from '../../store/run/run.ts'
 import { camera } from './camera.ts'
-import type { Layout } from './layout.ts'
 
 /** How far beyond an edge the playhead cannot be seen. */
 const OUTSIDE = 14
-/** How often assistive technology is told the time while playing, in ms. */
-const TELL_EVERY = 500
+/** How often screen readers are told the time while time runs, in ms. */
+const EVERY_MS = 500
 
-/** The present on the timeline: the slider itself, and the veil over all that is yet to come. */
+/** Where a time is in the window, at a whole device pixel. Out of view it waits just beyond the edge. */
+export function playheadAt(now: number): number {
+  const x = Math.round(camera.xOf(now) * devicePixelRatio) / devicePixelRatio
+  return Math.max(-OUTSIDE, Math.min(camera.width + OUTSIDE, x))
+}
+
+/**
+ * The slider over the painted playhead, for the keyboard and for screen readers. During play it follows only if it can be
+ * seen or grasped: to move an element costs the page's thread as much as all the rest of a quiet frame.
+ */
 export class Playhead {
   private readonly run: Run
   private readonly slider: HTMLElement
-  private readonly veil: HTMLElement
+  private readonly contrast = matchMedia('(forced-colors: active)')
   private lastTold = 0
-  /** Where both stand: most of the time, that is where they stood in the last frame. */
-  private place = ''
-  /** What the veil was last shaped for. */
-  private veiled = ''
+  private x = Number.NaN
 
-  constructor(run: Run, slider: HTMLElement, veil: HTMLElement) {
+  constructor(run: Run, slider: HTMLElement) {
     this.run = run
     this.slider = slider
-    this.veil = veil
   }
 
-  put(now: number, layout: Layout): void {
-    this.shape(layout)
-    const x = Math.round(camera.xOf(now) * devicePixelRatio) / devicePixelRatio
-    // Out of view it waits just beyond the edge: an element that is hidden would lose the keyboard.
-    const shown = Math.max(-OUTSIDE, Math.min(camera.width + OUTSIDE, x))
-    const place = `${shown} ${camera.width}`
-    if (place === this.place) return
-    this.place = place
-    this.slider.style.transform = `translate3d(${shown}px, 0, 0)`
-    this.veil.style.transform = `translate3d(${Math.max(0, Math.min(camera.width, x))}px, 0, 0)`
+  follow(now: number, time: number, isHovered: boolean): void {
+    const { run, slider } = this
+    const { playing } = run.state.getState()
+    const isDue = !playing || time - this.lastTold >= EVERY_MS
+    if (isDue && tellTime(run, slider, now)) this.lastTold = time
+    const x = playheadAt(now)
+    if (x === this.x || (playing && !isHovered && !this.isSeen())) return
+    this.x = x
+    slider.style.transform = `translateX(${x}px)`
   }
 
-  /** Lanes and band are dimmed; the labels between them are not, as they are read across the playhead. */
-  private shape({ labelRows, bandTop, bandHeight, text }: Layout): void {
-    const [labels] = labelRows
-    const [lanes, end] = [labels === undefined ? bandTop : labels - text - 1, bandTop + bandHeight]
-    const shape = `${lanes} ${bandTop} ${end}`
-    if (shape === this.veiled) return
-    this.veiled = shape
-    const { style } = this.veil
-    style.height = `${end}px`
-    style.setProperty('--timeline-lanes', `${lanes}px`)
-    style.setProperty('--timeline-band', `${bandTop}px`)
-  }
-
-  /** Tells assistive technology the time. */
-  tell(now: number, time: number): void {
-    if (this.run.state.getState().playing && time - this.lastTold < TELL_EVERY) return
-    if (tellTime(this.run, this.slider, now)) this.lastTold = time
+  private isSeen(): boolean {
+    return this.contrast.matches || this.slider.matches(':focus-visible')
   }
 }
 

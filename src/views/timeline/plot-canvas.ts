@@ -17,6 +17,8 @@ const STRESS = { hovered: 2.4, selected: 3.4 } as const
 interface Shown extends Pick<Look, 'layout' | 'palette' | 'marks' | 'height'> {
   /** Where the lanes end. */
   readonly known: number
+  /** In CSS pixels from the left edge. */
+  readonly playhead: number
   readonly hovered: number
   readonly selected: number
 }
@@ -56,16 +58,16 @@ export class PlotCanvas {
     if (signsFrom < Infinity) this.laneTiles.touch(signsFrom, Infinity)
   }
 
-  show({ known, hovered, selected, ...dress }: Shown, time: number): void {
+  show({ known, playhead, hovered, selected, ...dress }: Shown, time: number): void {
     const { start, perPixel, width } = camera
     const isNew = this.wear({ ...dress, width, ratio: devicePixelRatio, perPixel })
     const drew = this.drawTiles(dress.layout, time)
     const end = Math.min(known, start + camera.span)
-    const shown = [start, end, hovered, selected]
+    const shown = [start, end, playhead, hovered, selected]
     if (!isNew && !drew && shown.every((value, i) => value === this.shown[i])) return
     this.shown = shown
     const stressed = [...this.stressed(hovered, STRESS.hovered), ...this.stressed(selected, STRESS.selected)]
-    this.painting.take({ kind: 'show', start, known: end, stressed })
+    this.painting.take({ kind: 'show', start, known: end, playhead, stressed })
   }
 
   private wear(look: Look): boolean {

@@ -12,7 +12,7 @@ import type { Mark } from './mark.ts'
 import { markAt, marksOf } from './marks.ts'
 import { onThemeChange, type Palette, readPalette } from './palette.ts'
 import { messageAt } from './pick.ts'
-import { Playhead } from './playhead.ts'
+import { Playhead, playheadAt } from './playhead.ts'
 import { PlotCanvas } from './plot-canvas.ts'
 import type { Sign } from './signs.ts'
 import { placeTip, signAt, tipText } from './tip.ts'
@@ -24,8 +24,6 @@ export interface Parts {
   readonly canvas: HTMLElement
   /** The name of the term at the left edge. */
   readonly term: HTMLElement
-  /** Dims what is yet to come. */
-  readonly veil: HTMLElement
   readonly playhead: HTMLElement
   /** Tells what is under the pointer. */
   readonly tip: HTMLElement
@@ -64,7 +62,7 @@ export class Scene {
     this.parts = parts
     this.run = run
     this.canvas = new PlotCanvas(run, parts.canvas)
-    this.playhead = new Playhead(run, parts.playhead, parts.veil)
+    this.playhead = new Playhead(run, parts.playhead)
     this.term = new TermName(parts.term, this.measuring)
     const observer = new ResizeObserver(() => this.measure())
     observer.observe(parts.plot)
@@ -160,9 +158,8 @@ export class Scene {
     this.layout = layoutOf(this.height, servers, page.getState().presenting)
     this.findMarks()
     this.point(frame)
-    this.show(Math.max(this.run.records.knownTo, now), time)
-    this.playhead.put(now, this.layout)
-    this.playhead.tell(now, time)
+    this.show(now, time)
+    this.playhead.follow(now, time, this.pointer !== null)
     this.placeTip()
   }
 
@@ -199,10 +196,11 @@ export class Scene {
     this.markedFrom = from
   }
 
-  private show(known: number, time: number): void {
+  private show(now: number, time: number): void {
+    const known = Math.max(this.run.records.knownTo, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
     const { start, perPixel, width } = camera
-    canvas.show({ layout, palette, marks, height, known, hovered, selected }, time)
+    canvas.show({ layout, palette, marks, height, known, playhead: playheadAt(now), hovered, selected }, time)
     this.term.write(canvas.conditions.reigns, layout, palette, { start, perPixel, width }, known)
   }
 

@@ -35,7 +35,7 @@ test('however far the window goes, the timeline draws on the same few tiles', ()
   const painting = new TimelinePainting({ getContext: () => null } as never)
   painting.take({ kind: 'look', look })
   const goTo = (place: number) => {
-    painting.take({ kind: 'show', start: place * TILE_WIDTH * 100, known: 0, stressed: [] })
+    painting.take({ kind: 'show', start: place * TILE_WIDTH * 100, known: 0, playhead: 0, stressed: [] })
     for (const one of [place, place + 1, place + 2])
       painting.take({ kind: 'messages', place: one, lines: new Float32Array() })
   }

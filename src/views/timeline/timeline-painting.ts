@@ -5,6 +5,7 @@ import { drawAxis } from './draw-axis.ts'
 import { drawBand, drawGuides, drawLanes } from './draw-lanes.ts'
 import { drawMarks } from './draw-marks.ts'
 import { drawMessages, drawStress } from './draw-messages.ts'
+import { drawPlayhead } from './draw-playhead.ts'
 import { drawSigns } from './draw-signs.ts'
 import type { Layout } from './layout.ts'
 import type { Mark } from './mark.ts'
@@ -40,6 +41,8 @@ export type TimelineOrder =
       readonly kind: 'show'
       readonly start: number
       readonly known: number
+      /** In CSS pixels from the left edge. */
+      readonly playhead: number
       readonly stressed: readonly Stressed[]
     }
 
@@ -58,7 +61,13 @@ export class TimelinePainting implements Painting<TimelineOrder> {
   /** Tiles out of sight, to be drawn anew: the memory of one that is let go of stays taken for seconds. */
   private spare: Tile[] = []
   private look: Look | null = null
-  private shown: TimelineOrder & { kind: 'show' } = { kind: 'show', start: 0, known: 0, stressed: [] }
+  private shown: TimelineOrder & { kind: 'show' } = {
+    kind: 'show',
+    start: 0,
+    known: 0,
+    playhead: 0,
+    stressed: [],
+  }
 
   constructor(surface: Surface) {
     this.surface = surface
@@ -161,6 +170,8 @@ export class TimelinePainting implements Painting<TimelineOrder> {
     pen.clip()
     this.copy(pen, 'lanes', look)
     pen.restore()
+    pen.setTransform(ratio, 0, 0, ratio, 0, 0)
+    drawPlayhead(pen, shown.playhead, width, look.layout, palette)
   }
 
   /** One part of all tiles in view, at whole device pixels, so that lines stay as sharp as drawn. */
