@@ -1,3 +1,5 @@
+import { memo } from 'react'
+import { placedAt } from './places.ts'
 import { SPARE } from './sizes.ts'
 
 interface Props {
@@ -8,7 +10,7 @@ interface Props {
 }
 
 /** The numbers over the columns, and a faint guide below each. */
-export function Indexes({ first, columns, column, last }: Props) {
+export const Indexes = memo(function Indexes({ first, columns, column, last }: Props) {
   const from = Math.max(1, first - SPARE)
   const to = Math.min(last, first + columns + SPARE)
   return (
@@ -19,11 +21,11 @@ export function Indexes({ first, columns, column, last }: Props) {
           className="logs-index"
           scope="col"
           aria-colindex={index}
-          style={{ left: (index - 1) * column, width: column }}
+          style={placedAt((index - 1) * column)}
         >
           {index}
         </th>
       ))}
     </tr>
   )
-}
+})

@@ -1,8 +1,8 @@
-import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react'
+import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { logIndex } from '../../base/ids.ts'
-import type { Frame } from '../../worker/protocol.ts'
 import { Button } from '../kit/Button.tsx'
 import { litEntries, useSpotlight } from '../kit/spotlight.ts'
+import { useDrawnServers } from '../kit/use-drawn-servers.ts'
 import { useBrisk, useRun, useRunState } from '../run-context.ts'
 import { standingOf } from '../stage/members.ts'
 import { Indexes } from './Indexes.tsx'
@@ -26,10 +26,10 @@ interface Props {
 
 /** The log matrix: a row per server, a column per index, as in Figure 7 of the paper. */
 export function Logs({ large = false, plain = false }: Props) {
-  const frame = useBrisk((state) => state.frame)
+  const isWaiting = useBrisk(({ frame }) => frame === null)
   return (
     <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
-      {frame === null ? <Waiting /> : <Matrix frame={frame} large={large} plain={plain} />}
+      {isWaiting ? <Waiting /> : <Matrix large={large} plain={plain} />}
     </section>
   )
 }
@@ -76,14 +76,14 @@ function Key({ isPipelined }: { isPipelined: boolean }) {
 const asGrid = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
-function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: boolean }) {
+function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
-  const { servers } = frame
+  const servers = useBrisk(useDrawnServers())
+  const isPipelined = useBrisk(({ frame }) => frame !== null && frame.settings.pipeline > 0)
+  const hasEnded = useBrisk(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLTableElement>(null)
   const width = useWidthAround(view)
-  const [left, setLeft] = useState(0)
-  const [isAtHead, setAtHead] = useState(true)
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
   const isLow = useIsLow()
   const isWritten = useRunState(({ scenario }) => scenario.initial !== null)
@@ -97,14 +97,12 @@ function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: 
   const visible = columnsIn(width, sizes)
   const columns = columnsOf(longest, width, sizes)
   const total = sizes.names + columns * sizes.column
-  const firstShown = Math.floor(left / sizes.column) + 1
+  const scroll = useScroll(view, track, sizes.column, Math.max(0, total - width))
+  const { isAtHead } = scroll
+  const firstShown = Math.floor(scroll.left / sizes.column) + 1
   const leader = leaderOf(servers)
   const knowing = plain ? null : leader
   const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
-  const scroll = useScroll(view, track, sizes.column, Math.max(0, total - width), (at, head) => {
-    setLeft(Math.floor(at / sizes.column) * sizes.column)
-    setAtHead(head)
-  })
 
   useEffect(() => {
     const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - SPARE))
@@ -114,19 +112,17 @@ function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: 
   const reveal = ({ index }: Place) => {
     const start = (index - 1) * sizes.column
     const end = start + sizes.column - (width - sizes.names)
-    const at = scroll.current?.left ?? 0
-    if (start < at || end > at) scroll.current?.to(start < at ? start : end)
+    const at = scroll.left
+    if (start < at || end > at) scroll.to(start < at ? start : end)
   }
   const spotlight = useSpotlight()
-  const { active, isActiveHere, onKey } = useKeys(frame, firstShown, reveal)
+  const { active, isActiveHere, onKey } = useKeys(servers, firstShown, reveal)
   return (
     <>
       <Heading>
-        {isAtHead && knowing !== null && knowing.peers.length > 0 && (
-          <Key isPipelined={frame.settings.pipeline > 0} />
-        )}
+        {isAtHead && knowing !== null && knowing.peers.length > 0 && <Key isPipelined={isPipelined} />}
         {!isAtHead && (
-          <Button small className="logs-follow" onClick={() => scroll.current?.to(columns * sizes.column)}>
+          <Button small className="logs-follow" onClick={() => scroll.to(columns * sizes.column)}>
             Follow the head
           </Button>
         )}
@@ -162,7 +158,7 @@ function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: 
             onKeyDown={onKey}
             onClick={(event) => {
               const place = placeOf(event)
-              if (place !== null) show(run, frame, place)
+              if (place !== null) show(run, servers, place)
             }}
           >
             <thead>
@@ -174,11 +170,11 @@ function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: 
                   key={server.id}
                   server={server}
                   peer={peerOf(knowing, server.id)}
-                  isPipelined={frame.settings.pipeline > 0}
+                  isPipelined={isPipelined}
                   column={sizes.column}
                   pitch={sizes.pitch}
                   isLow={isOneLine(sizes)}
-                  left={left}
+                  left={(firstShown - 1) * sizes.column}
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
                   lit={litEntries(spotlight, server.id)}
@@ -189,7 +185,7 @@ function Matrix({ frame, large, plain }: { frame: Frame; large: boolean; plain: 
         </div>
         {longest === 0 && (
           <p className="logs-empty">
-            {frame.end !== null
+            {hasEnded
               ? 'No entries were made.'
               : run.isRecorded
                 ? 'No entries yet.'

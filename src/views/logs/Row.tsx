@@ -5,7 +5,7 @@ import { commandText } from '../../words/commands.ts'
 import type { PeerFrame, ServerFrame } from '../../worker/protocol.ts'
 import { serverName, termColor } from '../kit/format.ts'
 import { cellText } from '../stage/members.ts'
-import { cellId } from './places.ts'
+import { cellId, placedAt } from './places.ts'
 import { SnapshotCells } from './SnapshotCells.tsx'
 import './cells.css'
 import './later.css'
@@ -79,7 +79,7 @@ export const Row = memo(function Row(props: RowProps) {
   )
 }, isSame)
 
-/** Each frame brings new objects: what is drawn of them decides. */
+/** Most of what changes in a server is not drawn here. */
 function isSame(a: RowProps, b: RowProps): boolean {
   return (
     a.column === b.column &&
@@ -100,12 +100,13 @@ function isSame(a: RowProps, b: RowProps): boolean {
     a.peer?.mode === b.peer?.mode &&
     a.isPipelined === b.isPipelined &&
     a.peer?.matchIndex === b.peer?.matchIndex &&
-    hasSame(a.server.entries, b.server.entries)
+    endsWith(a.server.entries, b.server.entries)
   )
 }
 
-const hasSame = (a: readonly Entry[], b: readonly Entry[]): boolean =>
-  a.length === b.length && a.every((entry, i) => isSameEntry(entry, b[i]))
+/** Cells that have left the view may stay until their row changes. Else each new entry would change all rows at once. */
+const endsWith = (drawn: readonly Entry[], wanted: readonly Entry[]): boolean =>
+  drawn === wanted || wanted.every((entry, i) => isSameEntry(entry, drawn.at(i - wanted.length)))
 
 const isSameEntry = (a: Entry, b: Entry | undefined): boolean =>
   a.index === b?.index && a.term === b.term && commandText(a.command) === commandText(b.command)
@@ -184,7 +185,7 @@ const Cell = memo(function Cell(props: CellProps) {
       data-index={index}
       style={
         {
-          left: (index - 1) * column,
+          ...placedAt((index - 1) * column),
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
           '--logs-letters': shown.length,
@@ -204,5 +205,5 @@ const Mark = memo(function Mark({
   kind: 'commit' | 'next' | 'next probe' | 'match'
   x: number
 }) {
-  return <td className={`logs-mark ${kind}`} style={{ left: x }} aria-hidden="true" />
+  return <td className={`logs-mark ${kind}`} style={placedAt(x)} aria-hidden="true" />
 })

@@ -1,10 +1,10 @@
-import type { MouseEvent } from 'react'
+import type { CSSProperties, MouseEvent } from 'react'
 import { logIndex, serverId } from '../../base/ids.ts'
 import { chooseEntry, isAsking } from '../../store/asking/ask.ts'
 import { pointAt } from '../../store/editing/stops.ts'
 import { goToOrigin } from '../../store/playback/navigate.ts'
 import type { Run } from '../../store/run/run.ts'
-import type { Frame, ServerFrame } from '../../worker/protocol.ts'
+import type { ServerFrame } from '../../worker/protocol.ts'
 
 /** One server's entry at one index. */
 export interface Place {
@@ -15,6 +15,9 @@ export interface Place {
 /** The cell's element, so that the grid can point at it. */
 export const cellId = (server: number, index: number): string => `log-${server}-${index}`
 
+/** The style of something that stands so many CSS pixels from the beginning of its row. */
+export const placedAt = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
+
 /** The entry whose cell was clicked; `null` beside the cells. */
 export function placeOf(event: MouseEvent): Place | null {
   const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
@@ -23,7 +26,7 @@ export function placeOf(event: MouseEvent): Place | null {
 }
 
 /** Goes to the moment at which a server got an entry; or has the open stop point at it, or asks about it. */
-export function show(run: Run, { servers }: Frame, { server, index }: Place): void {
+export function show(run: Run, servers: readonly ServerFrame[], { server, index }: Place): void {
   if (run.state.getState().tool === 'point')
     return pointAt(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((one) => one.index === index)

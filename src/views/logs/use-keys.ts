@@ -1,16 +1,15 @@
 import { type KeyboardEvent, useState } from 'react'
-import type { Frame } from '../../worker/protocol.ts'
+import type { ServerFrame } from '../../worker/protocol.ts'
 import { useRun } from '../run-context.ts'
 import { type Place, placeAfter, show } from './places.ts'
 
 /** The entry that the arrow keys have come to. Before they are used they begin at the first index shown. */
-export function useKeys(frame: Frame, firstShown: number, reveal: (place: Place) => void) {
+export function useKeys(servers: readonly ServerFrame[], firstShown: number, reveal: (place: Place) => void) {
   const run = useRun()
-  const { servers } = frame
   const [active, setActive] = useState<Place | null>(null)
   const onKey = (event: KeyboardEvent) => {
     if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return
-    if (event.key === 'Enter' && active !== null) show(run, frame, active)
+    if (event.key === 'Enter' && active !== null) show(run, servers, active)
     else {
       const from = active ?? { server: 1, index: firstShown }
       const place = placeAfter(event.key, from, active === null, servers)

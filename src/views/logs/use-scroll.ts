@@ -1,32 +1,42 @@
-import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { useRun } from '../run-context.ts'
-import { Scroll } from './scroll.ts'
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { type Scroll, ScrollGestures } from './scroll.ts'
 import { lowScreen } from './sizes.ts'
 
-/** Moves `track` within `view`; `onMove` is told how far, and whether the head of the log is in view. */
+/** How far the view may be from the head, in columns, to glide there rather than jump. */
+const GLIDE_COLUMNS = 3
+
+/** Moves `track` within `view`. The browser does the gliding (Logs.css), without work for the page's thread. */
 export function useScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
   column: number,
   furthest: number,
-  onMove: (left: number, isAtHead: boolean) => void,
-): RefObject<Scroll | null> {
-  const run = useRun()
-  const scroll = useRef<Scroll | null>(null)
-  const latest = useRef(onMove)
-  useEffect(() => {
-    latest.current = onMove
-    if (scroll.current !== null) Object.assign(scroll.current, { column, furthest })
+): Scroll {
+  const [chosen, choose] = useState<number | 'head'>('head')
+  const isAtHead = chosen === 'head'
+  const left = isAtHead ? furthest : Math.min(chosen, furthest)
+  const to = (wanted: number) => {
+    const within = Math.max(0, Math.min(furthest, wanted))
+    // The next turn of the wheel may come before this one is rendered.
+    latest.current = { ...latest.current, left: within }
+    choose(within >= furthest - 2 ? 'head' : within)
+  }
+  const scroll: Scroll = { left, furthest, isAtHead, to }
+  const latest = useRef(scroll)
+  useLayoutEffect(() => {
+    if (track.current === null) return
+    const way = Math.abs(left - latest.current.left)
+    const { style } = track.current
+    style.transitionProperty = isAtHead && way > 0 && way <= GLIDE_COLUMNS * column ? 'transform' : 'none'
+    style.transform = `translateX(${-Math.round(left * devicePixelRatio) / devicePixelRatio}px)`
+  }, [track, left, isAtHead, column])
+  useLayoutEffect(() => {
+    latest.current = scroll
   })
   useEffect(() => {
-    if (view.current === null || track.current === null) return
-    const made = new Scroll(view.current, track.current, (left, isAtHead) => latest.current(left, isAtHead))
-    scroll.current = made
-    const stops = [made.listen(), run.player.onTick(() => made.tick())]
-    return () => {
-      for (const stop of stops) stop()
-    }
-  }, [view, track, run.player.onTick])
+    if (view.current === null) return
+    return new ScrollGestures(view.current, () => latest.current).listen()
+  }, [view])
   return scroll
 }
 

@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import type { Run } from '../../store/run/run.ts'
 import type { ClientFrame } from '../../worker/protocol.ts'
 import { isStale } from '../clients/is-stale.ts'
@@ -6,11 +7,11 @@ import { useRun, useRunState } from '../run-context.ts'
 import type { Layout } from './geometry.ts'
 
 /** The clients that have sent something, each a small terminal at the stage's edge. */
-export function Clients({ layout }: { layout: Layout }) {
+export const Clients = memo(function Clients({ layout }: { layout: Layout }) {
   const run = useRun()
   const clients = useRunState(({ frame }) => clientWords(run, frame?.clients ?? []))
   return <ClientMarks layout={layout} clients={clients} />
-}
+})
 
 /** `clients` tells of each what `clientWords` has made of it. */
 export function ClientMarks({ layout, clients }: { layout: Layout; clients: string }) {

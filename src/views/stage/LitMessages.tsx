@@ -7,9 +7,9 @@ import { type Layout, pointOnWay } from './geometry.ts'
 /** Rings around the messages that the words on the page speak of. Time stands still then, and so do the messages. */
 export function LitMessages({ layout, targets }: { layout: Layout; targets: readonly Target[] }) {
   const run = useRun()
-  const frame = useRunState((state) => state.frame)
   const names = targets.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
-  if (frame === null || names.length === 0) return null
+  const frame = useRunState((state) => (names.length === 0 ? null : state.frame))
+  if (frame === null) return null
   const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches
   return frame.flights
     .filter((flight) => names.some((name) => isSame(name, flight.name)))

@@ -3,6 +3,7 @@ import { asksForServer, choose, isServerQuestion } from '../../store/playback/qu
 import { isAtStop, tourOf } from '../../store/playback/tour.ts'
 import type { Run } from '../../store/run/run.ts'
 import { litServers, useSpotlight } from '../kit/spotlight.ts'
+import { useDrawnServers } from '../kit/use-drawn-servers.ts'
 import { useTour } from '../lesson/use-tour.ts'
 import { useRun, useRunState } from '../run-context.ts'
 import { Clients } from './Clients.tsx'
@@ -25,21 +26,21 @@ interface Props {
 /** The servers of the run in view, and all that stands still around them. */
 export function Picture({ layout, words, isLesson, beside }: Props) {
   const run = useRun()
-  const frame = useRunState((state) => state.frame)
+  const servers = useRunState(useDrawnServers())
+  const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
   const groups = useRunState((state) => state.groups)
   const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
   const spokenOf = useSpotlight()
   // Two runs have no such words.
   const spotlight = beside === null ? spokenOf : NOTHING
-  const servers = frame?.servers ?? []
   const speaker = spokesman(servers)
   return (
     <Cluster
       layout={layout}
       words={words}
       servers={servers}
-      cuts={frame?.cuts ?? []}
+      cuts={cuts ?? []}
       selection={selection}
       groups={groups}
       chosen={chosen}
@@ -53,9 +54,7 @@ export function Picture({ layout, words, isLesson, beside }: Props) {
       {speaker?.office?.transfer != null && (
         <Transfer leader={speaker} transfer={speaker.office.transfer} layout={layout} />
       )}
-      {frame?.clients.some(({ open, done }) => open.length + done.length > 0) === true && (
-        <Clients layout={layout} />
-      )}
+      <Clients layout={layout} />
     </Cluster>
   )
 }

@@ -116,7 +116,7 @@ function isSame(a: Props, b: Props): boolean {
     a.group === b.group &&
     a.tail === b.tail &&
     a.words === b.words &&
-    signature(a.server) === signature(b.server)
+    (a.server === b.server || signature(a.server) === signature(b.server))
   )
 }
 
