@@ -160,6 +160,9 @@ function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
 
 function Foretold({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
+  // It would be over before anybody has read it.
+  const isTooFast = useCalm(({ playing, slowdown }) => playing && slowdown < SLOW)
+  if (isTooFast) return <li className="story-more story-hint">Pause or slow down to see what comes next.</li>
   // The rows stay and get other words: that costs less than new rows, ten times a second.
   return frame.upcoming.slice(0, FORETOLD).map((next, place) => {
     const ahead = aheadOf(next, script)

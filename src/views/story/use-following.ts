@@ -81,7 +81,7 @@ export function useFollowing(
   }, [scroller, away])
   const below = roomBelow(height)
   /** How many lines fill the view, of the past and of what follows. */
-  const inView = { past: Math.ceil((height - below) / LINE) + 1, ahead: Math.ceil(below / LINE) }
+  const inView = { past: Math.ceil((height - below) / LINE), ahead: Math.ceil(below / LINE) }
   return { away, setAway, onScroll, inView }
 }
 
