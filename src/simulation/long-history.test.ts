@@ -148,16 +148,19 @@ describe('a long history', () => {
     expect(events).toBe(0)
   })
 
-  test.each([100, 1500])('gets its end on record in turns of %i events, however few keyframes fit', (turn) => {
-    const history = new History(setup, judge, { ...BUDGET, keyframes: 40_000 })
-    history.seek(EVENTS)
-    const executed = vi.spyOn(history.world, 'advance')
-    const isLate = () => executed.mock.calls.length % turn === 0
-    // Between two turns the moment is shown again.
-    for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
-    expect(history.hasOnRecord(EVENTS)).toBe(true)
-    expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
-  })
+  test.each([100, 1500])(
+    'gets its end on record in turns of %i events, however few keyframes fit',
+    (turn) => {
+      const history = new History(setup, judge, { ...BUDGET, keyframes: 40_000 })
+      history.seek(EVENTS)
+      const executed = vi.spyOn(history.world, 'advance')
+      const isLate = () => executed.mock.calls.length % turn === 0
+      // Between two turns the moment is shown again.
+      for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
+      expect(history.hasOnRecord(EVENTS)).toBe(true)
+      expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
+    },
+  )
 
   test('is gone through in steps, however far it is', () => {
     const history = new History(setup, judge, BUDGET)

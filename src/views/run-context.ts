@@ -16,7 +16,7 @@ export function useRun(): Run {
 type Select<T> = (state: RunState) => T
 
 export function useRunState<T>(selector: Select<T>): T {
-  return useStore(useRun().state, selector)
+  return useStore(pacedOf(useRun()).prompt, selector)
 }
 
 /** As `useRunState`, for what is read rather than watched: new frames come at most ten times a second. */

@@ -46,8 +46,29 @@ test('when more happens than anybody reads, frames come less often, but the cloc
   stop()
   run.records.facts.length = 0
   const gaps = times.slice(3).map((time, i) => time - (times[i + 2] ?? 0))
-  expect(Math.min(...gaps)).toBeGreaterThan(200)
-  expect(Math.max(...gaps)).toBeLessThan(350)
+  expect(Math.min(...gaps)).toBeGreaterThan(400)
+  expect(Math.max(...gaps)).toBeLessThan(550)
+})
+
+test.each([
+  { flightCount: 100, playing: true, least: 60, most: 60 },
+  { flightCount: 200, playing: false, least: 60, most: 60 },
+  { flightCount: 200, playing: true, least: 7, most: 12 },
+])('of 60 frames with $flightCount messages, playing: $playing, servers follow $most at most', (it) => {
+  const { flightCount, playing, least, most } = it
+  const { prompt } = pacedOf(run)
+  run.state.setState({ playing })
+  let changes = 0
+  const stop = prompt.subscribe(() => changes++)
+  for (let i = 1; i <= 60; i++) {
+    run.state.setState({ frame: { ...frameOf(i), flightCount } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(least)
+  expect(changes).toBeLessThanOrEqual(most)
+  run.state.setState({ playing: false })
+  expect(prompt.getState().frame?.events).toBe(60)
 })
 
 test('on the way to a far moment few frames are followed, and its end at once', () => {

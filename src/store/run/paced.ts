@@ -5,18 +5,23 @@ import type { RunState } from './state.ts'
 /** How far apart frames come to the panels of words while time runs: people do not read faster. */
 const CALM_MS = 100
 /** As far apart they come when there is more to tell than anybody reads: not so far that the clock runs away from them. */
-const CROWDED_MS = 300
+const CROWDED_MS = 500
 /** How far apart they come on the way to a far moment. Each replaces all cells and lines, and the browser frees them late. */
 const ON_WAY_MS = 2000
 /** How far apart they come to what is looked at beside the stage. */
 const BRISK_MS = 50
 /** So many new facts in a second of real time are more than anybody reads. */
 const CROWDED = 8
-/** Two parts of the page do not follow within the same frame of the screen. */
-const APART_MS = 17
+/** Among more messages than this, the eye cannot tell which one has changed a server. */
+const SWARM = 100
+/** Two frames of the screen: one part of the page is rendered and then painted before the next follows. */
+const APART_MS = 34
 
 /** When a frame was last followed, by whichever part of the page. */
 let lastTurnAt = -APART_MS
+
+/** Whether a part of the page has just followed, and is yet to be painted. What can wait a frame does so. */
+export const isFrameTaken = (): boolean => performance.now() - lastTurnAt < APART_MS / 2
 
 /** A run's state, but with new frames only now and then; everything else comes at once. */
 class Follower {
@@ -36,7 +41,8 @@ class Follower {
     this.every = every
     this.onTurn = onTurn
     state.subscribe((now, before) => {
-      if (differsOnlyInFrame(now, before) && (isOnWay(now) || !isOnWay(before))) this.waiting ??= this.await()
+      const hasArrived = isOnWay(before) && !isOnWay(now)
+      if (every() > 0 && !hasArrived && differsOnlyInFrame(now, before)) this.waiting ??= this.await()
       else this.follow()
     })
   }
@@ -45,7 +51,8 @@ class Follower {
     const now = performance.now()
     const apart = this.state.getState().playing ? lastTurnAt + APART_MS : 0
     const wait = Math.max(this.lastAt + this.every(), apart) - now
-    if (wait > 0) return setTimeout(this.takeTurn, wait)
+    // A timer drops fractions: it would come too early, again and again.
+    if (wait > 0) return setTimeout(this.takeTurn, Math.ceil(wait))
     this.turn(now)
     return null
   }
@@ -85,6 +92,8 @@ function differsOnlyInFrame(a: RunState, b: RunState): boolean {
 
 /** A run's state, at the pace that each part of the page needs. */
 class Paced {
+  /** Every frame, unless a swarm of messages is in motion. Messages and timers are always painted from every frame. */
+  readonly prompt: Follower['store']
   /** New frames at most ten times a second, or less often where much happens. */
   readonly calm: Follower['store']
   readonly brisk: Follower['store']
@@ -96,6 +105,8 @@ class Paced {
     this.run = run
     const isPlaying = () => run.state.getState().playing
     const isFar = () => isOnWay(run.state.getState())
+    const isSwarm = () => (run.state.getState().frame?.flightCount ?? 0) > SWARM
+    this.prompt = new Follower(run.state, () => (isPlaying() && isSwarm() ? CALM_MS : 0)).store
     const readers = new Follower(
       run.state,
       () => (isFar() ? ON_WAY_MS : this.isCrowded() ? CROWDED_MS : CALM_MS),
@@ -104,6 +115,7 @@ class Paced {
     this.calm = readers.store
     this.brisk = new Follower(run.state, () => {
       if (isFar()) return ON_WAY_MS
+      if (this.isCrowded()) return CALM_MS
       return isPlaying() ? BRISK_MS : 0
     }).store
   }

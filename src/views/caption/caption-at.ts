@@ -1,6 +1,6 @@
 import type { FactRecord } from '../../simulation/columns.ts'
+import { weightOf } from '../../simulation/notable.ts'
 import type { Mirror } from '../../store/run/records.ts'
-import { tell } from '../../words/tell.ts'
 import { weightiest } from '../../words/weightiest.ts'
 
 /**
@@ -24,4 +24,4 @@ export function captionAt(
 }
 
 const isBeat = (record: FactRecord | undefined): boolean =>
-  record !== undefined && tell(record.fact).weight === 'beat'
+  record !== undefined && weightOf(record.fact) === 'beat'

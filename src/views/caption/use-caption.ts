@@ -31,7 +31,7 @@ export const captionOf = perRun((run) => {
     if (record === before) return
     const left = toldAt + STANDS_MS - performance.now()
     if (goesOn && left > 0 && before !== null && record !== null && !interrupts(record.fact, before.fact)) {
-      timer = setTimeout(follow, left)
+      timer = setTimeout(follow, Math.ceil(left))
       return
     }
     toldAt = performance.now()

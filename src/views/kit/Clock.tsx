@@ -1,9 +1,10 @@
 import { useEffect, useRef } from 'react'
+import { isFrameTaken } from '../../store/run/paced.ts'
 import type { Run } from '../../store/run/run.ts'
 import { msText } from './format.ts'
 
 /** How far apart the digits change while time runs: each change has a part of the page laid out and painted anew. */
-const READ_MS = 50
+const READ_MS = 100
 
 /** The time on display, written by the player's loop. */
 export function Clock({ run }: { run: Run }) {
@@ -13,7 +14,8 @@ export function Clock({ run }: { run: Run }) {
     return run.player.onTick((now) => {
       const digits = time.current?.firstChild
       const drawn = performance.now()
-      if (!(digits instanceof Text) || (run.state.getState().playing && drawn < last + READ_MS)) return
+      const due = last + (isFrameTaken() ? 2 : 1) * READ_MS
+      if (!(digits instanceof Text) || (run.state.getState().playing && drawn < due)) return
       const text = msText(now)
       if (digits.data === text) return
       digits.data = text
