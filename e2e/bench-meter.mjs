@@ -18,6 +18,8 @@ export function startMeter() {
     usable: null,
     /** When the first answer of the simulation was on the screen: no step or crash shows sooner. @type {number | null} */
     running: null,
+    /** When the last part of the page, the timeline, was at work too. @type {number | null} */
+    whole: null,
     /** @type {number | null} */
     led: null,
     /** The simulated time on the screen, as of the latest answer. */
@@ -110,6 +112,14 @@ export function startMeter() {
     if (meter.running === null && isUsable && meter.time >= 0)
       onceOnScreen(() => {
         meter.running ??= performance.now()
+      })
+    if (
+      meter.whole === null &&
+      meter.time >= 0 &&
+      document.querySelector('.timeline canvas')?.checkVisibility()
+    )
+      onceOnScreen(() => {
+        meter.whole ??= performance.now()
       })
     if (meter.led === null && document.querySelector('.stage-picture .server.leads') !== null)
       onceOnScreen(() => {

@@ -40,10 +40,11 @@ async function visit(browser, url, rate) {
   await tab.send('Page.navigate', { url })
   await sleep(STARTED_MS * Math.sqrt(rate))
   // A page without a worker runs as soon as it is drawn.
-  await tab.until('meter.drawn && meter.usable && (meter.running || !meter.hasWorker)')
-  const { drawn, usable, running } = await tab.evaluate('meter')
+  await tab.until('meter.drawn && meter.usable && ((meter.running && meter.whole) || !meter.hasWorker)')
+  const { drawn, usable, running, whole } = await tab.evaluate('meter')
   await tab.close()
-  return { drawn, usable: Math.max(drawn, usable), running: Math.max(drawn, usable, running ?? 0) }
+  const atLeast = (/** @type {number | null} */ time) => Math.max(drawn, usable, time ?? 0)
+  return { drawn, usable: atLeast(usable), running: atLeast(running), whole: atLeast(whole) }
 }
 
 console.log(JSON.stringify(await measure(JSON.parse(process.argv[2] ?? '{}'))))

@@ -8,12 +8,11 @@ import { useKeys } from '../views/keyboard/use-keys.ts'
 import { useFocus } from '../views/kit/focus.ts'
 import { useTour } from '../views/lesson/use-tour.ts'
 import { NowBar } from '../views/now/NowBar.tsx'
-import { Aside } from '../views/panels/Aside.tsx'
 import { useRunState } from '../views/run-context.ts'
 import { Stage } from '../views/stage/Stage.tsx'
-import { Timeline } from '../views/timeline/Timeline.tsx'
 import { Transport } from '../views/transport/Transport.tsx'
 import { useWhatIf } from '../views/what-if/use-what-if.tsx'
+import { Detail } from './Detail.tsx'
 import { useDocumentTitle } from './screen.ts'
 import './app.css'
 import './forced-colors.css'
@@ -61,7 +60,7 @@ function Desk() {
             </Part>
           )}
         </div>
-        <Aside />
+        <Detail place="app-side" />
       </main>
       {hasStory ? (
         <Part fallback={<NowBar />}>
@@ -81,9 +80,7 @@ function Desk() {
             <LikelyCurve presenting={false} />
           </Part>
         )}
-        <Area name="The timeline">
-          <Timeline />
-        </Area>
+        <Detail place="timeline" />
       </footer>
       <Dialogs />
     </div>

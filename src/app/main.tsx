@@ -8,23 +8,46 @@ import { firstFrame } from '../store/run/first-frame.ts'
 import { Run } from '../store/run/run.ts'
 import { background } from '../store/searching/background.ts'
 import { paintElsewhere } from '../views/painter/painter.ts'
+import { loadDetails } from './Detail.tsx'
 import { workOffline } from './offline.ts'
 import { Whole } from './Whole.tsx'
 import { board, engine, futures, painter, searcher, trace } from './workers.ts'
 import './tokens.css'
 
-/** Opens the page. `first` is a worker that has been started before it was known what to open. */
-export function open(first: Port): void {
+/**
+ * Opens the page. `first` is a worker that has been started before it was known what to open. Resolves when its first
+ * answer is on the screen.
+ */
+export async function open(first: Port): Promise<void> {
   const root = document.getElementById('root')
   if (root === null) return
   provideWorkers()
   const run = new Run()
   tellFaults(run)
   run.player.start()
-  const begun = begin(run).catch(report)
+  const isShown = firstAnswerShown(run)
+  const begun = begin(run, isShown).catch(report)
   const workers = [answeringAfter(show(run, root), first)]
   workOffline()
   void begun.then(() => run.start(() => workers.pop() ?? engine()))
+  await isShown
+  // If they do not come, their places say so.
+  loadDetails().catch(() => undefined)
+}
+
+/** So many frames of the screen are waited for a simulation that is late. */
+const PATIENCE = 8
+
+function firstAnswerShown(run: Run): Promise<void> {
+  let frames = 0
+  return new Promise((resolve) => {
+    run.player.onTick(() => {
+      if (run.state.getState().status.kind === 'starting' && ++frames < PATIENCE) return undefined
+      // After this frame is painted.
+      setTimeout(resolve)
+      return 'done'
+    })
+  })
 }
 
 /** Shows what the address names in a frame of another page. */

@@ -74,6 +74,7 @@ export interface Start {
   readonly drawn: number
   readonly usable: number
   readonly running: number
+  readonly whole: number
 }
 
 export type StrainOrder = Pick<Order, 'dist' | 'scenes'>

@@ -6,10 +6,11 @@ import { median } from './statistics.ts'
 
 const VISITS = 21
 
-const MOMENTS: readonly { key: keyof Start; name: string; most: number }[] = [
+const MOMENTS: readonly { key: keyof Start; name: string; most?: number }[] = [
   { key: 'drawn', name: 'servers on the screen', most: 200 },
   { key: 'usable', name: 'takes keys and clicks', most: 300 },
   { key: 'running', name: 'the simulation answers', most: 300 },
+  { key: 'whole', name: 'logs and timeline follow it' },
 ]
 
 /** How soon a first visit has a cluster. The pages `beside` it are visited in turn with it, so that all meet the same noise. */
@@ -25,7 +26,7 @@ export function measureStart(given: string | undefined, beside: readonly string[
         name: throttling === 1 ? name : `${name}, ${throttling}× slower`,
         measured: own,
         unit: 'ms',
-        target: throttling === 1 ? atMost(most) : null,
+        target: throttling === 1 && most !== undefined ? atMost(most) : null,
         note: [`median of ${VISITS} first visits`, ...ratios].join('; '),
       }
     })

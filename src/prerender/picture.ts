@@ -9,6 +9,11 @@ import { laneY, layoutOf } from '../views/timeline/layout.ts'
 /** Hides what stands around the cluster (app.css). */
 const CLUSTER_FIRST = 'cluster-first'
 
+/** Where the program takes longer than this, the rest of the picture does not wait for it. */
+const PATIENCE_MS = 100
+/** Says that the program is there. It is written on the page, since the script within the page has variables of its own. */
+const ARRIVED = 'data-arrived'
+
 /** Shows the page as it opens, which the build has left in a template (plugin.ts), once. React takes it over. */
 export function showPicture(): void {
   const template = document.querySelector('template')
@@ -21,12 +26,16 @@ export function showPicture(): void {
   root.setAttribute('aria-busy', 'true')
   root.classList.add(CLUSTER_FIRST)
   arrangeCluster(root)
-  // Once the cluster is painted.
-  requestAnimationFrame(() => setTimeout(showRest))
+  requestAnimationFrame(() => setTimeout(() => root.hasAttribute(ARRIVED) || showRest(), PATIENCE_MS))
 }
 
-/** What stands around the cluster follows a frame later: all at once would take longer until anything is seen. */
-export function showRest(): void {
+/** What stands around the cluster follows once that moves: all at once would take longer until anything is seen or answers. */
+export function showRestAfter(moving: Promise<void>): Promise<void> {
+  document.getElementById('root')?.setAttribute(ARRIVED, '')
+  return moving.finally(showRest)
+}
+
+function showRest(): void {
   const root = document.getElementById('root')
   if (root === null || !root.classList.contains(CLUSTER_FIRST)) return
   root.classList.remove(CLUSTER_FIRST)

@@ -83,7 +83,7 @@ async function markup(): Promise<string> {
     plugins: [noStyles],
   })
   // The page's policy allows no styles in markup: picture.ts puts them in their place.
-  return module.openingMarkup().replaceAll(' style="', ' data-style="')
+  return module.openingMarkup.replaceAll(' style="', ' data-style="')
 }
 
 /** The page asks for them itself. */

@@ -1,7 +1,7 @@
 import { engine } from '../app/workers.ts'
 import { followPreferences } from '../store/page/preferences.ts'
 import { tellMissing } from './missing.ts'
-import { showPicture, showRest } from './picture.ts'
+import { showPicture, showRestAfter } from './picture.ts'
 
 /** In a frame of another page (embed.html) nothing starts before somebody sees it. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
@@ -16,9 +16,7 @@ async function start(): Promise<void> {
   if (styles !== null && document.querySelector('style')?.sheet === null) await load(styles)
   showPicture()
   const { embed, open } = await import('../app/main.tsx')
-  showRest()
-  if (first === null) await embed()
-  else open(first)
+  await (first === null ? embed() : showRestAfter(open(first)))
 }
 
 function load(styles: HTMLLinkElement): Promise<unknown> {

@@ -1,3 +1,4 @@
+import { fresh } from '../scenario/fresh.ts'
 import { clientsAct } from './client-acts.ts'
 import type { Answers, Ask, Question, Reply } from './protocol.ts'
 import { Session } from './session.ts'
@@ -8,6 +9,20 @@ const sender = new Sender()
 /** Before this nothing is answered; `null` if nothing is waited for. */
 let ready: Promise<void> | null = null
 let judges = false
+
+// The page is still busy with its own start, and asks nothing yet. Code that has run once answers sooner.
+rehearse()
+
+function rehearse(): void {
+  const trial = new Session()
+  trial.answer({ kind: 'load', scenario: fresh, epoch: 0 })
+  trial.answer({
+    kind: 'frame',
+    position: { kind: 'events', events: 0 },
+    window: { first: 'head', columns: 1 },
+    have: 0,
+  })
+}
 
 self.onmessage = async ({ data: { id, question } }: MessageEvent<Ask>) => {
   if (question.kind === 'load' && !judges && clientsAct(question.scenario)) ready ??= loadJudge()

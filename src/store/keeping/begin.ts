@@ -14,16 +14,17 @@ import { BESIDE, recall, rememberPresenting, tab, takePlace, wasPresenting } fro
  * Opens what was open here before a reload, what the address names, or the work in progress, and keeps the viewer's work
  * from then on. Called once, before or after the engine is started; it waits for neither.
  */
-export async function begin(run: Run): Promise<void> {
+export async function begin(run: Run, isShown: Promise<unknown> = Promise.resolve()): Promise<void> {
   const here = idHere()
+  const { hash } = location
   const isFresh = opensFresh()
-  if (isFresh) takePlace(idOf(run), location.hash)
+  if (isFresh) takePlace(idOf(run), hash)
   if (wasPresenting()) page.setState({ presenting: true })
   keepSaving(run)
   addEventListener('popstate', () => void follow(run))
-  const opened = openFirst(run, here)
-  // After a crash of the browser there may be work all the same: it is opened once it is found.
-  if (!isFresh) await opened
+  if (!isFresh) return openFirst(run, here, hash)
+  // After a crash of the browser there may be work all the same. To make a new database would delay each first visit.
+  void isShown.then(() => openFirst(run, here, hash))
 }
 
 /** Each edit is written at once: there is no moment at which a crash could take it. */
@@ -50,8 +51,7 @@ async function openOther(): Promise<void> {
   await openBeside(location.hash)
 }
 
-async function openFirst(run: Run, here: string | null): Promise<void> {
-  const { hash } = location
+async function openFirst(run: Run, here: string | null, hash: string): Promise<void> {
   try {
     if (here !== null && (await openPlace(run, here))) return await openOther()
     await takeOver(lasting, shelf)

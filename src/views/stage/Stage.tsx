@@ -1,4 +1,13 @@
-import { lazy, type PointerEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import {
+  lazy,
+  type PointerEvent,
+  type ReactNode,
+  Suspense,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { inspect } from '../../store/editing/selection.ts'
 import { pointAt } from '../../store/editing/stops.ts'
 import { unsafeCount } from '../../store/editing/unsafe.ts'
@@ -97,6 +106,18 @@ function Ring({ isLesson, beside }: Required<Props>) {
     return layOut(servers, size.width, size.height, { ...insets, ...above, ...below })
   }, [servers, size, presenting, rows, isBare, isBeside, isLesson, hasVitals, foot])
   const layout = useGlide(goal, useInitial())
+  // React takes this over from the first picture after the servers, unless it is rendered anew.
+  const around = useMemo(
+    () => (
+      <Suspense fallback={null}>
+        {hasVitals && <Vitals isOpen={isOpen} />}
+        {!isLesson && !isBeside && <Legend />}
+        {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={isBeside} />}
+        <Simulating />
+      </Suspense>
+    ),
+    [hasVitals, isOpen, isLesson, isBeside],
+  )
   return (
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
@@ -123,10 +144,7 @@ function Ring({ isLesson, beside }: Required<Props>) {
           )}
         </>
       )}
-      {hasVitals && <Vitals isOpen={isOpen} />}
-      {!isLesson && beside === null && <Legend />}
-      {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={beside !== null} />}
-      <Simulating />
+      {around}
     </section>
   )
 }

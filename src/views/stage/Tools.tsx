@@ -119,6 +119,8 @@ function useHeight(place: RefObject<HTMLElement | null>, onHeight: (height: numb
     const stage = element?.parentElement
     if (element === null || stage == null) return
     const observer = new ResizeObserver(() => {
+      // Hidden, it has no place.
+      if (element.offsetParent === null) return
       const height = stage.clientHeight - element.offsetTop + APART
       onHeight(height)
       stage.style.setProperty('--stage-foot', `${height}px`)
