@@ -17,6 +17,8 @@ export function LessonPage({ id, stop }: Props) {
   return lesson === undefined ? <NoLesson /> : <Taught key={id} lesson={lesson} stop={stop} />
 }
 
+const TO_CHALLENGES = { label: 'Try a challenge', go: () => visit(`${COURSE_ADDRESS}/challenges`) }
+
 function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
   const acts = useMemo(() => [lessonAct(lesson)], [lesson])
   const onStop = useCallback(
@@ -33,7 +35,9 @@ function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
       stop={stop}
       onStop={onStop}
       home={{ label: 'All lessons', address: COURSE_ADDRESS }}
-      onward={next === undefined ? null : { label: 'Next lesson', go: () => visit(lessonAddress(next.id)) }}
+      onward={
+        next === undefined ? TO_CHALLENGES : { label: 'Next lesson', go: () => visit(lessonAddress(next.id)) }
+      }
     />
   )
 }
