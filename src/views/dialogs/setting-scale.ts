@@ -1,3 +1,4 @@
+import { minIndex } from 'd3'
 import type { SettingRow } from '../../scenario/setting-row.ts'
 
 /** Settings with numbers, as people read, type and slide them. */
@@ -43,10 +44,5 @@ export function stops(row: NumberRow): number[] {
 }
 
 /** The place of the stop that is nearest. */
-export function stopAt(all: readonly number[], value: number): number {
-  let best = 0
-  all.forEach((stop, i) => {
-    if (Math.abs(stop - value) < Math.abs((all[best] ?? 0) - value)) best = i
-  })
-  return best
-}
+export const stopAt = (all: readonly number[], value: number): number =>
+  minIndex(all, (stop) => Math.abs(stop - value))

@@ -1,3 +1,4 @@
+import { area, line } from 'd3'
 import type { Point } from '../../search/curve.ts'
 import type { Run } from '../../store/run/run.ts'
 import { intervalOf } from '../../store/searching/interval.ts'
@@ -79,17 +80,14 @@ export class CurvePlace {
 
   private draw(): void {
     const places = this.toTheEnd()
-    const path = (shares: readonly (readonly [Place, number])[]) =>
-      shares.map(([{ at }, share]) => `${camera.xOf(at)},${this.yOf(share)}`).join('L')
-    const curve = path(places.map((place) => [place, place.share]))
-    const upper = path(places.map((place) => [place, place.high]))
-    const lower = path(places.toReversed().map((place) => [place, place.low]))
-    this.set('.likely-line', `M${curve}`)
-    this.set('.likely-band', `M${upper}L${lower}Z`)
+    const x = ({ at }: Place) => camera.xOf(at)
+    const y = (part: 'share' | 'low' | 'high') => (place: Place) => this.yOf(place[part])
+    this.set('.likely-line', line(x, y('share'))(places))
+    this.set('.likely-band', area(x, y('low'), y('high'))(places))
   }
 
-  private set(which: string, path: string): void {
-    this.plot.querySelector(which)?.setAttribute('d', this.places.length === 0 ? '' : path)
+  private set(which: string, path: string | null): void {
+    this.plot.querySelector(which)?.setAttribute('d', path ?? '')
   }
 
   /** What is certain stays so, as far as the history is known. */

@@ -1,3 +1,4 @@
+import { greatest } from 'd3'
 import { Crown } from 'lucide-react'
 import { memo } from 'react'
 import { inspect } from '../../store/editing/selection.ts'
@@ -63,12 +64,8 @@ function aboutOf(frame: Frame | null, id: ServerFrame['id'], plain: boolean): st
 
 /** The leader that counts: of those that are up and think they lead, the one of the highest term. */
 export function leaderOf(servers: readonly ServerFrame[]): ServerFrame | null {
-  let found: ServerFrame | null = null
-  for (const server of servers) {
-    if (server.role !== 'leader' || server.state === 'down') continue
-    if (found === null || server.currentTerm > found.currentTerm) found = server
-  }
-  return found
+  const leaders = servers.filter(({ role, state }) => role === 'leader' && state !== 'down')
+  return greatest(leaders, (leader) => leader.currentTerm) ?? null
 }
 
 /** What a leader knows of another server. */

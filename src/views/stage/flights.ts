@@ -1,3 +1,4 @@
+import { least } from 'd3'
 import { unreachable } from '../../base/assert.ts'
 import { countWhile } from '../../base/count-while.ts'
 import type { MessageRecord } from '../../simulation/columns.ts'
@@ -91,16 +92,10 @@ export function flightAt(
   y: number,
   reach: number,
 ): Flight | null {
-  let best: Flight | null = null
-  let least = reach
-  for (const flight of flights) {
-    const { from, to } = flight.message
-    const at = pointOnWay(layout, from, to, progress(flight, now))
-    const distance = Math.hypot(at.x - x, at.y - y)
-    if (distance < least) {
-      least = distance
-      best = flight
-    }
+  const distanceOf = (flight: Flight) => {
+    const at = pointOnWay(layout, flight.message.from, flight.message.to, progress(flight, now))
+    return Math.hypot(at.x - x, at.y - y)
   }
-  return best
+  const nearest = least(flights, distanceOf)
+  return nearest !== undefined && distanceOf(nearest) < reach ? nearest : null
 }

@@ -1,4 +1,4 @@
-import { tickStep } from 'd3'
+import { range, tickStep } from 'd3'
 import { msText } from '../kit/format.ts'
 import type { Pen } from '../painter/painting.ts'
 import { type Layout, TEXT } from './layout.ts'
@@ -11,10 +11,7 @@ const TICK_EVERY = 110
 /** The times that the axis names, in µs: round numbers, as many as there is room for. */
 export function ticksOf({ start, perPixel, width }: View, apart: number = TICK_EVERY): number[] {
   const step = Math.max(1, Math.round(tickStep(0, apart * perPixel, 1)))
-  const ticks: number[] = []
-  const last = start + width * perPixel
-  for (let i = Math.max(0, Math.ceil(start / step)); i * step <= last; i++) ticks.push(i * step)
-  return ticks
+  return range(Math.max(0, Math.ceil(start / step)) * step, start + width * perPixel + 1, step)
 }
 
 export function drawAxis(context: Pen, layout: Layout, palette: Palette, view: View): void {

@@ -1,3 +1,4 @@
+import { group, range } from 'd3'
 import type { Pen } from '../painter/painting.ts'
 import type { Layout } from './layout.ts'
 import { LINE, type Lines, LOOKS, type Look } from './message-lines.ts'
@@ -32,11 +33,14 @@ const TIGHT = 15
 /** Draws messages as slanted lines; a lost one ends in a cross where it is lost. */
 export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette: Palette): void {
   const finer = layout.gap < TIGHT && layout.servers > 1 ? 0.75 : 1
+  const byLook = group(
+    unpacked(lines),
+    (line) => line.look,
+    (line) => line.candidate,
+  )
   for (const [i, look] of LOOKS.entries()) {
-    const all = ofLook(lines, i)
     const { color, width, alpha, dash } = STROKES[look]
-    for (const candidate of new Set(all.map((line) => line.candidate))) {
-      const own = all.filter((line) => line.candidate === candidate)
+    for (const [candidate, own] of byLook.get(i) ?? []) {
       // A vote has the colour of its candidate, so that a split vote can be seen.
       context.strokeStyle = candidate === 0 ? palette[color] : colorOfTerm(palette, candidate)
       context.lineWidth = width * finer
@@ -60,18 +64,16 @@ interface Ends {
 }
 
 interface Drawn extends Ends {
+  readonly look: number
   readonly lost: boolean
   readonly candidate: number
 }
 
-function ofLook(lines: Lines, look: number): Drawn[] {
-  const found: Drawn[] = []
-  for (let i = 0; i < lines.length; i += LINE) {
-    if (lines[i] !== look) continue
-    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0, lost = 0, candidate = 0] = lines.subarray(i + 1, i + LINE)
-    found.push({ x1, y1, x2, y2, lost: lost === 1, candidate })
-  }
-  return found
+function unpacked(lines: Lines): Drawn[] {
+  return range(0, lines.length, LINE).map((i) => {
+    const [look = 0, x1 = 0, y1 = 0, x2 = 0, y2 = 0, lost = 0, candidate = 0] = lines.subarray(i, i + LINE)
+    return { look, x1, y1, x2, y2, lost: lost === 1, candidate }
+  })
 }
 
 function strokeLines(context: Pen, lines: readonly Ends[]): void {
