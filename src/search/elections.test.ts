@@ -34,6 +34,11 @@ test('Figure 7: who can win is decided by the last term, then the length (§5.4.
   expect(winners(all)).toEqual([1, 2, 4, 5])
 })
 
+test('Figure 7: a loser hears from every server with a newer log, not only from the quickest', () => {
+  const refusers = at('figure-7', 1)[6]?.refusals.map(({ voter }) => voter)
+  expect(refusers?.sort()).toEqual([1, 2, 3, 4, 5, 6])
+})
+
 test('a leader need not ask, and with most servers cut off nobody can win', () => {
   expect(at('first-election', 900).filter(({ instead }) => instead === 'leads')).toHaveLength(1)
 })

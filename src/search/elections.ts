@@ -1,5 +1,6 @@
 import { type Micros, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import type { VoteRefusal } from '../raft/election-facts.ts'
+import type { Message } from '../raft/messages.ts'
 import type { Fact } from '../simulation/facts.ts'
 import { setWake } from '../simulation/host.ts'
 import type { Setup } from '../simulation/script.ts'
@@ -118,9 +119,15 @@ class Ballots implements Trace {
   }
 
   /** It has won, or so many logs are newer than its own that no later term can help it. */
-  isDecided({ hosts }: World): boolean {
+  isDecided({ hosts, network }: World): boolean {
     const newer = this.refusals.filter(({ why }) => why.kind === 'LogBehind').length
-    return this.wins || this.waits || newer * 2 >= hosts.length
+    if (this.wins || this.waits) return true
+    // A student who compares the logs must find the same servers, so all that are being asked have their say.
+    return newer * 2 >= hosts.length && ![...network.flights.all()].some(({ message }) => this.asks(message))
+  }
+
+  private asks({ kind, from }: Message): boolean {
+    return from === this.id && (kind === 'RequestVote' || kind === 'PreVote')
   }
 
   result(): Candidacy {
