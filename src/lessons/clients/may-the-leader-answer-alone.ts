@@ -78,7 +78,7 @@ export const mayTheLeaderAnswerAlone: Lesson = {
       sceneOf('stale-read-lease'),
       stop(
         717,
-        'A faster way is a **lease**. It lets a leader answer alone while no other server can be elected. S2 has one: the green arc. S1’s lease is over, so S1 does not answer.',
+        'A faster way is a **lease**. After a majority has answered, a leader may answer alone: S2’s green arc. It ends before their rings can run out. S1 heard no majority, so it stopped leading.',
         {
           points: servers(1, 2),
           shows: ['logs'],

@@ -70,7 +70,7 @@ export const carriedOutTwice: Lesson = {
       ),
       stop(
         500,
-        'C1 sends number 1 again. The servers know this number, so they **do not carry it out**. x is still 2.',
+        'C1 sends number 1 again. The servers store it, but they know the number and **skip it**. x is still 2. C1 gets the first answer again.',
         {
           points: entry(4),
           shows: ['logs'],

@@ -32,7 +32,11 @@ export const isMyRequestLost: Lesson = {
         question: choice(
           'What should C1 do?',
           ['Wait until S1 is back', 'S1 may never come back.'],
-          ['Send x←5 again, to another server', 'C1 cannot know what happened, so it tries again.', 'right'],
+          [
+            'Send x←5 again, to another server',
+            'C1 cannot know what happened, so it tries again. A follower would tell C1 which server leads.',
+            'right',
+          ],
         ),
         claims: { leaders: [2], down: [1], data: [[2, 'x', null]] },
       }),

@@ -73,7 +73,7 @@ export const whatMustBeOnDisk: Lesson = {
       },
       stop(
         231,
-        'Another cluster. S2 has just started again. It has its **term, its vote and its log** from its disk.',
+        'Another cluster. S2 has just started again. It has its **term, its vote and its log** from its disk. Without its term, it could obey an old leader.',
         {
           points: servers(2),
           shows: ['logs'],
@@ -87,7 +87,7 @@ export const whatMustBeOnDisk: Lesson = {
       ),
       stop(
         290,
-        'S2 has heard from the leader that both entries are committed. _This number, commitIndex, need not be on disk._',
+        'S2 has heard from the leader that both entries are committed. _How far the log is committed (commitIndex) need not be on disk._',
         {
           points: [...entry(1, 2), ...entry(2, 2)],
           shows: ['logs'],

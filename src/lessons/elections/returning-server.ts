@@ -42,7 +42,7 @@ export const returningServer: Lesson = {
           points: servers(2),
           shows: ['logs'],
           question: choice(
-            'The network is repaired. Does S1 stay the leader?',
+            'The network will be repaired. Does S1 stay the leader?',
             ['Yes', 'A server that hears of a higher term joins it. A leader then stops leading.'],
             ['No', 'A server that hears of a higher term joins it. A leader then stops leading.', 'right'],
           ),
@@ -79,11 +79,15 @@ export const returningServer: Lesson = {
           claims: { terms: { 2: 1 }, leaders: [1] },
         },
       ),
-      stop(760, 'S2 is back, and **S1 still leads**. S2 follows it and gets x←1.', {
-        points: [...servers(1, 2), ...entry(1, 2)],
-        shows: ['logs'],
-        claims: { leaders: [1], terms: { 2: 1 } },
-      }),
+      stop(
+        760,
+        'S2 is back, and **S1 still leads**. S2 follows it and gets x←1. Servers that still hear a leader say no to every PreVote.',
+        {
+          points: [...servers(1, 2), ...entry(1, 2)],
+          shows: ['logs'],
+          claims: { leaders: [1], terms: { 2: 1 } },
+        },
+      ),
     ),
   ],
 }

@@ -22,17 +22,21 @@ export const timeoutTooShort: Lesson = {
         settings: { ...fresh.settings, noOp: false, ...HASTY },
         script: [at(200, change(USUAL))],
       },
-      stop(1, 'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**.', {
-        question: choice(
-          'Will these servers soon have a leader?',
-          ['Yes, they lose no time', 'A vote needs two messages, there and back. That takes 20 to 40 ms.'],
-          ['No', 'A vote needs two messages, there and back. That takes 20 to 40 ms.', 'right'],
-        ),
-        claims: { leaders: [] },
-      }),
+      stop(
+        1,
+        'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**. _This time is the election timeout._',
+        {
+          question: choice(
+            'Will these servers soon have a leader?',
+            ['Yes, they lose no time', 'A vote needs two messages, there and back. That takes 20 to 40 ms.'],
+            ['No', 'A vote needs two messages, there and back. That takes 20 to 40 ms.', 'right'],
+          ),
+          claims: { leaders: [] },
+        },
+      ),
       stop(
         60,
-        'Each server votes for itself and asks the others. **Before their votes arrive**, it starts the next term.',
+        'Each server votes for itself and asks the others. **Before their answers arrive**, it starts the next term.',
         {
           claims: { leaders: [], terms: { 1: 2, 2: 2, 3: 2 } },
         },

@@ -25,7 +25,7 @@ export const whoDecidesWhoLeads: Lesson = {
         points: servers(4),
         claims: { terms: { 4: 1, 1: 0 }, leaders: [] },
       }),
-      stop(193, 'Each server has **one vote per term**. The first candidate that asks gets it.', {
+      stop(193, 'Each server has **one vote per term**. Here, the first candidate that asks gets it.', {
         points: servers(1, 2, 3, 5),
         claims: { terms: { 1: 1, 2: 1, 3: 1, 5: 1 } },
       }),

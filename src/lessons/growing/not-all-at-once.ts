@@ -69,7 +69,7 @@ export const notAllAtOnce: Lesson = {
       { ...cluster, settings: { ...settings, membership: 'joint' } },
       stop(
         329,
-        'The same again, with **joint consensus**. While the members change, S1 needs two majorities: one of the old three, and one of the new five.',
+        'The same again, with **joint consensus**. Now commits and elections need two majorities: two of the old three servers, and three of the new five.',
         {
           points: servers(1, 4, 5),
           shows: ['logs'],
@@ -81,14 +81,18 @@ export const notAllAtOnce: Lesson = {
           claims: { leaders: [1], committed: 2 },
         },
       ),
-      stop(443, 'S3 leads again. But this time, **x←1 is not committed**, and no client was told “done”.', {
-        points: [...servers(3), ...entry(4, 1, 4, 5)],
-        shows: ['logs'],
-        claims: { leaders: [1, 3], committed: 2, broken: [] },
-      }),
+      stop(
+        443,
+        'S3 does not know of the change, so it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
+        {
+          points: [...servers(3), ...entry(4, 1, 4, 5)],
+          shows: ['logs'],
+          claims: { leaders: [1, 3], committed: 2, broken: [] },
+        },
+      ),
       stop(
         760,
-        'The network is repaired, and S1 follows S3. **No committed entry was lost.** It is also safe to add one server at a time: then any two majorities share a server.',
+        'The network is repaired. The change has failed, but **no committed entry was lost**. It is also safe to add one server at a time: then any two majorities share a server.',
         {
           points: servers(1, 3),
           shows: ['logs'],

@@ -17,7 +17,7 @@ export const couldTheseLogsOccur: Lesson = {
       { seed, servers: size, initial: initial ?? [] },
       stop(
         1,
-        'These are the logs of Figure 7. Each cell shows its term. The logs differ, but they **can** occur.',
+        'These logs are from the Raft paper (Figure 7). Each cell shows its term. The logs differ, but they **can** occur.',
         {
           shows: ['logs'],
           question: choice(

@@ -84,7 +84,7 @@ export const emptyEntry: Lesson = {
           claims: { leaders: [2], logs: { 2: '112' } },
         },
       ),
-      stop(339, 'The no-op is of term 2, and three servers have it. So S2 commits it, and **x←1 with it**.', {
+      stop(339, 'The no-op is of term 2, and a majority has it. So S2 commits it, and **x←1 with it**.', {
         points: [...entry(2, 2), ...entry(3, 2)],
         shows: ['logs'],
         claims: { committed: 3, data: [[2, 'x', '1']] },

@@ -97,7 +97,7 @@ export const isAMajorityEnough: Lesson = {
       ),
       stop(
         427,
-        'So three copies of an **old** entry are not enough. A leader counts copies only of entries of its **own term**. When z←4 is committed, y←2 before it is committed too.',
+        'So three copies of an **old** entry are not enough. A leader counts copies only of entries of its **own term**. Once z←4 gets committed, y←2 before it is committed too.',
         { points: [...entry(2, 2, 3), ...entry(3, 2, 3)], shows: ['logs'], claims: { committed: 3 } },
       ),
     ),

@@ -26,7 +26,7 @@ export const whenIsACommandSafe: Lesson = {
         ),
         claims: { leaders: [1], stored: { index: 1, term: 1, on: [1] } },
       }),
-      stop(318, 'S1 crashed before it could copy x←5. S2 leads now, and its log is **empty**.', {
+      stop(318, 'S1 crashed, and its copies of x←5 never arrived. S2 leads now, and its log is **empty**.', {
         points: [...servers(2), ...entry(1, 1)],
         shows: ['logs'],
         claims: { down: [1], leaders: [2], logs: { 2: '', 3: '', 4: '', 5: '' } },

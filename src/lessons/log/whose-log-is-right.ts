@@ -37,12 +37,16 @@ export const whoseLogIsRight: Lesson = {
         question: choice(
           'What does S1 do now?',
           ['It sends its whole log', 'That could be millions of entries.'],
-          ['It asks about an earlier entry', 'To be quick, it skips a whole term at a time.', 'right'],
+          [
+            'It asks about an earlier entry',
+            'To be quick, it skips all S7’s entries of term 3. It asks about entry 6.',
+            'right',
+          ],
         ),
         claims: { logs: { 7: '11122233333' } },
       }),
       stop(
-        90.6,
+        97,
         'S1 has come back to **entry 3**: up to there, the two logs are equal. S7 will erase the crossed-out entries after it.',
         {
           points: [1, 2, 3].flatMap((index) => entry(index, 1, 7)),
