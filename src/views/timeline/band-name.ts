@@ -1,5 +1,6 @@
 import type { Pen } from '../painter/painting.ts'
 import { firstAt, type Reign } from './condition-index.ts'
+import { VEIL } from './draw-playhead.ts'
 import type { Layout } from './layout.ts'
 import { colorOfTerm, type Palette } from './palette.ts'
 import { type View, xIn } from './view.ts'
@@ -22,6 +23,11 @@ export function nameThatFits(context: Pen, term: number, room: number): string {
   return term > 0 && context.measureText(`${term}`).width <= room ? `${term}` : ''
 }
 
+interface Times {
+  readonly now: number
+  readonly known: number
+}
+
 /** The name of the term that holds at the left edge, if it began before: it stays in view as long as the term does. */
 export class TermName {
   private readonly element: HTMLElement
@@ -34,11 +40,12 @@ export class TermName {
     this.measuring = measuring
   }
 
-  write(reigns: readonly Reign[], layout: Layout, palette: Palette, view: View, known: number): void {
+  write(reigns: readonly Reign[], layout: Layout, palette: Palette, view: View, { now, known }: Times): void {
     const { element } = this
     const { bandTop, bandHeight } = layout
     const name = this.nameOf(reigns, layout, palette, view, known)
-    const from = [name?.text, name?.term, palette, bandTop, bandHeight]
+    const veil = now < view.start ? VEIL : 0
+    const from = [name?.text, name?.term, veil, palette, bandTop, bandHeight]
     if (from.every((value, i) => value === this.madeFrom[i])) return
     this.madeFrom = from
     element.hidden = name === null
@@ -48,7 +55,8 @@ export class TermName {
     element.style.font = `650 ${bandHeight - 3.5}px/${bandHeight + 1}px ${palette['font-ui']}`
     element.style.height = `${bandHeight}px`
     element.style.color = name.term === 0 ? palette['ink-2'] : palette.surface
-    element.style.background = name.term === 0 ? palette.line : colorOfTerm(palette, name.term)
+    const ground = name.term === 0 ? palette.line : colorOfTerm(palette, name.term)
+    element.style.background = `color-mix(in srgb, ${ground}, ${palette.surface} ${100 * veil}%)`
   }
 
   private nameOf(

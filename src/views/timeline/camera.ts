@@ -26,6 +26,9 @@ export class Camera {
   held = false
   /** The window grows with the run instead of following it; this is the zoom to go back to. */
   private closeUp: number | null = null
+  private isMeasured = false
+  /** What was to fit before the width was known: a story may be loaded sooner than the timeline. */
+  private toFit: number | null = null
   private lastNow = 0
   private gliding = false
   private readonly listeners = new Set<() => void>()
@@ -45,6 +48,9 @@ export class Camera {
   resize(width: number): void {
     this.width = Math.max(1, width)
     this.gliding = true
+    if (this.isMeasured || width === 0) return
+    this.isMeasured = true
+    if (this.toFit !== null) this.fit(this.toFit)
   }
 
   /** Looks elsewhere, no further than just past `latest`; the playhead is no longer followed. */
@@ -77,6 +83,7 @@ export class Camera {
 
   /** Shows a run from its start to a moment that is to be seen coming. */
   fit(until: number): void {
+    if (!this.isMeasured) this.toFit = until
     this.perPixel = Math.min(FURTHEST, Math.max(CLOSEST, until / (HOME * this.width - LEAD)))
     this.start = this.earliest
     this.tell()

@@ -3,7 +3,7 @@ import type { Layout } from './layout.ts'
 import type { Palette } from './palette.ts'
 
 /** How much of what is yet to come the veil hides. */
-const VEIL = 0.55
+export const VEIL = 0.55
 const KNOB = 12
 
 /** The present at `x`, and a veil from there to the right edge at `width`. */

@@ -201,7 +201,7 @@ export class Scene {
     const { canvas, palette, layout, height, marks, hovered, selected } = this
     const { start, perPixel, width } = camera
     canvas.show({ layout, palette, marks, height, known, playhead: playheadAt(now), hovered, selected }, time)
-    this.term.write(canvas.conditions.reigns, layout, palette, { start, perPixel, width }, known)
+    this.term.write(canvas.conditions.reigns, layout, palette, { start, perPixel, width }, { now, known })
   }
 
   private placeTip(): void {

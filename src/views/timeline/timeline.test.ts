@@ -476,6 +476,14 @@ test('the whole of a run stays in view, and then the playhead is followed as nea
   expect(camera.xOf(5_000_000)).toBeLessThan(camera.width)
 })
 
+test('a story fits the timeline, also if it is there before the timeline is measured', () => {
+  const camera = new Camera()
+  camera.fit(900_000)
+  camera.resize(0)
+  camera.resize(350)
+  expect(camera.xOf(900_000)).toBeCloseTo(0.8 * 350)
+})
+
 test('the axis names round times, and the same ones wherever the window begins', () => {
   const ticks = ticksOf({ start: 50_000, perPixel: 1000, width: 500 })
   expect(ticks).toEqual([100_000, 200_000, 300_000, 400_000, 500_000])
