@@ -71,6 +71,19 @@ test.each([
   expect(prompt.getState().frame?.events).toBe(60)
 })
 
+test('no part waits long for its turn, however many runs are shown', () => {
+  const runs = Array.from({ length: 4 }, () => new Run())
+  let lag = 0
+  for (let i = 1; i <= 120; i++) {
+    for (const one of runs) {
+      one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
+      lag = Math.max(lag, i - (pacedOf(one).prompt.getState().frame?.events ?? 0))
+    }
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  expect(lag).toBeLessThanOrEqual(11)
+})
+
 test('on the way to a far moment few frames are followed, and its end at once', () => {
   const stores = [pacedOf(run).calm, pacedOf(run).brisk]
   run.state.setState({ playing: false })

@@ -16,6 +16,8 @@ const CROWDED = 8
 const SWARM = 100
 /** Two frames of the screen: one part of the page is rendered and then painted before the next follows. */
 const APART_MS = 34
+/** No part gives way to others for longer. Two runs side by side have more parts than there are such turns. */
+const YIELDS_MS = 2 * APART_MS
 
 /** When a frame was last followed, by whichever part of the page. */
 let lastTurnAt = -APART_MS
@@ -30,6 +32,7 @@ class Follower {
   private readonly every: () => number
   private readonly onTurn: (elapsed: number) => void
   private lastAt = -ON_WAY_MS
+  private behindSince = 0
   private waiting: ReturnType<typeof setTimeout> | null = null
 
   /** `every` tells how far apart frames are followed, in ms; `onTurn` is told how far apart they were. */
@@ -42,15 +45,18 @@ class Follower {
     this.onTurn = onTurn
     state.subscribe((now, before) => {
       const hasArrived = isOnWay(before) && !isOnWay(now)
-      if (every() > 0 && !hasArrived && differsOnlyInFrame(now, before)) this.waiting ??= this.await()
-      else this.follow()
+      if (every() === 0 || hasArrived || !differsOnlyInFrame(now, before)) return this.follow()
+      if (this.waiting !== null) return
+      this.behindSince = performance.now()
+      this.waiting = this.await()
     })
   }
 
   private await(): ReturnType<typeof setTimeout> | null {
     const now = performance.now()
+    const due = Math.max(this.lastAt + this.every(), this.behindSince)
     const apart = this.state.getState().playing ? lastTurnAt + APART_MS : 0
-    const wait = Math.max(this.lastAt + this.every(), apart) - now
+    const wait = Math.max(due, Math.min(apart, due + YIELDS_MS)) - now
     // A timer drops fractions: it would come too early, again and again.
     if (wait > 0) return setTimeout(this.takeTurn, Math.ceil(wait))
     this.turn(now)
