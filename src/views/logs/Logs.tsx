@@ -43,7 +43,7 @@ function Waiting() {
   )
 }
 
-const NOTE = 'a cell is one entry, coloured by its term; solid is committed'
+const NOTE = 'a cell is one entry, coloured by its term; filled is committed'
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
@@ -80,6 +80,7 @@ function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
   const servers = useBrisk(useDrawnServers())
   const isPipelined = useBrisk(({ frame }) => frame !== null && frame.settings.pipeline > 0)
+  const playing = useBrisk((state) => state.playing)
   const hasEnded = useBrisk(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLTableElement>(null)
@@ -178,6 +179,7 @@ function Matrix({ large, plain }: Required<Props>) {
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
                   lit={litEntries(spotlight, server.id)}
+                  playing={playing}
                 />
               ))}
             </tbody>

@@ -29,6 +29,7 @@ export interface RowProps {
   readonly active: number | null
   /** The indexes of the entries that the words on the page speak of. */
   readonly lit: string
+  readonly playing: boolean
 }
 
 /** One server's log, aligned with the others by index. */
@@ -100,11 +101,13 @@ function isSame(a: RowProps, b: RowProps): boolean {
     a.peer?.mode === b.peer?.mode &&
     a.isPipelined === b.isPipelined &&
     a.peer?.matchIndex === b.peer?.matchIndex &&
+    a.playing === b.playing &&
+    (b.playing || a.server.entries.length === b.server.entries.length) &&
     endsWith(a.server.entries, b.server.entries)
   )
 }
 
-/** Cells that have left the view may stay until their row changes. Else each new entry would change all rows at once. */
+/** During play, cells that have left the view stay until their row changes. Else each new entry would change all rows. */
 const endsWith = (drawn: readonly Entry[], wanted: readonly Entry[]): boolean =>
   drawn === wanted || wanted.every((entry, i) => isSameEntry(entry, drawn.at(i - wanted.length)))
 
