@@ -110,6 +110,19 @@ test('each part of the first picture is taken over, and goes on being drawn when
   await expect.poll(async () => (await server(page, 3).boundingBox())?.x).not.toBe(before?.x)
 })
 
+test.describe('where the logs cannot be loaded', () => {
+  test.use({ expected: /404|Unable to preload/ })
+
+  test('the page says so, and the cluster runs without them', async ({ page }) => {
+    await page.route('**/assets/Logs-*.css', (route) => route.fulfill({ status: 404 }))
+    await page.goto('/')
+    await expect(page.getByText('A part of this page could not be loaded')).toBeVisible()
+    await page.keyboard.press('2')
+    await page.keyboard.press('x')
+    await expect(server(page, 2, 'crashed')).toBeVisible()
+  })
+})
+
 test('who goes elsewhere before the program is there finds only that', async ({ page }) => {
   const release = await withhold(page)
   await page.goto('/', { waitUntil: 'commit' })

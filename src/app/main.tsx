@@ -26,12 +26,13 @@ export async function open(first: Port): Promise<void> {
   tellFaults(run)
   run.player.start()
   const isShown = firstAnswerShown(run)
-  const begun = begin(run, isShown).catch(report)
+  // A hidden tab shows nothing. Until it is seen, another tab may have begun work that is not this one's.
+  const begun = begin(run, document.hidden ? undefined : isShown).catch(report)
   const workers = [answeringAfter(show(run, root), first)]
   workOffline()
   void begun.then(() => run.start(() => workers.pop() ?? engine()))
   await isShown
-  // If they do not come, their places say so.
+  // If they do not come, their `Part` tells the viewer.
   loadDetails().catch(() => undefined)
 }
 

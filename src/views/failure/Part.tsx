@@ -27,6 +27,6 @@ export function Part({ children, fallback = null, onMissing }: Props) {
   )
 }
 
-/** As Chromium and Firefox say it, or as Safari does. */
+/** As Chromium and Firefox say it, as Safari does, or Vite of a part’s styles. */
 const isNotLoaded = (error: unknown): boolean =>
-  /dynamically imported module|importing a module script/i.test(String(error))
+  /dynamically imported module|importing a module script|unable to preload css/i.test(String(error))
