@@ -31,6 +31,8 @@ export default defineConfig({
     environment: 'node',
     // By default one processor is left idle.
     maxWorkers: '100%',
+    // Simulations leave much garbage that is young: with more room it is collected less often.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     // Long enough for a busy machine: time is for the benchmarks to judge.
     testTimeout: long ? 3_600_000 : 60_000,
     projects: [

@@ -33,11 +33,13 @@ const SPARE_PROCESS = 'SpareRendererForSitePerProcess'
 /** Under a debugger, the first `Error()` would have its whole script parsed again to find its line. */
 const KEEP_LINES = '--js-flags=--no-enable-lazy-source-positions'
 
+const FEWER_PROCESSES = ['--in-process-gpu', '--enable-features=NetworkServiceInProcess2']
+
 /** How the browser is started. Tests save work that benchmarks must not: a visitor's browser does it too. */
 export function launchOptions({ isForTests = false } = {}) {
   const features = [...SWITCHED_OFF, ...ADDRESS_BAR, ...(isForTests ? [SPARE_PROCESS] : [])]
   const args = [...QUIET, `--disable-features=${features.join()}`]
-  if (isForTests) args.push(KEEP_LINES)
+  if (isForTests) args.push(KEEP_LINES, ...FEWER_PROCESSES)
   // Chromium refuses to sandbox itself under root.
   if (process.getuid?.() === 0) args.push('--no-sandbox')
   return { executablePath: findBrowser(), args }
