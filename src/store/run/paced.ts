@@ -14,6 +14,8 @@ const BRISK_MS = 50
 const CROWDED = 8
 /** Among more messages than this, the eye cannot tell which one has changed a server. */
 const SWARM = 100
+/** Nor can it with more new facts than this in a second: two in each frame of the screen. */
+const BLUR = 120
 /** Two frames of the screen: one part of the page is rendered and then painted before the next follows. */
 const APART_MS = 34
 /** No part gives way to others for longer. Two runs side by side have more parts than there are such turns. */
@@ -98,20 +100,20 @@ function differsOnlyInFrame(a: RunState, b: RunState): boolean {
 
 /** A run's state, at the pace that each part of the page needs. */
 class Paced {
-  /** Every frame, unless a swarm of messages is in motion. Messages and timers are always painted from every frame. */
+  /** Every frame, unless the eye cannot follow. Messages and timers are always painted from every frame. */
   readonly prompt: Follower['store']
   /** New frames at most ten times a second, or less often where much happens. */
   readonly calm: Follower['store']
   readonly brisk: Follower['store']
   private readonly run: Run
   private factsThen = 0
-  private crowded = false
+  private factsPerSecond = 0
 
   constructor(run: Run) {
     this.run = run
     const isPlaying = () => run.state.getState().playing
     const isFar = () => isOnWay(run.state.getState())
-    const isSwarm = () => (run.state.getState().frame?.flightCount ?? 0) > SWARM
+    const isSwarm = () => (run.state.getState().frame?.flightCount ?? 0) > SWARM || this.factsPerSecond > BLUR
     this.prompt = new Follower(run.state, () => (isPlaying() && isSwarm() ? CALM_MS : 0)).store
     const readers = new Follower(
       run.state,
@@ -128,13 +130,13 @@ class Paced {
 
   /** Whether time runs too fast to read all that happens. */
   isCrowded(): boolean {
-    return this.crowded && this.run.state.getState().playing
+    return this.factsPerSecond > CROWDED && this.run.state.getState().playing
   }
 
   private count(elapsed: number): void {
     const { records, state } = this.run
     const facts = records.forgotten.facts + records.factsUpTo(state.getState().frame?.events ?? 0)
-    this.crowded = (facts - this.factsThen) * 1000 > CROWDED * elapsed
+    this.factsPerSecond = ((facts - this.factsThen) * 1000) / elapsed
     this.factsThen = facts
   }
 }

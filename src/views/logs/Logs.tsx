@@ -80,7 +80,6 @@ function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
   const servers = useBrisk(useDrawnServers())
   const isPipelined = useBrisk(({ frame }) => frame !== null && frame.settings.pipeline > 0)
-  const playing = useBrisk((state) => state.playing)
   const hasEnded = useBrisk(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLTableElement>(null)
@@ -179,7 +178,6 @@ function Matrix({ large, plain }: Required<Props>) {
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
                   lit={litEntries(spotlight, server.id)}
-                  playing={playing}
                 />
               ))}
             </tbody>

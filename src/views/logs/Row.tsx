@@ -29,7 +29,6 @@ export interface RowProps {
   readonly active: number | null
   /** The indexes of the entries that the words on the page speak of. */
   readonly lit: string
-  readonly playing: boolean
 }
 
 /** One server's log, aligned with the others by index. */
@@ -101,18 +100,9 @@ function isSame(a: RowProps, b: RowProps): boolean {
     a.peer?.mode === b.peer?.mode &&
     a.isPipelined === b.isPipelined &&
     a.peer?.matchIndex === b.peer?.matchIndex &&
-    a.playing === b.playing &&
-    (b.playing || a.server.entries.length === b.server.entries.length) &&
-    endsWith(a.server.entries, b.server.entries)
+    a.server.entries === b.server.entries
   )
 }
-
-/** During play, cells that have left the view stay until their row changes. Else each new entry would change all rows. */
-const endsWith = (drawn: readonly Entry[], wanted: readonly Entry[]): boolean =>
-  drawn === wanted || wanted.every((entry, i) => isSameEntry(entry, drawn.at(i - wanted.length)))
-
-const isSameEntry = (a: Entry, b: Entry | undefined): boolean =>
-  a.index === b?.index && a.term === b.term && commandText(a.command) === commandText(b.command)
 
 /** Whether none of a log is in view. */
 const isBehind = ({

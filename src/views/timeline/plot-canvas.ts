@@ -1,3 +1,4 @@
+import { isFrameTaken } from '../../store/run/paced.ts'
 import type { Run } from '../../store/run/run.ts'
 import { type Opened, openPainting } from '../painter/painter.ts'
 import { camera } from './camera.ts'
@@ -86,12 +87,12 @@ export class PlotCanvas {
     const viewOf = (place: number): View => {
       return { start: place * TILE_WIDTH * perPixel, perPixel, width: TILE_WIDTH }
     }
-    const messages = this.messageTiles.due(start, width, time)
+    const messages = this.messageTiles.due(start, width, time, isFrameTaken())
     for (const place of messages) {
       const lines = linesIn(this.messages, layout, viewOf(place))
       this.painting.take({ kind: 'messages', place, lines }, [lines.buffer])
     }
-    const lanes = this.laneTiles.due(start, width, time)
+    const lanes = this.laneTiles.due(start, width, time, isFrameTaken())
     for (const place of lanes) {
       const from = viewOf(place).start
       const to = from + TILE_WIDTH * perPixel

@@ -52,13 +52,14 @@ export class Tiles {
   }
 
   /** The places in a window whose tiles have to be drawn now. They are taken to be so afterwards. */
-  due(start: number, width: number, time: number): number[] {
+  due(start: number, width: number, time: number, isBusy = false): number[] {
+    const every = isBusy ? 2 * REDRAW_EVERY : REDRAW_EVERY
     const [first, last] = placesOf(start, width, this.perPixel)
     for (const place of this.tiles.keys()) if (!isKept(place, first, last)) this.tiles.delete(place)
     const due: number[] = []
     for (let place = first; place <= last; place++) {
       const tile = this.tiles.get(place)
-      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= REDRAW_EVERY)) continue
+      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= every)) continue
       this.tiles.set(place, { isStale: false, drawnAt: time })
       due.push(place)
     }
