@@ -61,7 +61,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   trace: { deterministic: true, values: ['base', 'raft', 'simulation', 'check', 'words'] },
   worker: {
     values: ['base', 'raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace'],
-    packages: ['dequal'],
+    packages: ['dequal', 'klona'],
   },
   store: {
     values: ['base', 'scenario', 'words'],

@@ -1,4 +1,5 @@
 import { dequal } from 'dequal'
+import { klona } from 'klona'
 import type { Flight } from '../simulation/flight.ts'
 import type { Answers, Frame, Reply, ServerFrame, Upcoming } from './protocol.ts'
 
@@ -68,7 +69,8 @@ function changesOf<T extends object>(now: T, known: Partial<T>): Partial<T> {
     const value = now[key]
     if (dequal(value, known[key])) continue
     changes[key] = value
-    known[key] = typeof value === 'object' ? structuredClone(value) : value
+    // Each `structuredClone` would leave a buffer behind that the browser frees only minutes later.
+    known[key] = klona(value)
   }
   return changes
 }
