@@ -1,10 +1,12 @@
 import { fresh } from '../scenario/fresh.ts'
 import { clientsAct } from './client-acts.ts'
-import type { Answers, Ask, Question, Reply } from './protocol.ts'
+import type { Answers, Ask, Frame, Question, Reply } from './protocol.ts'
 import { Session } from './session.ts'
+import { Tidying } from './tidying.ts'
 import { Sender } from './wire.ts'
 
 const session = new Session()
+const tidying = new Tidying()
 const sender = new Sender()
 /** Before this nothing is answered; `null` if nothing is waited for. */
 let ready: Promise<void> | null = null
@@ -29,6 +31,7 @@ self.onmessage = async ({ data: { id, question } }: MessageEvent<Ask>) => {
   if (ready !== null) await ready
   try {
     const answer = await answerTo(question)
+    if ('flights' in answer) tidying.before(answer as Frame)
     self.postMessage(sender.pack({ id, kind: 'answer', answer } satisfies Reply))
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
