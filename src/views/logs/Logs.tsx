@@ -43,7 +43,7 @@ function Waiting() {
   )
 }
 
-const NOTE = 'a cell is one entry, coloured by its term; filled is committed'
+const NOTE = 'colour is the term; filled is committed'
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
