@@ -45,6 +45,8 @@ function readerOf(port: Port, fail: (message: string) => void): (event: MessageE
     } catch (error) {
       return fail(`an answer of the simulation cannot be read (${error})`)
     }
+    // The browser keeps a message's event for seconds, and with it all that the message holds.
+    if (data.kind === 'answer') Reflect.set(data, 'answer', null)
     port.onmessage?.({ data: reply })
   }
 }

@@ -123,7 +123,7 @@ class Paced {
     this.calm = readers.store
     this.brisk = new Follower(run.state, () => {
       if (isFar()) return ON_WAY_MS
-      if (this.isCrowded()) return CALM_MS
+      if (this.isCrowded()) return this.factsPerSecond > BLUR ? 2 * CALM_MS : CALM_MS
       return isPlaying() ? BRISK_MS : 0
     }).store
   }

@@ -17,6 +17,8 @@ addEventListener('message', ({ data }: MessageEvent<PainterMessage>) => hear(dat
 function hear(message: PainterMessage): void {
   if (message.kind === 'all') {
     for (const one of message.messages) hear(one)
+    // The browser keeps a message's event for seconds, and with it all that the message holds.
+    Reflect.set(message, 'messages', [])
   } else if (message.kind === 'font') {
     fontIsHere = load(message.family, message.source, message.weight)
   } else {

@@ -71,8 +71,8 @@ interface Drawn extends Ends {
 
 function unpacked(lines: Lines): Drawn[] {
   return range(0, lines.length, LINE).map((i) => {
-    const [look = 0, x1 = 0, y1 = 0, x2 = 0, y2 = 0, lost = 0, candidate = 0] = lines.subarray(i, i + LINE)
-    return { look, x1, y1, x2, y2, lost: lost === 1, candidate }
+    const at = (part: number) => lines[i + part] ?? 0
+    return { look: at(0), x1: at(1), y1: at(2), x2: at(3), y2: at(4), lost: at(5) === 1, candidate: at(6) }
   })
 }
 

@@ -54,13 +54,28 @@ export function candidateOf({ kind, tone, from, to }: MessageRecord): number {
 
 /** The lines that show in a stretch of time. */
 export function linesIn(messages: MessageIndex, layout: Layout, { start, perPixel, width }: View): Lines {
-  const numbers: number[] = []
+  let end = 0
   const x = (time: number) => (time - start) / perPixel
   messages.between(start - MARGIN * perPixel, start + (width + MARGIN) * perPixel, (record) => {
     if (record.routine && perPixel > WALL) return
     const { t1, y1, t2, y2 } = lineOf(record, layout)
-    const look = LOOKS.indexOf(lookOf(record))
-    numbers.push(look, x(t1), y1, x(t2), y2, record.lost ? 1 : 0, candidateOf(record))
+    if (end === room.length) room = doubled(room)
+    room[end++] = LOOKS.indexOf(lookOf(record))
+    room[end++] = x(t1)
+    room[end++] = y1
+    room[end++] = x(t2)
+    room[end++] = y2
+    room[end++] = record.lost ? 1 : 0
+    room[end++] = candidateOf(record)
   })
-  return new Float32Array(numbers)
+  return room.slice(0, end)
+}
+
+/** Where lines are collected. A new list each time would be half of all the garbage of a busy page. */
+let room: Lines = new Float32Array(64 * LINE)
+
+function doubled(lines: Lines): Lines {
+  const larger = new Float32Array(2 * lines.length)
+  larger.set(lines)
+  return larger
 }

@@ -1,10 +1,10 @@
 export const TILE_WIDTH = 512
 /** A tile in which something has become different is drawn again after so many ms at the soonest. */
-const REDRAW_EVERY = 50
+const REDRAW_EVERY = 80
 /** Pixels by which a message or a sign may show outside its own stretch of time. */
 export const OVERHANG = 8
 /** How many tiles beyond each edge of the window are kept. */
-const SPARE = 2
+const SPARE = 1
 
 interface Tile {
   isStale: boolean
