@@ -33,7 +33,7 @@ export function draw(seed: number, purpose: Purpose, who: number, n: number): nu
   return h >>> 0
 }
 
-/** A whole number from `low` to `high`, both included. Whole-number arithmetic only, so every engine agrees. */
+/** A whole number from `low` to `high`, both included. The result is exact, so every engine agrees. */
 export function drawBetween(
   seed: number,
   purpose: Purpose,
@@ -42,7 +42,10 @@ export function drawBetween(
   low: number,
   high: number,
 ): number {
-  return low + (draw(seed, purpose, who, n) % (high - low + 1))
+  const drawn = draw(seed, purpose, who, n)
+  const count = high - low + 1
+  // The same as `drawn % count`, which is slow for numbers of 32 bits.
+  return low + (drawn - Math.floor(drawn / count) * count)
 }
 
 /** True `parts` times in a million. */

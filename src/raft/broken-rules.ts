@@ -23,8 +23,9 @@ export const FORBIDDEN_BY: Readonly<Record<BreakableRule, Rule>> = {
 
 /** Whether this server breaks a rule, which is then reported. Call it last, when the rule makes a difference. */
 export function breaks(server: Server, broken: BreakableRule, context: Context): boolean {
-  if (context.settings[broken]) reportBroken(server, broken, context)
-  return context.settings[broken]
+  if (!context.settings[broken]) return false
+  reportBroken(server, broken, context)
+  return true
 }
 
 export function reportBroken(server: Server, broken: BreakableRule, { out }: Context): void {

@@ -2,7 +2,7 @@ import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
 import { breaks, reportBroken } from './broken-rules.ts'
 import { isCommand } from './commands.ts'
 import { compactSoonIfLong } from './compaction.ts'
-import { isVoter, quorumValue } from './configuration.ts'
+import { quorumValue, votersOf } from './configuration.ts'
 import { type Context, Impossible } from './effects.ts'
 import { type Entry, entryAt, lastIndex, termAt } from './log.ts'
 import type { AppendEntries } from './messages.ts'
@@ -36,19 +36,25 @@ export function advanceCommitIndex(server: Server, context: Context): void {
   const onMinority = isOnMinority(server, index, context)
   if (onMinority) reportBroken(server, 'countMinority', context)
   setCommitIndex(server, index)
-  const committed = { first, last: index, storedOn, earlier, ...(onMinority ? { onMinority } : {}) }
-  context.out.fact({ kind: 'Committed', server: id, rule: '§5.4.2', ...committed })
+  const fact = {
+    kind: 'Committed',
+    server: id,
+    rule: '§5.4.2',
+    first,
+    last: index,
+    storedOn,
+    earlier,
+  } as const
+  context.out.fact(onMinority ? { ...fact, onMinority } : fact)
 }
 
-/**
- * The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets (§6). A
- * leader counts only what is on its own disk, and itself only if it has a vote.
- */
-function highestOnMajority(server: Server, short: number): LogIndex {
-  const { id, durableIndex } = server
-  const stored = (one: ServerId) => (one === id ? durableIndex : (peerOf(server, one)?.matchIndex ?? 0))
-  return logIndex(quorumValue(configuration(server), stored, short))
-}
+/** The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets (§6). */
+const highestOnMajority = (server: Server, short: number): LogIndex =>
+  logIndex(quorumValue(configuration(server), (voter) => lastStoredOn(server, voter), short))
+
+/** The leader knows it of a follower from its replies. Of its own log, it counts only what is on its disk. */
+const lastStoredOn = (leader: Server, voter: ServerId): number =>
+  voter === leader.id ? leader.durableIndex : (peerOf(leader, voter)?.matchIndex ?? 0)
 
 const isOnMinority = (server: Server, index: LogIndex, { settings }: Context): boolean =>
   settings.countMinority && index > highestOnMajority(server, 0)
@@ -58,14 +64,8 @@ function storedBy(server: Server, index: LogIndex, context: Context): { readonly
   return configuration(server).next === null ? {} : { storedBy: 'Majorities' }
 }
 
-function holdersOf(server: Server, index: LogIndex): ServerId[] {
-  const members = configuration(server)
-  const holders: ServerId[] = []
-  if (server.durableIndex >= index && isVoter(members, server.id)) holders.push(server.id)
-  for (const { id, matchIndex } of server.peers)
-    if (matchIndex >= index && isVoter(members, id)) holders.push(id)
-  return holders.sort((a, b) => a - b)
-}
+const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
+  votersOf(configuration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
 
 /**
  * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, D 6.4).
@@ -155,9 +155,16 @@ function answerClient(
   if (command.kind === 'Configuration' && command.configuration.next !== null) return
   const { client, serial } = request
   const { id } = server
-  if (isCommand(command)) {
-    const about = { server: id, rule: '§8', client, index, command, result, skipped } as const
-    context.out.fact({ kind: 'CommandAnswered', ...about })
-  }
+  if (isCommand(command))
+    context.out.fact({
+      kind: 'CommandAnswered',
+      server: id,
+      rule: '§8',
+      client,
+      index,
+      command,
+      result,
+      skipped,
+    })
   context.out.send({ kind: 'ClientReply', from: id, to: client, leader: id, serial, result, upTo: index })
 }

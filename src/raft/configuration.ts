@@ -68,15 +68,15 @@ export function quorumValue(
   return next === null ? value : Math.min(value, majorityValue(next, reached, short))
 }
 
-/** Runs after most events of a leader, so it allocates nothing. */
+/** Runs after most events of a leader. For so few values, counting is quicker than sorting. */
 function majorityValue(set: readonly ServerId[], reached: (id: ServerId) => number, short: number): number {
   const needed = neededOf(set, short)
+  const values = set.map(reached)
   let highest = 0
-  for (const candidate of set) {
-    const value = reached(candidate)
+  for (const value of values) {
     if (value <= highest) continue
     let holders = 0
-    for (const id of set) if (reached(id) >= value) holders++
+    for (const other of values) if (other >= value) holders++
     if (holders >= needed) highest = value
   }
   return highest

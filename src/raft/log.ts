@@ -1,4 +1,4 @@
-import { assert } from '../base/assert.ts'
+import { AssertionFailed, assert } from '../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../base/ids.ts'
 import { isSamePayload, type Payload, type RequestId } from './commands.ts'
 
@@ -46,8 +46,8 @@ export function termAt(log: Log, index: LogIndex): Term {
 }
 
 export function entryAt(log: Log, index: LogIndex): Entry {
-  assert(index > log.base && index <= log.length, `the log has an entry ${index}`)
-  return log.buffer[index - 1 - log.base] as Entry
+  if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as Entry
+  throw new AssertionFailed(`the log has an entry ${index}`)
 }
 
 /** The entries `from` to `to`, both included, as far as the log has them. */

@@ -54,7 +54,8 @@ export function applyEntry(state: StateMachine, entry: Entry): Outcome {
   const known = open.answers.get(request.serial)
   const result = known ?? applyCommand(state.store, command)
   const firstOpen = Math.max(open.firstOpen, request.firstOpen)
-  const answers = new Map([...open.answers].filter(([serial]) => serial >= firstOpen))
+  const answers = new Map<number, Result>()
+  for (const [serial, answer] of open.answers) if (serial >= firstOpen) answers.set(serial, answer)
   answers.set(request.serial, result)
   state.sessions.set(session, { client: open.client, usedAt: entry.index, firstOpen, answers })
   return { result, skipped: known === undefined ? null : 'Repeated', ended: NONE }

@@ -109,8 +109,20 @@ export function issue(client: Client, command: Request, to: ServerId | null, con
   const { now, settings } = context
   const server = to ?? client.leader ?? anyServer(client, serial, context)
   const floor = command.kind === 'Get' ? context.acknowledged(command.key) : logIndex(0)
-  const fresh = { serial, command, session: null, floor, issuedAt: now, attempt: 0, sentAt: now, server }
-  const operation: Operation = { ...fresh, result: null, state: 'waiting', dueAt: now, cause: context.event }
+  const operation: Operation = {
+    serial,
+    command,
+    session: null,
+    floor,
+    issuedAt: now,
+    attempt: 0,
+    sentAt: now,
+    server,
+    result: null,
+    state: 'waiting',
+    dueAt: now,
+    cause: context.event,
+  }
   client.open.push(operation)
   if (needsSession(command, settings) && client.session === null) {
     const dueAt = (now + settings.clientPatience) as Micros
@@ -151,11 +163,24 @@ function transmit(client: Client, old: Operation, server: ServerId, context: Cli
   const { now, settings, event } = context
   const dueAt = (now + settings.clientTimeout) as Micros
   const attempt = old.attempt + 1
-  const { serial, command } = old
+  const { serial, command, floor, issuedAt } = old
   const isFirst = old.attempt === 0 && needsSession(command, settings)
   const session = isFirst ? client.session : old.session
-  const sent = { session, server, attempt, sentAt: now, dueAt, cause: event }
-  replace(client, old, { ...old, ...sent, state: 'waiting' })
+  // Written out: as a copy of `old` with changes, it was the slowest line of the simulation.
+  replace(client, old, {
+    serial,
+    command,
+    session,
+    floor,
+    issuedAt,
+    attempt,
+    sentAt: now,
+    server,
+    result: null,
+    state: 'waiting',
+    dueAt,
+    cause: event,
+  })
   context.send({
     kind: 'ClientRequest',
     from: client.id,

@@ -77,8 +77,9 @@ export class Keyframes {
   lastUpTo(position: Position): Keyframe {
     const isUpTo = ({ state }: Keyframe) => !isBeyond(state, position)
     let last = this.lastMade(isUpTo)
-    for (const keyframe of [...this.remade, ...this.bookmarks.values()])
-      if (keyframe.state.events > last.state.events && isUpTo(keyframe)) last = keyframe
+    for (const others of [this.remade, this.bookmarks.values()])
+      for (const keyframe of others)
+        if (keyframe.state.events > last.state.events && isUpTo(keyframe)) last = keyframe
     this.latest = last.state.events
     return last
   }

@@ -185,20 +185,20 @@ export class World {
 
   /** Hands a message to the network, unless it must wait for its sender's disk. */
   send(message: Message): void {
-    if (isServer(message.from) && holdForDisk(this.hosts[message.from - 1] as Host, message, this.settings))
-      return
+    const { from } = message
+    if (isServer(from) && holdForDisk(this.hosts[from - 1] as Host, message, this.settings)) return
     this.transmit(message)
   }
 
   private transmit(message: Message): void {
     const { flight, duplicate } = this.network.send(message, this.settings, this.now, this.event)
-    if (isServer(message.from)) (this.hosts[message.from - 1] as Host).sendCauses[message.to] = this.event
+    const { from, to } = message
+    if (isServer(from)) (this.hosts[from - 1] as Host).sendCauses[to] = this.event
     if (this.trace === null) return
     this.trace.sent(flight)
     if (duplicate === null) return
     this.trace.sent(duplicate)
-    const { from, to, kind } = message
-    this.trace.fact({ kind: 'MessageDuplicated', from, to, message: kind, byHand: false })
+    this.trace.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
   /** One transition of one server. */
