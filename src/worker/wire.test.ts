@@ -1,15 +1,16 @@
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { judgeClients } from '../check/client-watch.ts'
 import { fresh } from '../scenario/fresh.ts'
 import { at } from '../simulation/test-kit.ts'
 import type { Frame, Reply } from './protocol.ts'
+import type { Delivery } from './sent-once.ts'
 import { Session } from './session.ts'
 import { Receiver, Sender } from './wire.ts'
 
 describe('frames that cross to the page', () => {
   const session = new Session(judgeClients)
-  session.answer({ kind: 'load', scenario: fresh, epoch: 1 })
+  beforeEach(() => void session.answer({ kind: 'load', scenario: fresh, epoch: 1 }))
   const frameAt = (ms: number): Reply => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
     const answer = session.answer({
@@ -33,22 +34,25 @@ describe('frames that cross to the page', () => {
     expect(flights).toBeGreaterThan(8)
   })
 
-  test('carry each message once, and the page keeps it', () => {
-    const sender = new Sender()
-    const receiver = new Receiver()
+  test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
+    const settings = { ...fresh.settings, clientRate: 200 }
+    session.answer({ kind: 'load', scenario: { ...fresh, settings }, epoch: 2 })
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    let kept = 0
     const crossed = (ms: number) => {
       const sent = structuredClone(sender.pack(frameAt(ms)))
-      return {
-        sent: sent as unknown as { readonly answer: { readonly flights: readonly unknown[] } },
-        got: receiver.unpack(sent) as { answer: Frame },
-      }
+      const { added, dropped } = (sent as { answer: { delivery: Delivery } }).answer.delivery
+      kept += added.length - dropped.length
+      const { flights, servers, clients } = (receiver.unpack(sent) as { answer: Frame }).answer
+      const entries = servers.flatMap((server) => server.entries)
+      const commands = clients.flatMap(({ open, done }) => [...open, ...done])
+      return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
     }
-    const before = crossed(171)
-    const after = crossed(171)
-    expect(before.got.answer.flights.length).toBeGreaterThan(0)
-    expect(before.sent.answer.flights.every((it) => typeof it === 'object')).toBe(true)
-    expect(after.sent.answer.flights.every((it) => typeof it === 'number')).toBe(true)
-    expect(after.got.answer.flights[0]).toBe(before.got.answer.flights[0])
+    const [before, after] = [crossed(400), crossed(405)]
+    expect(after.added).toBeGreaterThan(0)
+    expect(after.added).toBeLessThan(before.added / 2)
+    expect([...after.shown].filter((thing) => !before.shown.has(thing))).toHaveLength(after.added)
+    expect(crossed(3000).shown.size).toBe(kept)
   })
 
   test('keep what has not changed as the same object', () => {

@@ -1,20 +1,25 @@
 import { dequal } from 'dequal'
 import { klona } from 'klona'
-import type { Flight } from '../simulation/flight.ts'
-import type { Answers, Frame, Reply, ServerFrame, Upcoming } from './protocol.ts'
+import type { Answers, ClientFrame, Frame, Reply, ServerFrame, Upcoming } from './protocol.ts'
+import { Delivered, type Delivery, type Ticket, Tickets } from './sent-once.ts'
 
-/** A message on its way, or just its serial, if it is the very one that was sent with the frame before. */
-type Sent = Flight | number
-type WithFlight = Extract<Upcoming, { flight: Flight }>
-type SentUpcoming = Exclude<Upcoming, WithFlight> | (Omit<WithFlight, 'flight'> & { readonly flight: Sent })
-type PackedServer = Omit<ServerFrame, 'waiting'> & { readonly waiting: readonly Sent[] }
+/** With tickets in place of some of its parts, or of the items in them. */
+type Ticketed<T, Keys> = {
+  readonly [Key in keyof T]: Key extends Keys ? TicketsFor<T[Key]> : T[Key]
+}
+type TicketsFor<Part> = Part extends readonly (infer Item)[] ? readonly Ticket<Item>[] : Ticket<Part>
+
+type SentServer = Partial<Ticketed<ServerFrame, 'entries' | 'waiting'>>
+type SentUpcoming = Ticketed<Upcoming, 'flight' | 'operation'>
 /** The parts of a frame that most events leave as they are. */
-type Lasting = Pick<Frame, 'settings' | 'clients' | 'cuts' | 'links'>
-type SentFrame = Omit<Frame, 'flights' | 'servers' | 'upcoming' | keyof Lasting> &
+interface Lasting extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
+  readonly clients: readonly Ticketed<ClientFrame, 'open' | 'done'>[]
+}
+type SentFrame = Omit<Ticketed<Frame, 'flights'>, 'servers' | 'upcoming' | keyof Lasting> &
   Partial<Lasting> & {
-    readonly flights: readonly Sent[]
-    readonly servers: readonly Partial<PackedServer>[]
+    readonly servers: readonly SentServer[]
     readonly upcoming: readonly SentUpcoming[]
+    readonly delivery: Delivery
   }
 
 type SentAnswer = Exclude<Answers[keyof Answers], Frame> | SentFrame
@@ -24,41 +29,41 @@ export type SentReply =
   | Exclude<Reply, { kind: 'answer' }>
   | { readonly id: number; readonly kind: 'answer'; readonly answer: SentAnswer }
 
-const isFrame = (answer: Answers[keyof Answers]): answer is Frame => 'flights' in answer
+export const isFrame = (answer: Answers[keyof Answers]): answer is Frame => 'flights' in answer
 const isSentFrame = (answer: SentAnswer): answer is SentFrame => 'flights' in answer
 
 /**
- * The worker's end. It sends only what the page does not have: each flight once, and of servers what has changed. The page
- * has less to read then, and what has not changed stays the same object there.
+ * The worker's end. It sends only what the page does not have: each message, entry and command once, and of servers what
+ * has changed. The page has less to read then, and what has not changed stays the same object there.
  */
 export class Sender {
-  private sent = new Map<number, Flight>()
-  private servers: Partial<PackedServer>[] = []
+  private readonly tickets = new Tickets()
+  private servers: SentServer[] = []
   private readonly lasting: Partial<Lasting> = {}
 
   pack(reply: Reply): SentReply {
     if (reply.kind !== 'answer') return reply
-    const { answer: frame } = reply
-    if (!isFrame(frame)) return { ...reply, answer: frame }
-    const next = new Map<number, Flight>()
-    const pack = (flight: Flight): Sent => {
-      next.set(flight.serial, flight)
-      return this.sent.get(flight.serial) === flight ? flight.serial : flight
-    }
-    const { settings, clients, cuts, links, ...rest } = frame
+    const { answer } = reply
+    return { ...reply, answer: isFrame(answer) ? this.packFrame(answer) : answer }
+  }
+
+  private packFrame({ settings, clients, cuts, links, ...frame }: Frame): SentFrame {
+    const { of } = this.tickets
+    const sentClients = clients.map((it) => ({ ...it, open: it.open.map(of), done: it.done.map(of) }))
     this.servers = frame.servers.map((_, i) => this.servers[i] ?? {})
-    const packed: SentFrame = {
-      ...rest,
-      ...changesOf({ settings, clients, cuts, links }, this.lasting),
-      flights: frame.flights.map(pack),
-      servers: frame.servers.map(({ waiting, ...server }, i) => ({
-        ...changesOf(server, this.servers[i] ?? {}),
-        ...(waiting.length > 0 && { waiting: waiting.map(pack) }),
-      })),
-      upcoming: frame.upcoming.map((it) => ('flight' in it ? { ...it, flight: pack(it.flight) } : it)),
+    return {
+      ...frame,
+      ...changesOf({ settings, clients: sentClients, cuts, links }, this.lasting),
+      flights: frame.flights.map(of),
+      servers: frame.servers.map((it, i) =>
+        changesOf({ ...it, entries: it.entries.map(of), waiting: it.waiting.map(of) }, this.servers[i] ?? {}),
+      ),
+      upcoming: frame.upcoming.map((it) => {
+        if ('flight' in it) return { ...it, flight: of(it.flight) }
+        return 'operation' in it ? { ...it, operation: of(it.operation) } : it
+      }),
+      delivery: this.tickets.deliver(),
     }
-    this.sent = next
-    return { ...reply, answer: packed }
   }
 }
 
@@ -75,41 +80,41 @@ function changesOf<T extends object>(now: T, known: Partial<T>): Partial<T> {
   return changes
 }
 
-const NONE: readonly Flight[] = []
-
 /** The page's end. */
 export class Receiver {
-  private received = new Map<number, Flight>()
+  private readonly delivered = new Delivered()
   private last: Frame | null = null
 
   unpack(reply: SentReply): Reply {
     if (reply.kind !== 'answer') return reply
-    const { answer: frame } = reply
-    if (!isSentFrame(frame)) return { ...reply, answer: frame }
-    const next = new Map<number, Flight>()
-    const unpack = (sent: Sent): Flight => {
-      const flight = typeof sent === 'number' ? this.received.get(sent) : sent
-      if (flight === undefined) throw new Error('a message is not known here')
-      next.set(flight.serial, flight)
-      return flight
-    }
-    const { last } = this
-    const serverOf = (changes: Partial<PackedServer>, i: number) => {
-      const before = last?.servers[i]
-      const waiting = changes.waiting?.map(unpack) ?? NONE
-      const isSame = waiting === before?.waiting && Object.keys(changes).length === 0
-      return isSame ? before : { ...before, ...changes, waiting }
-    }
+    const { answer } = reply
+    return { ...reply, answer: isSentFrame(answer) ? this.unpackFrame(answer) : answer }
+  }
+
+  private unpackFrame({ delivery, clients, ...frame }: SentFrame): Frame {
+    const { last, delivered } = this
+    const { get } = delivered
+    delivered.take(delivery)
     // The first frame is sent whole, and so is each new server.
-    const answer = {
+    this.last = {
       ...last,
       ...frame,
-      flights: frame.flights.map(unpack),
-      servers: frame.servers.map(serverOf),
-      upcoming: frame.upcoming.map((it) => ('flight' in it ? { ...it, flight: unpack(it.flight) } : it)),
+      clients:
+        clients?.map((it) => ({ ...it, open: it.open.map(get), done: it.done.map(get) })) ?? last?.clients,
+      flights: frame.flights.map(get),
+      servers: frame.servers.map((changes, i) => this.changed(last?.servers[i], changes)),
+      upcoming: frame.upcoming.map((it) => {
+        if ('flight' in it) return { ...it, flight: get(it.flight) }
+        return 'operation' in it ? { ...it, operation: get(it.operation) } : it
+      }),
     } as Frame
-    this.received = next
-    this.last = answer
-    return { ...reply, answer }
+    return this.last
+  }
+
+  private changed(before: ServerFrame | undefined, changes: SentServer) {
+    if (Object.keys(changes).length === 0) return before
+    const { get } = this.delivered
+    const entries = changes.entries?.map(get) ?? before?.entries
+    return { ...before, ...changes, entries, waiting: changes.waiting?.map(get) ?? before?.waiting }
   }
 }

@@ -1,9 +1,9 @@
 import { fresh } from '../scenario/fresh.ts'
 import { clientsAct } from './client-acts.ts'
-import type { Answers, Ask, Frame, Question, Reply } from './protocol.ts'
+import type { Answers, Ask, Question, Reply } from './protocol.ts'
 import { Session } from './session.ts'
 import { Tidying } from './tidying.ts'
-import { Sender } from './wire.ts'
+import { isFrame, Sender } from './wire.ts'
 
 const session = new Session()
 const tidying = new Tidying()
@@ -31,7 +31,7 @@ self.onmessage = async ({ data: { id, question } }: MessageEvent<Ask>) => {
   if (ready !== null) await ready
   try {
     const answer = await answerTo(question)
-    if ('flights' in answer) tidying.before(answer as Frame)
+    if (isFrame(answer)) tidying.before(answer)
     self.postMessage(sender.pack({ id, kind: 'answer', answer } satisfies Reply))
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
