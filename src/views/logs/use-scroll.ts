@@ -4,8 +4,10 @@ import { lowScreen } from './sizes.ts'
 
 /** How far the view may be from the head, in columns, to glide there rather than jump. */
 const GLIDE_COLUMNS = 3
+/** A log that grows again within this time would glide without a rest, and could not be read. */
+const REST_MS = 250
 
-/** Moves `track` within `view`. The browser does the gliding (Logs.css), without work for the page's thread. */
+/** Moves `track` within `view`. The browser does the gliding (Logs.css). */
 export function useScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
@@ -23,11 +25,15 @@ export function useScroll(
   }
   const scroll: Scroll = { left, furthest, isAtHead, to }
   const latest = useRef(scroll)
+  const movedAt = useRef(0)
   useLayoutEffect(() => {
     if (track.current === null) return
     const way = Math.abs(left - latest.current.left)
     const { style } = track.current
-    style.transitionProperty = isAtHead && way > 0 && way <= GLIDE_COLUMNS * column ? 'transform' : 'none'
+    const hasRested = performance.now() - movedAt.current > REST_MS
+    movedAt.current = performance.now()
+    style.transitionProperty =
+      isAtHead && hasRested && way > 0 && way <= GLIDE_COLUMNS * column ? 'transform' : 'none'
     style.transform = `translateX(${-Math.round(left * devicePixelRatio) / devicePixelRatio}px)`
   }, [track, left, isAtHead, column])
   useLayoutEffect(() => {

@@ -26,6 +26,9 @@ const STROKES: Readonly<Record<Look, Stroke>> = {
   refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
 }
 
+/** The order of a line's numbers. */
+const [LOOK, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
+
 const CROSS = 3
 /** Where lanes stand as near as this, lines are drawn finer. */
 const TIGHT = 15
@@ -34,9 +37,9 @@ const TIGHT = 15
 export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette: Palette): void {
   const finer = layout.gap < TIGHT && layout.servers > 1 ? 0.75 : 1
   const byLook = group(
-    unpacked(lines),
-    (line) => line.look,
-    (line) => line.candidate,
+    range(0, lines.length, LINE),
+    (i) => lines[i + LOOK],
+    (i) => lines[i + CANDIDATE] ?? 0,
   )
   for (const [i, look] of LOOKS.entries()) {
     const { color, width, alpha, dash } = STROKES[look]
@@ -46,11 +49,11 @@ export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette
       context.lineWidth = width * finer
       context.globalAlpha = alpha
       context.setLineDash([...dash])
-      strokeLines(context, own)
+      strokeLines(context, lines, own)
       context.setLineDash([])
       context.globalAlpha = Math.max(alpha, 0.7)
       context.lineWidth = 1.3
-      strokeCrosses(context, own)
+      strokeCrosses(context, lines, own)
     }
   }
   context.globalAlpha = 1
@@ -63,33 +66,22 @@ interface Ends {
   readonly y2: number
 }
 
-interface Drawn extends Ends {
-  readonly look: number
-  readonly lost: boolean
-  readonly candidate: number
-}
-
-function unpacked(lines: Lines): Drawn[] {
-  return range(0, lines.length, LINE).map((i) => {
-    const at = (part: number) => lines[i + part] ?? 0
-    return { look: at(0), x1: at(1), y1: at(2), x2: at(3), y2: at(4), lost: at(5) === 1, candidate: at(6) }
-  })
-}
-
-function strokeLines(context: Pen, lines: readonly Ends[]): void {
+/** `starts` says where each line's numbers begin. An object for each line would be half of the painter's garbage. */
+function strokeLines(context: Pen, lines: Lines, starts: readonly number[]): void {
   context.beginPath()
-  for (const { x1, y1, x2, y2 } of lines) {
-    context.moveTo(x1, y1)
-    context.lineTo(x2, y2)
+  for (const i of starts) {
+    context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
+    context.lineTo(lines[i + X2] ?? 0, lines[i + Y2] ?? 0)
   }
   context.stroke()
 }
 
-function strokeCrosses(context: Pen, lines: readonly Drawn[]): void {
-  const lost = lines.filter((line) => line.lost)
+function strokeCrosses(context: Pen, lines: Lines, starts: readonly number[]): void {
+  const lost = starts.filter((i) => lines[i + LOST] === 1)
   if (lost.length === 0) return
   context.beginPath()
-  for (const { x2: x, y2: y } of lost) {
+  for (const i of lost) {
+    const [x = 0, y = 0] = [lines[i + X2], lines[i + Y2]]
     context.moveTo(x - CROSS, y - CROSS)
     context.lineTo(x + CROSS, y + CROSS)
     context.moveTo(x + CROSS, y - CROSS)
@@ -103,6 +95,9 @@ export function drawStress(context: Pen, line: Ends, palette: Palette, width: nu
   context.strokeStyle = palette.accent
   context.lineWidth = width
   context.lineCap = 'round'
-  strokeLines(context, [line])
+  context.beginPath()
+  context.moveTo(line.x1, line.y1)
+  context.lineTo(line.x2, line.y2)
+  context.stroke()
   context.lineCap = 'butt'
 }
