@@ -27,6 +27,7 @@ export function startMeter() {
     events: 0,
     hasEnded: false,
     hasWorker: false,
+    isTraced: false,
     reset() {
       frames = []
       longTasks = 0
@@ -92,9 +93,11 @@ export function startMeter() {
   const tick = (now) => {
     frames.push(now)
     flown += flights
-    // By this mark a trace tells where a frame begins.
-    performance.mark('frame')
-    performance.clearMarks('frame')
+    if (meter.isTraced) {
+      // By this mark a trace tells where a frame begins.
+      performance.mark('frame')
+      performance.clearMarks('frame')
+    }
     const isDrawn = hasDrawn || document.querySelector('svg .server') !== null
     if (!hasDrawn && isDrawn) {
       hasDrawn = true

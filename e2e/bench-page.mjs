@@ -43,7 +43,7 @@ async function open(browser) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
   const page = await context.newPage()
   page.on('pageerror', (error) => console.error(error))
-  await page.addInitScript(startMeter)
+  await page.addInitScript(`(${startMeter})(); meter.isTraced = true`)
   return { context, page }
 }
 

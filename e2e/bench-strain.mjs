@@ -6,7 +6,6 @@ import { startMeter } from './bench-meter.mjs'
 import { serve } from './serve.mjs'
 
 const SAMPLE_MS = 200
-const PLAY_MS = 8000
 const NEXT_PAINT = 'new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))'
 
 /** @param {import('../src/bench/report.ts').StrainOrder} order */
@@ -30,7 +29,7 @@ async function measure({ dist, scenes }) {
  * @param {import('../src/bench/report.ts').Scene} scene
  * @returns {Promise<import('../src/bench/report.ts').Strained>}
  */
-async function strain(browser, url, { name, fragment, at, seconds, throttling = 1 }) {
+async function strain(browser, url, { name, fragment, at, seconds, playSeconds = 8, throttling = 1 }) {
   const tab = await browser.newTab()
   await tab.prepare(startMeter)
   await tab.send('Page.navigate', { url: url + fragment })
@@ -49,7 +48,7 @@ async function strain(browser, url, { name, fragment, at, seconds, throttling = 
   if (at > 0) reaction = Math.max(reaction, await press(tab, ' '))
   await tab.send('Emulation.setCPUThrottlingRate', { rate: throttling })
   await tab.evaluate('meter.reset()')
-  await (throttling > 1 ? sleep(2 * PLAY_MS) : watch(PLAY_MS, 'false'))
+  await (throttling > 1 ? sleep(playSeconds * 1000) : watch(playSeconds * 1000, 'false'))
   const seen = await tab.evaluate('({ ...meter.seen(), events: meter.events })')
   await tab.close()
   return { name, memory, reaction, ...seen }

@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { collectGarbageSoon } from '../base/collect-garbage.ts'
 import { Engine } from '../store/run/engine.ts'
 import { portTo, type Thread } from './worker-port.ts'
+
+vi.mock('../base/collect-garbage.ts')
 
 /** A worker that says what a test makes it say. */
 class FakeThread implements Thread {
@@ -15,12 +18,13 @@ class FakeThread implements Thread {
 }
 
 const question = { kind: 'find', what: 'beat', from: 0, direction: 1 } as const
-const answer = (fields: object) => ({ id: 1, kind: 'answer', answer: fields })
+const EMPTY = { flights: [], servers: [], upcoming: [], delivery: { added: [], dropped: [] } }
+const answer = (fields: object) => ({ id: 1, kind: 'answer', answer: { ...EMPTY, ...fields } })
 
 test.for([
   ['nothing', null],
-  ['a moment with a message that was never sent', answer({ flights: [7], servers: [], upcoming: [] })],
-  ['a moment without servers', answer({ flights: [], upcoming: [] })],
+  ['a moment with a message that was never sent', answer({ flights: [7] })],
+  ['a moment without servers', answer({ servers: undefined })],
 ] as const)('%s as an answer fails whoever asked, and the viewer is told', async ([, said]) => {
   const thread = new FakeThread()
   const told: (string | null)[] = []
@@ -32,6 +36,18 @@ test.for([
   thread.say(said)
   await expect(open).rejects.toThrow('an answer of the simulation cannot be read')
   expect(told).toHaveLength(1)
+})
+
+test('garbage is collected every ten seconds of play, but only beside a long history', () => {
+  const thread = new FakeThread()
+  portTo(() => thread)
+  const playMinute = (events: number) => {
+    for (let frame = 0; frame < 60 * 60; frame++) thread.say(answer({ events }))
+  }
+  playMinute(10_000)
+  expect(collectGarbageSoon).not.toHaveBeenCalled()
+  playMinute(1_100_000)
+  expect(collectGarbageSoon).toHaveBeenCalledTimes(6)
 })
 
 test('a worker that failed before anybody listened is found out with the first question', async () => {

@@ -1,6 +1,11 @@
+import { collectGarbageSoon } from '../base/collect-garbage.ts'
 import type { Port } from '../store/run/engine.ts'
 import type { Reply } from '../worker/protocol.ts'
-import { Receiver, type SentReply } from '../worker/wire.ts'
+import { isFrame, Receiver, type SentReply } from '../worker/wire.ts'
+
+/** Beside a history of so many events there is no room for the 80 MB of garbage that a busy page piles up. */
+const LONG_HISTORY = 250_000
+const TIDY_AFTER_FRAMES = 600
 
 /** What is used of a `Worker`, or of a port to one. */
 export interface Thread {
@@ -38,6 +43,7 @@ export function portTo(startWorker: () => Thread): Port {
 
 function readerOf(port: Port, fail: (message: string) => void): (event: MessageEvent<SentReply>) => void {
   const receiver = new Receiver()
+  let frames = 0
   return ({ data }) => {
     let reply: Reply
     try {
@@ -45,8 +51,10 @@ function readerOf(port: Port, fail: (message: string) => void): (event: MessageE
     } catch (error) {
       return fail(`an answer of the simulation cannot be read (${error})`)
     }
-    // The browser keeps a message's event for seconds, and with it all that the message holds.
-    if (data.kind === 'answer') Reflect.set(data, 'answer', null)
+    if (isOfLongHistory(reply) && ++frames % TIDY_AFTER_FRAMES === 0) collectGarbageSoon()
     port.onmessage?.({ data: reply })
   }
 }
+
+const isOfLongHistory = (reply: Reply): boolean =>
+  reply.kind === 'answer' && isFrame(reply.answer) && reply.answer.events > LONG_HISTORY

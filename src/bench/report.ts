@@ -17,6 +17,8 @@ export interface Scene {
   readonly at: number
   /** How long it is watched. */
   readonly seconds: number
+  /** How long it then plays under strain, if not just for a moment. */
+  readonly playSeconds?: number
   /** How many times slower the page's thread runs under strain. */
   readonly throttling?: number
 }

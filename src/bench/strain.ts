@@ -33,13 +33,16 @@ export async function measureStrain(given: string | undefined): Promise<Figure[]
   const long = await open([
     sceneOf('long history, idle', afterLong(idle), 120),
     sceneOf('long history, 20 commands/s', afterLong(steady), 120),
-    sceneOf('long history, 200 commands/s', afterLong(busy), 120),
+    // Garbage takes minutes to pile up.
+    { ...(await sceneOf('long history, 200 commands/s', afterLong(busy), 120)), playSeconds: 180 },
   ])
   for (const { name, events } of long) if (events < LONG) throw new Error(`${name}: only ${events} events`)
   const extreme = await open(
     Object.entries(EXTREMES).map(([name, settings]) => sceneOf(`far link, ${name}`, farWith(settings), 25)),
   )
-  const slow = await open([{ ...(await sceneOf('fresh cluster, 6× slower', fresh, 0)), throttling: 6 }])
+  const slow = await open([
+    { ...(await sceneOf('fresh cluster, 6× slower', fresh, 0)), playSeconds: 30, throttling: 6 },
+  ])
   return [
     ...long.flatMap((one) => [memoryOf(one, 300), framesOf(one)]),
     ...extreme.flatMap((one) => [memoryOf(one, 600), reactionOf(one)]),
@@ -86,6 +89,6 @@ function framesOf({ name, framesPerSecond, simulated }: Strained): Figure {
     measured: median(framesPerSecond),
     unit: '',
     target: atLeast(60),
-    note: `median of ${framesPerSecond.join(' ')}`,
+    note: `median of ${framesPerSecond.length} seconds, the slowest ${Math.min(...framesPerSecond)}`,
   }
 }
