@@ -19,7 +19,7 @@ describe('frames that cross to the page', () => {
       window: { first: 'head', columns: 10 },
       have: 0,
     })
-    return { id: ms, kind: 'answer', answer }
+    return (answer as Frame).reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
   }
 
   test('arrive as they were, forwards and backwards', () => {
