@@ -76,6 +76,9 @@ async function newTab(toBrowser) {
   const evaluate = async (/** @type {string} */ expression) =>
     (await send('Runtime.evaluate', { expression, returnByValue: true })).result.value
   await send('Page.enable')
+  // The browser puts together only as much of the picture as its window shows.
+  const { windowId } = await toBrowser('Browser.getWindowForTarget', target)
+  await toBrowser('Browser.setContentsSize', { windowId, width: 1440, height: 900 })
   await send('Emulation.setDeviceMetricsOverride', {
     width: 1440,
     height: 900,
