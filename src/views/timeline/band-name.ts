@@ -70,7 +70,7 @@ export class TermName {
     const reign = reigns[i]
     if (reign === undefined || reign.at >= view.start) return null
     const end = xIn(view, Math.min(reigns[i + 1]?.at ?? Infinity, known)) - 1.5
-    // To measure in each frame would cost more than the rest of the timeline.
+    // This saves measuring in most frames.
     if (end > AMPLE * bandHeight) return { text: wholeName(reign.term), term: reign.term }
     this.measuring.font = bandFont(bandHeight, palette)
     const text = nameThatFits(this.measuring, reign.term, end - INSET - 5)

@@ -14,7 +14,7 @@ export function playheadAt(now: number): number {
 
 /**
  * The slider over the painted playhead, for the keyboard and for screen readers. During play it follows only if it can be
- * seen or grasped: to move an element costs the page's thread as much as all the rest of a quiet frame.
+ * seen or grasped: an element that moves has its style worked out in every frame.
  */
 export class Playhead {
   private readonly run: Run

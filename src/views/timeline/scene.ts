@@ -7,6 +7,7 @@ import { isSelected } from '../kit/is-selected.ts'
 import { TermName } from './band-name.ts'
 import { camera } from './camera.ts'
 import { listen } from './gestures.ts'
+import { GivingWay } from './giving-way.ts'
 import { type Layout, layoutOf } from './layout.ts'
 import type { Mark } from './mark.ts'
 import { markAt, marksOf } from './marks.ts'
@@ -41,6 +42,7 @@ export class Scene {
   private readonly canvas: PlotCanvas
   private readonly playhead: Playhead
   private readonly term: TermName
+  private readonly givingWay = new GivingWay()
   /** Measures texts. */
   private readonly measuring = present(document.createElement('canvas').getContext('2d'))
   private readonly calm = matchMedia('(prefers-reduced-motion: reduce)')
@@ -151,8 +153,10 @@ export class Scene {
     const time = performance.now()
     const elapsed = time - this.lastTick
     this.lastTick = time
-    this.canvas.update()
     this.moveCamera(now, elapsed)
+    const mayGiveWay = this.run.state.getState().playing && this.pointer === null
+    if (mayGiveWay && this.givingWay.skips(Number(document.timeline.currentTime))) return
+    this.canvas.update()
     const servers = Math.max(frame.servers.length, this.canvas.conditions.servers)
     if (servers !== this.layout.servers) this.parts.onServers(servers)
     this.layout = layoutOf(this.height, servers, page.getState().presenting)
