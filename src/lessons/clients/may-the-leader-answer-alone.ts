@@ -78,7 +78,7 @@ export const mayTheLeaderAnswerAlone: Lesson = {
       sceneOf('stale-read-lease'),
       stop(
         717,
-        'A faster way is a **lease**. A leader that has just heard a majority may answer alone. Its lease, the green arc, ends before their rings can run out. S1 heard no majority, so it stopped leading.',
+        'A faster way is a **lease**. A leader that has just heard a majority may answer alone. Its lease, the green arc, ends before another leader can be elected. S1 heard no majority, so it stopped leading.',
         {
           points: servers(1, 2),
           shows: ['logs'],

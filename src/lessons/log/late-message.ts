@@ -63,7 +63,7 @@ export const lateMessage: Lesson = {
       ),
       stop(
         249.5,
-        'The copy has arrived, and S2 **still has both entries**. A server erases only from the first entry that differs from the leader’s.',
+        'The copy has arrived, and S2 **still has both entries**. A server erases nothing unless an entry differs from the leader’s.',
         {
           points: [...entry(1, 2), ...entry(2, 2)],
           shows: ['logs'],
