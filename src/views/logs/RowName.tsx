@@ -1,11 +1,10 @@
-import { greatest } from 'd3'
 import { Crown } from 'lucide-react'
 import { memo } from 'react'
 import { inspect } from '../../store/editing/selection.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../worker/protocol.ts'
 import { serverName, termColor } from '../kit/format.ts'
 import { useCalm, useRun } from '../run-context.ts'
-import type { Standing } from '../stage/members.ts'
+import { leadersOf, type Standing } from '../stage/members.ts'
 
 interface Props {
   readonly id: ServerFrame['id']
@@ -63,10 +62,7 @@ function aboutOf(frame: Frame | null, id: ServerFrame['id'], plain: boolean): st
 }
 
 /** The leader that counts: of those that are up and think they lead, the one of the highest term. */
-export function leaderOf(servers: readonly ServerFrame[]): ServerFrame | null {
-  const leaders = servers.filter(({ role, state }) => role === 'leader' && state !== 'down')
-  return greatest(leaders, (leader) => leader.currentTerm) ?? null
-}
+export const leaderOf = (servers: readonly ServerFrame[]): ServerFrame | null => leadersOf(servers)[0] ?? null
 
 /** What a leader knows of another server. */
 export const peerOf = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>

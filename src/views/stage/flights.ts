@@ -1,4 +1,3 @@
-import { least } from 'd3'
 import { unreachable } from '../../base/assert.ts'
 import { countWhile } from '../../base/count-while.ts'
 import type { MessageRecord } from '../../simulation/columns.ts'
@@ -96,6 +95,6 @@ export function flightAt(
     const at = pointOnWay(layout, flight.message.from, flight.message.to, progress(flight, now))
     return Math.hypot(at.x - x, at.y - y)
   }
-  const nearest = least(flights, distanceOf)
-  return nearest !== undefined && distanceOf(nearest) < reach ? nearest : null
+  const near = flights.filter((flight) => distanceOf(flight) < reach)
+  return near.sort((a, b) => distanceOf(a) - distanceOf(b))[0] ?? null
 }

@@ -12,7 +12,7 @@ type Part = Pick<
 >
 
 /** The leaders that are up, the latest first. */
-const leadersOf = <T extends Part>(servers: readonly T[]): T[] =>
+export const leadersOf = <T extends Part>(servers: readonly T[]): T[] =>
   servers
     .filter(({ role, state }) => role === 'leader' && state !== 'down')
     .sort((a, b) => b.currentTerm - a.currentTerm)
