@@ -34,16 +34,16 @@ describe('a setup', () => {
     expect(corpusHashes()).toEqual(EXPECTED_HASHES)
   })
 
-  it.each(corpus)('has one history: %s', (_, setup) => {
+  it.each(corpus)('has one history: %s', (name, setup) => {
     const first = straightHashes(setup)
     expect(first.size).toBe(END / EVERY)
     expect(hashesAlong(new World(setup))).toEqual(first)
-    expect(hashesOf(setup).at(-1)).toBe(first.get(END))
+    expect(first.get(END)).toBe(EXPECTED_HASHES[name]?.at(-1))
   })
 
-  it.each(corpus)('gives the same history through JSON: %s', (_, setup) => {
+  it.each(corpus)('gives the same history through JSON: %s', (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as Setup
-    expect(hashesOf(copy)).toEqual(hashesOf(setup))
+    expect(hashesOf(copy)).toEqual(EXPECTED_HASHES[name])
   })
 
   it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {

@@ -8,7 +8,7 @@ import { judgeLinearizability } from './linearizability.ts'
 import { LinearizabilityJudge } from './linearizability-judge.ts'
 import { linearize } from './wing-gong.ts'
 
-const RUNS = 5_000
+const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 50_000 : 2500
 
 const put = (value: string, key = 'x'): Command => ({ kind: 'Put', key, value })
 const get = (key = 'x'): Command => ({ kind: 'Get', key })

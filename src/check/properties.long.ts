@@ -1,3 +1,4 @@
-// Registers the tests of these files, which try many more runs here, each time different ones.
+// Registers the tests of these files, which try many more runs here.
+import './linearizability.test.ts'
 import './liveness.test.ts'
 import './properties.test.ts'

@@ -19,7 +19,7 @@ import { type Plan, runPlan, type Trial } from './test-kit.ts'
 
 // The long search (properties.long.ts) runs the same properties, many times as often and differently each time.
 const LONG = process.env['WHITEWATER_LONG'] === '1'
-const RUNS = LONG ? 50_000 : 300
+const RUNS = LONG ? 50_000 : 200
 const UNSAFE_RUNS = LONG ? 20_000 : 600
 
 /**

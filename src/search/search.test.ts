@@ -160,7 +160,8 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
   })
 })
 
-describe('a correct cluster is not accused', { timeout: 120_000 }, () => {
+describe('a correct cluster is not accused', () => {
+  const tries = process.env['WHITEWATER_LONG'] === '1' ? 20_000 : 500
   test.for<Partial<Settings>>([
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
@@ -169,9 +170,9 @@ describe('a correct cluster is not accused', { timeout: 120_000 }, () => {
     { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
   ])('%j', (settings) => {
     const search = new Search({ settings: { ...defaultSettings, ...settings }, wanted: null, seed: 1 })
-    const { scenarios, found } = search.step(1500)
+    const { scenarios, found } = search.step(tries)
     expect(found).toBeNull()
-    expect(scenarios).toBe(1500)
+    expect(scenarios).toBe(tries)
   })
 })
 
