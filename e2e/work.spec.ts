@@ -281,7 +281,7 @@ test.describe('work in progress', () => {
     await expect(server(page, 1, 'crashed')).toBeVisible()
     await page.reload()
     await expect(server(page, 1, 'crashed')).toBeVisible()
-    expect(await timeOf(page)).toBe(400)
+    await expect.poll(() => timeOf(page)).toBe(400)
   })
 
   test('changed in two tabs is two works from then on', async ({ page, context }) => {
