@@ -296,3 +296,19 @@ test('on large screens nothing scrolls, and nothing lies beside the page', async
     })
   }
 })
+
+test('the legend folds when the window becomes too narrow for it', async ({ page }) => {
+  await open(page)
+  await expect(page.locator('.legend ul')).toBeVisible()
+  await page.setViewportSize({ width: 844, height: 390 })
+  await expect(page.locator('.legend ul')).toBeHidden()
+})
+
+test('the tools of present mode need no scrollbar', async ({ page }) => {
+  await open(page)
+  await page.keyboard.press('p')
+  const beyond = await page
+    .locator('.hall .tools')
+    .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])
+  expect(beyond).toEqual([0, 0])
+})

@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import { memo } from 'react'
+import { memo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { usePage } from '../../store/page/page.ts'
 import type { Frame } from '../../worker/protocol.ts'
@@ -49,8 +49,9 @@ const STATES: readonly string[] = ['lease', 'checkQuorum', 'disk']
 /** Folded where there is little room. */
 function Whole() {
   const later = useRunState(({ frame }) => (frame === null ? '' : laterMarksOf(frame).join()))
+  const isOpen = useSyncExternalStore(onResize, hasRoom, hasRoom)
   return (
-    <details className="legend" open={hasRoom()}>
+    <details className="legend" open={isOpen}>
       <summary>
         Legend <ChevronDown size={13} aria-hidden="true" />
       </summary>
@@ -62,6 +63,11 @@ function Whole() {
       )}
     </details>
   )
+}
+
+function onResize(listener: () => void): () => void {
+  addEventListener('resize', listener)
+  return () => removeEventListener('resize', listener)
 }
 
 const row = ({ name, mark }: Mark) => (
