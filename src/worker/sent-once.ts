@@ -1,4 +1,4 @@
-/** Stands for an object that never changes, such as a log entry, and that the page has or gets with the same frame. */
+/** A number that is sent in place of an object, such as a log entry. The object must never change. */
 export type Ticket<T> = number & { readonly standsFor: T }
 
 /** What the page gets with a frame, and what it may forget. */

@@ -87,7 +87,7 @@ export const whatMustBeOnDisk: Lesson = {
       ),
       stop(
         290,
-        'S2 has heard from the leader that both entries are committed. So a server may forget what is committed. _The paper keeps commitIndex in memory only._',
+        'S2 has heard from the leader that both entries are committed. The leader can always tell it again. _The paper keeps commitIndex in memory only._',
         {
           points: [...entry(1, 2), ...entry(2, 2)],
           shows: ['logs'],
