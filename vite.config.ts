@@ -17,7 +17,8 @@ const filesIn = (folders: string) =>
 export default defineConfig({
   base: './', // relative addresses, so the built page works from any folder
   plugins: [react(), markdown(), hostScript(), prerender(), linkPreview(), policy(), offline()],
-  worker: { format: 'es' },
+  // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
   build: {
     target: 'es2022',
     outDir: 'dist',

@@ -21,7 +21,7 @@ export function measureSize(given: string | undefined): Figure[] {
   }
   const count = (files: readonly string[]) => `gzipped, ${files.length} files`
   return [
-    { ...figure('scripts and worker at once', scripts, count(scripts)), target: atMost(200) },
+    { ...figure('scripts and worker at once', scripts, count(scripts)), target: atMost(260) },
     figure('everything at once', [...first], count([...first])),
     ...[...first].map((file) => figure(`  ${file}`, [file], '')),
     figure('what is loaded when it is needed', later, count(later)),

@@ -103,8 +103,6 @@ export class ClientWatch {
   }
 }
 
-export const judgeClients = (world: World): ClientWatch => new ClientWatch(world)
-
 const NONE: readonly Note[] = []
 
 /** Asked after every event, of clients that mostly have none: an index of −1 would be slow. */

@@ -1,6 +1,5 @@
 import { unreachable } from '../base/assert.ts'
-import { Judges } from '../check/judges.ts'
-import type { JudgingMark } from '../check/judging.ts'
+import { Judges, type JudgingMark } from '../check/judges.ts'
 import { isPromised, type Note } from '../check/properties.ts'
 import type { World } from '../simulation/world.ts'
 

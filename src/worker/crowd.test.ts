@@ -3,7 +3,7 @@ import { millis } from '../base/ids.ts'
 import { fresh } from '../scenario/fresh.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { section5Defaults } from '../simulation/settings.ts'
-import { hashing, stateHash } from '../simulation/state-hash.ts'
+import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { Mirror } from '../store/run/records.ts'
 import type { Answers, Frame, Question } from './protocol.ts'
@@ -27,7 +27,7 @@ const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
 /** A worker whose time is up at every look at the clock, so that each answer is as short as can be. */
 function hurried(scenario: Scenario) {
   let now = 0
-  const session = new Session(null, () => {
+  const session = new Session(() => {
     now += 1000
     return now
   })
@@ -80,7 +80,7 @@ test('a hash is worked out over as many answers as it takes, whatever is asked m
   while (world.advance());
   let answers = 1
   for (; answers < 10_000; answers++) {
-    const { hash } = session.hash(FAR, hashing)
+    const { hash } = session.hash(FAR)
     if (answers % 7 === 0) frame()
     if (hash === 'later') continue
     expect(hash).toBe(stateHash(world))

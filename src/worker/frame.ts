@@ -12,7 +12,6 @@ const MOST_FLIGHTS = 600
 export function frameOf(
   history: Judged,
   epoch: number,
-  unjudged: boolean,
   time: Micros,
   reached: boolean,
   window: LogWindow,
@@ -44,7 +43,7 @@ export function frameOf(
     upcoming: isEnd ? [] : upcomingOf(world, flights),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation: violationIn(history, world.events - 1),
-    safety: safetyOf(history, unjudged),
+    safety: safetyOf(history),
     more,
   }
 }

@@ -147,8 +147,6 @@ export interface SafetyFrame {
   readonly stops: readonly number[]
   /** The servers whose disks have failed them. */
   readonly faulty: readonly ServerId[]
-  /** What clients see was not judged: who would have done so could not be loaded. */
-  readonly unjudged: boolean
 }
 
 export interface EndFrame {

@@ -6,7 +6,7 @@ import type { SafetyFrame } from './protocol.ts'
 export type Judged = History<Violation, Note>
 
 /** What was broken up to the moment at which the cursor stands. */
-export function safetyOf({ notes, end, world }: Judged, unjudged: boolean): SafetyFrame {
+export function safetyOf({ notes, end, world }: Judged): SafetyFrame {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
   const all: readonly Note[] = last === null ? past : [...past, last]
@@ -15,7 +15,7 @@ export function safetyOf({ notes, end, world }: Judged, unjudged: boolean): Safe
   const stops = promised.map(({ event }) => event)
   const held = FIGURE_3.filter((id) => !broken.includes(id)).length
   const faulty = world.hosts.filter(({ losses }) => losses > 0).map(({ id }) => id)
-  return { held, notes: all, broken, stops, faulty, unjudged }
+  return { held, notes: all, broken, stops, faulty }
 }
 
 /** What an event broke, the gravest first. */

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '../base/ids.ts'
-import { judgeClients } from '../check/client-watch.ts'
 import type { Violation } from '../check/properties.ts'
 import { Watch } from '../check/watch.ts'
 import { fresh } from '../scenario/fresh.ts'
@@ -12,7 +11,7 @@ import { type Budget, History } from '../simulation/history.ts'
 import { runTo } from '../simulation/position.ts'
 import type { Intervention } from '../simulation/script.ts'
 import { section5Defaults } from '../simulation/settings.ts'
-import { hashing, stateHash } from '../simulation/state-hash.ts'
+import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { Mirror } from '../store/run/records.ts'
 import type { Answers, Frame, Position, Question } from './protocol.ts'
@@ -40,7 +39,7 @@ class Page {
 
   /** With a budget, only what is around the present is sure to be on record. */
   constructor(scenario: Scenario, budget?: Budget) {
-    this.session = new Session(judgeClients, undefined, budget)
+    this.session = new Session(undefined, budget)
     this.isWhole = budget === undefined
     this.scenario = scenario
     this.load(scenario)
@@ -72,7 +71,7 @@ class Page {
   /** Asks for a hash as often as it takes. */
   hash(position: Position): number {
     for (;;) {
-      const { hash } = this.session.hash(position, hashing)
+      const { hash } = this.session.hash(position)
       if (typeof hash === 'number') return hash
     }
   }
@@ -270,7 +269,7 @@ describe('what such walks have found', () => {
 test('on a long way the page is told less often, but soon for the first time', () => {
   let now = 0
   // Each look at the clock takes a millisecond.
-  const session = new Session(null, () => now++)
+  const session = new Session(() => now++)
   session.answer({ kind: 'load', scenario: fresh, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {

@@ -1,11 +1,11 @@
 import { unreachable } from '../base/assert.ts'
-import { Judging, type MakeClientWatch } from '../check/judging.ts'
+import { Judges } from '../check/judges.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type Budget, History } from '../simulation/history.ts'
 import type { Landmark } from '../simulation/past.ts'
 import type { Position } from '../simulation/position.ts'
 import type { Setup } from '../simulation/script.ts'
-import type { hashing } from '../simulation/state-hash.ts'
+import { hashing } from '../simulation/state-hash.ts'
 import type { WorldState } from '../simulation/world-state.ts'
 import { frameOf } from './frame.ts'
 import { originOf } from './origin.ts'
@@ -36,31 +36,11 @@ export class Session {
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Real time in milliseconds: it decides how much is told in one answer, never what. */
   private readonly clock: () => number
-  private judges: Judging | null = null
-  private makeClients: MakeClientWatch | null
   private readonly budget: Budget | undefined
-  /** Clients are active, and what they see is not checked. */
-  private unjudged = false
 
-  /** Without `makeClients`, what clients see is not judged, or not yet. */
-  constructor(makeClients: MakeClientWatch | null = null, clock = () => performance.now(), budget?: Budget) {
-    this.makeClients = makeClients
+  constructor(clock = () => performance.now(), budget?: Budget) {
     this.budget = budget
     this.clock = clock
-  }
-
-  /** From now on what clients see is judged; none of them has done anything yet. */
-  judgeClients(make: MakeClientWatch): void {
-    this.makeClients = make
-    const { history } = this
-    if (history === null) return
-    history.seek(history.count)
-    this.judges?.judgeClients(history.world, make)
-  }
-
-  /** Who would have judged what clients see did not come. */
-  cannotJudgeClients(): void {
-    this.unjudged = true
   }
 
   /** Answers a question. Throws only where this program is at fault. */
@@ -93,14 +73,7 @@ export class Session {
       this.history.rebase(scenario)
       this.telling.takeBack(this.history.count)
     } else {
-      this.history = new History(
-        scenario,
-        (world) => {
-          this.judges = new Judging(world, this.makeClients)
-          return this.judges
-        },
-        this.budget,
-      )
+      this.history = new History(scenario, (world) => new Judges(world), this.budget)
     }
     this.hashes.clear()
     this.scenario = scenario
@@ -129,7 +102,7 @@ export class Session {
     const unfinished = !isRecorded || told.upTo < end || changed.size > 0
     const more = { ...told, knownTo: history.knownTo, unfinished }
     const time = reached && position.kind === 'time' && !history.isOver() ? position.at : history.world.now
-    return frameOf(history, this.epoch, this.unjudged, time, reached, window, more)
+    return frameOf(history, this.epoch, time, reached, window, more)
   }
 
   /** Tells when so much time is over. */
@@ -138,10 +111,10 @@ export class Session {
     return () => this.clock() >= deadline
   }
 
-  /** The state hash at a position, worked out by `work`. One of a nearer moment would be of no use. */
-  hash(position: Position, work: typeof hashing): Answers['hash'] {
+  /** The state hash at a position. One of a nearer moment would be of no use. */
+  hash(position: Position): Answers['hash'] {
     const moment = JSON.stringify(position)
-    const steps = this.hashes.get(moment) ?? this.beginHash(position, work)
+    const steps = this.hashes.get(moment) ?? this.beginHash(position)
     if (steps === null) return { hash: 'later' }
     this.hashes.set(moment, steps)
     const isLate = this.timer(LONGEST)
@@ -166,9 +139,9 @@ export class Session {
     return work(this.present())
   }
 
-  private beginHash(position: Position, work: typeof hashing): Generator<void, number> | null {
+  private beginHash(position: Position): Generator<void, number> | null {
     const history = this.present()
-    return history.goTo(position, this.timer(LONGEST)) ? work(history.world.snapshot()) : null
+    return history.goTo(position, this.timer(LONGEST)) ? hashing(history.world.snapshot()) : null
   }
 
   private find(what: Landmark, from: number, direction: 1 | -1): Answers['find'] {

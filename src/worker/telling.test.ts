@@ -6,7 +6,7 @@ import { Session } from './session.ts'
 
 /** A page in front of a history that is long for its budget. */
 function longRun() {
-  const session = new Session(null, () => 0, { keyframes: 400_000, records: 300 })
+  const session = new Session(() => 0, { keyframes: 400_000, records: 300 })
   const records = new Mirror()
   session.answer({
     kind: 'load',

@@ -1,8 +1,6 @@
-import { judgeClients } from '../check/client-watch.ts'
 import { differencesUntil } from '../compare/course.ts'
 import { answerTo, Moment } from '../search/asking/ask.ts'
 import { whoCanWin } from '../search/elections.ts'
-import { hashing } from '../simulation/state-hash.ts'
 import { causesOf } from './causes.ts'
 import type { Answers, Ask, Question, Reply } from './protocol.ts'
 import { Session } from './session.ts'
@@ -17,7 +15,7 @@ export class SlowPort {
   /** How long each look at its clock takes, in ms: so an answer goes equally far on every machine. */
   lookMs = 0.05
   private time = 0
-  private readonly session = new Session(judgeClients, () => {
+  private readonly session = new Session(() => {
     this.time += this.lookMs
     return this.time
   })
@@ -42,7 +40,7 @@ export class SlowPort {
   private answerTo(question: Question): Answers[keyof Answers] {
     switch (question.kind) {
       case 'hash':
-        return this.session.hash(question.position, hashing)
+        return this.session.hash(question.position)
       case 'causes':
         return this.session.with((history) => causesOf(history, question.event))
       case 'winners':

@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { judgeClients } from '../check/client-watch.ts'
 import { fresh } from '../scenario/fresh.ts'
 import { at } from '../simulation/test-kit.ts'
 import type { Frame, Reply } from './protocol.ts'
@@ -9,7 +8,7 @@ import { Session } from './session.ts'
 import { Receiver, Sender } from './wire.ts'
 
 describe('frames that cross to the page', () => {
-  const session = new Session(judgeClients)
+  const session = new Session()
   beforeEach(() => void session.answer({ kind: 'load', scenario: fresh, epoch: 1 }))
   const frameAt = (ms: number): Reply => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const

@@ -35,7 +35,7 @@ export function firstFrame({ servers, initial, settings }: Scenario): Frame {
     upcoming: [],
     end: null,
     violation: null,
-    safety: { held: 5, notes: [], broken: [], stops: [], faulty: [], unjudged: false },
+    safety: { held: 5, notes: [], broken: [], stops: [], faulty: [] },
     more: NO_RECORDS,
   }
 }

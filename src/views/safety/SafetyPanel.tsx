@@ -79,7 +79,7 @@ function Properties({ ids, safety, name, note }: PropertiesProps) {
   )
 }
 
-const SIGNS = { holds: '✓', broken: '✗', unknown: '?', 'not judged': '–' } as const
+const SIGNS = { holds: '✓', broken: '✗', unknown: '?' } as const
 
 function PropertyRow({ id, state }: { id: PropertyId; state: PropertyState }) {
   const run = useRun()

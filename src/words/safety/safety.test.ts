@@ -154,14 +154,13 @@ test('what a client did and saw is told in a line', () => {
 })
 
 test('each promise stands as what was found says', () => {
-  const nothing = { notes: [], faulty: [], unjudged: false }
+  const nothing = { notes: [], faulty: [] }
   expect(stateOf('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
   const notes = [linearizability(['2'], later)]
   expect(stateOf('Linearizability', { ...nothing, notes })).toMatchObject({ kind: 'broken', event: 1 })
   expect(stateOf('ExactlyOnce', { ...nothing, notes })).toMatchObject({ kind: 'holds' })
   const untold = [{ kind: 'Untold' as const, at: where.at, event: 3, key: 'y' }]
   expect(stateOf('Linearizability', { ...nothing, notes: untold })).toMatchObject({ kind: 'unknown' })
-  expect(stateOf('Linearizability', { ...nothing, unjudged: true })).toMatchObject({ kind: 'not judged' })
   const once = { ...where, kind: 'ExactlyOnce' as const, client: clientId(11), command: put('1') }
   const twice = (promised: boolean) => ({ ...once, promised, first: logIndex(2), index: logIndex(5) })
   expect(stateOf('ExactlyOnce', { ...nothing, notes: [twice(false)] })).toMatchObject({

@@ -13,18 +13,15 @@ export type PropertyState = { readonly note: string | null } & (
       readonly promised: boolean
     }
   | { readonly kind: 'unknown' }
-  | { readonly kind: 'not judged' }
 )
 
 /** What was found up to a moment, and whose disks had failed by then. */
 interface Found {
   readonly notes: readonly Note[]
   readonly faulty: readonly ServerId[]
-  /** What clients see could not be judged. */
-  readonly unjudged: boolean
 }
 
-export function stateOf(id: PropertyId, { notes, faulty, unjudged }: Found): PropertyState {
+export function stateOf(id: PropertyId, { notes, faulty }: Found): PropertyState {
   const all = notes.filter((note): note is Violation => note.kind === id)
   const broken = all.find(isPromised) ?? all[0]
   const note = faulty.length === 0 ? null : notJudged(id, faulty)
@@ -34,11 +31,6 @@ export function stateOf(id: PropertyId, { notes, faulty, unjudged }: Found): Pro
     return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS }
   }
   const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
-  if (id === 'Linearizability' && unjudged)
-    return {
-      kind: 'not judged',
-      note: 'Not checked: a part of this page could not be loaded. Reload the page to try again.',
-    }
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
   const which = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
   return { kind: 'unknown', note: which }

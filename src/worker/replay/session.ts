@@ -125,7 +125,7 @@ export class ReplaySession {
     const notes = this.broken.filter(({ event }) => event < events)
     const broken = notes.map(({ kind }) => kind)
     const held = FIGURE_3.filter((id) => !broken.includes(id)).length
-    return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [], unjudged: false }
+    return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
   }
 
   private find(what: Landmark, from: number, direction: 1 | -1): Answers['find'] {
