@@ -16,7 +16,6 @@ export const Purpose = {
   ClientCommand: 9,
   ClientChoice: 10,
   ClientLatency: 11,
-  ClientRound: 12,
   /** Not for a history, but for what the search tries. */
   Search: 13,
   /** The seed of each of the futures that a history could have had. */

@@ -8,11 +8,14 @@ import { ENGINE } from './scenario.ts'
 
 /**
  * Links that are out in the world, one in a file; `npm run sim -- figure-8 --link` prints one. They must open for
- * ever, and play as they did when they were made for as long as ENGINE is the same. A link here is never changed: a
+ * ever, and play as they did when they were made. A link here is never changed: a
  * new format, or a new engine, adds new ones.
  */
 const CORPUS = new URL('./corpus/', import.meta.url)
 const names = readdirSync(CORPUS).filter((name) => name.endsWith('.txt'))
+
+/** Links whose history a later engine changed on purpose. They open with a notice. */
+const CHANGED_HISTORIES = ['copies-by-hand.txt', 'copies-by-hand-2.txt']
 
 describe('old links', () => {
   it('are there', () => {
@@ -26,6 +29,6 @@ describe('old links', () => {
     const world = new World(scenario)
     runTo(world, scenario.view.at, scenario.view.skip)
     expect(scenario.engine).toBeLessThanOrEqual(ENGINE)
-    if (scenario.engine === ENGINE) expect(stateHash(world)).toBe(opened.stateHash)
+    if (!CHANGED_HISTORIES.includes(name)) expect(stateHash(world)).toBe(opened.stateHash)
   })
 })

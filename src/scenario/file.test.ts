@@ -21,7 +21,7 @@ describe('a scenario file', () => {
     ).toEqual([
       '{',
       '  "whitewater": 1,',
-      '  "engine": 3,',
+      `  "engine": ${ENGINE},`,
       '  "name": "The leader crashes",',
       `  "seed": ${scenario.seed},`,
       '  "servers": 5,',

@@ -7,7 +7,7 @@ import type { Stop } from './stops.ts'
  * The version of the simulation. It rises when a change gives old scenarios another history; links of an older engine
  * still open, with a notice.
  */
-export const ENGINE = 3
+export const ENGINE = 4
 
 /** How many interventions a script may hold. */
 export const MOST_SCRIPT_LINES = 2000

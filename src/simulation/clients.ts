@@ -22,6 +22,10 @@ export const STEADY_CLIENT = clientId(12)
 const MOST_OPEN = 10
 /** How many finished commands each client remembers for the page. */
 const REMEMBERED = 12
+/** Attempts at one server before all others are tried. The second allows for a lost message. */
+const MAX_ATTEMPTS_PER_ROUND = 2
+/** For this many client timeouts, "try again later" from a leader does not count as a failed attempt. */
+const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
 /** One command of one client, from its first attempt to its answer. Replaced, never changed. */
 export interface Operation {
@@ -35,6 +39,8 @@ export interface Operation {
   readonly attempt: number
   readonly sentAt: Micros
   readonly server: ServerId
+  /** The target of each attempt in the current round; see `nextServer`. */
+  readonly tried: readonly ServerId[]
   /**
    * `waiting` for an answer until `dueAt`; `backing off` until then, as no leader was known; or held back until the
    * client has a session (D 6.3).
@@ -71,8 +77,6 @@ export interface ClientContext {
   readonly settings: Settings
   send(request: ClientRequest): void
   fact(fact: ClientWorldFact): void
-  /** Whether the script has asked for a change of members. */
-  haveMembersChanged(): boolean
   /** Records that a client was told of an entry that wrote a key. */
   acknowledge(key: string, index: LogIndex): void
   /** The latest such entry; 0 if there is none. */
@@ -118,6 +122,7 @@ export function issue(client: Client, command: Request, to: ServerId | null, con
     attempt: 0,
     sentAt: now,
     server,
+    tried: [],
     result: null,
     state: 'waiting',
     dueAt: now,
@@ -149,14 +154,20 @@ function anyServer(client: Client, serial: number, { seed, servers }: ClientCont
 }
 
 /**
- * The servers in turn. After a change of members that can go in circles: a removed server still names an old leader.
- * Then any server is tried.
+ * Chooses the server for the next attempt: the presumed `leader` if there is one, otherwise the next in turn (§8).
+ *
+ * Redirects can be wrong indefinitely, because a minority keeps naming its deposed leader. Attempts are therefore
+ * grouped into rounds. A round ends when every server has been tried, and a server that has used up its attempts is
+ * skipped until then. So a working leader is found whatever the other servers say.
  */
-function nextServer(client: Client, operation: Operation, context: ClientContext): ServerId {
-  const { server, serial, attempt } = operation
-  const { seed, servers } = context
-  if (attempt < 3 * servers || !context.haveMembersChanged()) return serverId((server % servers) + 1)
-  return serverId(drawBetween(seed, Purpose.ClientRound, client.id, serial * 1000 + attempt, 1, servers))
+function nextServer({ server, tried }: Operation, leader: ServerId | null, servers: number): ServerId {
+  const after = (id: ServerId) => serverId((id % servers) + 1)
+  const preferred = leader ?? after(server)
+  if (tried.filter((id) => id === preferred).length < MAX_ATTEMPTS_PER_ROUND) return preferred
+  // A complete round is cleared in `transmit`, so an untried server exists.
+  let next = after(server)
+  while (tried.includes(next)) next = after(next)
+  return next
 }
 
 function transmit(client: Client, old: Operation, server: ServerId, context: ClientContext): void {
@@ -166,6 +177,8 @@ function transmit(client: Client, old: Operation, server: ServerId, context: Cli
   const { serial, command, floor, issuedAt } = old
   const isFirst = old.attempt === 0 && needsSession(command, settings)
   const session = isFirst ? client.session : old.session
+  const tried = [...old.tried, server]
+  const isRoundComplete = tried.length >= context.servers && new Set(tried).size >= context.servers
   // Written out: as a copy of `old` with changes, it was the slowest line of the simulation.
   replace(client, old, {
     serial,
@@ -176,6 +189,7 @@ function transmit(client: Client, old: Operation, server: ServerId, context: Cli
     attempt,
     sentAt: now,
     server,
+    tried: isRoundComplete ? [] : tried,
     result: null,
     state: 'waiting',
     dueAt,
@@ -250,10 +264,13 @@ function followRedirect(
   leader: ServerId,
   context: ClientContext,
 ): void {
-  client.leader = leader
   const { command } = operation
-  context.fact({ kind: 'ClientSentOn', client: client.id, command, server, leader })
-  transmit(client, operation, leader, context)
+  const next = nextServer(operation, leader, context.servers)
+  if (next === leader) {
+    client.leader = leader
+    context.fact({ kind: 'ClientSentOn', client: client.id, command, server, leader })
+  } else context.fact({ kind: 'ClientIgnoredRedirect', client: client.id, command, server, leader, next })
+  transmit(client, operation, next, context)
 }
 
 /** The server knows no leader, or is the leader and cannot take the command now. */
@@ -267,7 +284,9 @@ function backOff(
   if (leader === null && client.leader === server) client.leader = null
   if (leader === server) client.leader = server
   const dueAt = (context.now + context.settings.clientBackoff) as Micros
-  replace(client, operation, { ...operation, state: 'backing off', dueAt, cause: context.event })
+  const graceEnd = operation.issuedAt + BUSY_LEADER_GRACE_TIMEOUTS * context.settings.clientTimeout
+  const tried = leader === server && context.now < graceEnd ? [] : operation.tried
+  replace(client, operation, { ...operation, tried, state: 'backing off', dueAt, cause: context.event })
   const kind = leader === server ? 'ClientToldToWait' : 'ClientToldNoLeader'
   context.fact({ kind, client: client.id, command: operation.command, server })
 }
@@ -305,7 +324,7 @@ export function retryOrGiveUp(client: Client, operation: Operation, context: Cli
     const since = (now - operation.sentAt) as Micros
     context.fact({ kind: 'ClientTimedOut', client: client.id, command, server, waited: since })
   }
-  const next = client.leader ?? nextServer(client, operation, context)
+  const next = nextServer(operation, client.leader, context.servers)
   transmit(client, operation, next, context)
   context.fact({
     kind: 'ClientSent',

@@ -87,6 +87,13 @@ export type ClientWorldFact =
 type ClientCommandFact =
   | { readonly kind: 'ClientSent'; readonly server: ServerId; readonly attempt: number }
   | { readonly kind: 'ClientSentOn'; readonly server: ServerId; readonly leader: ServerId }
+  /** `server` named `leader`, which the client has already tried twice. It tries `next` instead. */
+  | {
+      readonly kind: 'ClientIgnoredRedirect'
+      readonly server: ServerId
+      readonly leader: ServerId
+      readonly next: ServerId
+    }
   | { readonly kind: 'ClientToldNoLeader'; readonly server: ServerId }
   /** It is the leader, but cannot take the request now (D 3.10, D 4.1). */
   | { readonly kind: 'ClientToldToWait'; readonly server: ServerId }

@@ -38,6 +38,7 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ReadsDropped',
   'ClientSent',
   'ClientSentOn',
+  'ClientIgnoredRedirect',
   'ClientToldNoLeader',
   'ClientToldToWait',
   'ClientNeedsSession',

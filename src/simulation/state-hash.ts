@@ -120,7 +120,16 @@ function hashValue(hash: Hash, value: unknown): void {
 }
 
 /** Fields that follow from the rest of a history, and came to be after links had hashes without them. */
-const DERIVED = new Set(['heardAt', 'sendReason', 'ackedRpc', 'ackedSentAt', 'firstOpen', 'upTo', 'floor'])
+const DERIVED = new Set([
+  'heardAt',
+  'sendReason',
+  'ackedRpc',
+  'ackedSentAt',
+  'firstOpen',
+  'upTo',
+  'floor',
+  'tried',
+])
 /** Fields and settings that came later, with the value that they have where they are not in use. */
 const UNUSED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['mode', 'probe'],

@@ -12,6 +12,7 @@ const operation: Operation = {
   session: null,
   floor: logIndex(0),
   issuedAt: micros(1000),
+  tried: [],
   attempt: 1,
   sentAt: micros(1000),
   server: serverId(3),

@@ -72,6 +72,11 @@ const AT_CLIENTS: Tellers<ClientWorldFact['kind']> = {
       strong(`sent ${commandWords(command)} to ${nameOf(leader)}`),
       `: ${nameOf(server)} said that ${nameOf(leader)} leads`,
     ),
+  ClientIgnoredRedirect: ({ command, leader, next }) =>
+    says(
+      strong(`sent ${commandWords(command)} to ${nameOf(next)}`),
+      `: it was redirected to ${nameOf(leader)}, which it had already tried twice`,
+    ),
   ClientToldNoLeader: (fact) => willRetry(fact, `${nameOf(fact.server)} knows of no leader`),
   ClientToldToWait: (fact) => willRetry(fact, `${nameOf(fact.server)} cannot take it now`),
   ClientNeedsSession: ({ command }) =>

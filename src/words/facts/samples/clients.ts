@@ -34,6 +34,7 @@ export const clients = {
     { ...c1, attempt: 2 },
     { ...c1, command: add, attempt: 1 },
   ],
+  ClientIgnoredRedirect: [{ ...c1, leader: 2, next: 4 }],
   ClientSentOn: [{ ...c1, leader: 2 }],
   ClientToldNoLeader: [c1],
   ClientToldToWait: [c1],
