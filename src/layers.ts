@@ -18,6 +18,7 @@ const CORE = [
   'raft',
   'simulation',
   'check',
+  'queries',
   'compare',
   'search',
   'scenario',
@@ -41,7 +42,8 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     // Only its kit for tests draws random plans.
     packages: ['fast-check'],
   },
-  compare: { deterministic: true, values: ['base', 'simulation'], types: ['raft'] },
+  queries: { deterministic: true, values: ['base', 'raft'], types: ['simulation'] },
+  compare: { deterministic: true, values: ['base', 'queries', 'simulation'], types: ['raft'] },
   scenario: {
     deterministic: true,
     values: ['base'],
@@ -51,20 +53,34 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   lessons: { deterministic: true, values: ['base', 'scenario'], types: ['simulation'] },
   words: {
     deterministic: true,
-    values: ['base'],
+    values: ['base', 'queries'],
     types: ['raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace'],
     // What Raft promises, and how much a fact weighs, is said in one place.
     files: ['check/properties.ts', 'simulation/notable.ts'],
   },
-  search: { deterministic: true, values: ['base', 'raft', 'simulation', 'check', 'scenario', 'words'] },
+  search: {
+    deterministic: true,
+    values: ['base', 'raft', 'simulation', 'check', 'queries', 'scenario', 'words'],
+  },
   board: { deterministic: true, values: ['base', 'raft', 'simulation', 'scenario', 'search', 'words'] },
   trace: { deterministic: true, values: ['base', 'raft', 'simulation', 'check', 'words'] },
   worker: {
-    values: ['base', 'raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace'],
+    values: [
+      'base',
+      'raft',
+      'simulation',
+      'check',
+      'queries',
+      'compare',
+      'search',
+      'scenario',
+      'board',
+      'trace',
+    ],
     packages: ['dequal', 'klona'],
   },
   store: {
-    values: ['base', 'scenario', 'words'],
+    values: ['base', 'queries', 'scenario', 'words'],
     types: ['worker', 'simulation', 'raft', 'check', 'search', 'lessons'],
     // What is planned on the page and tried in workers; how much of a long run both keep on record.
     files: [
@@ -79,7 +95,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     packages: ['zustand', 'immer'],
   },
   views: {
-    values: ['base', 'store', 'words', 'lessons'],
+    values: ['base', 'queries', 'store', 'words', 'lessons'],
     types: ['raft', 'simulation', 'check', 'compare', 'search', 'scenario', 'board', 'trace', 'worker'],
     // Said in one place: what makes a majority, what a fact weighs, what a scenario may hold, how logs are written.
     files: [

@@ -1,4 +1,5 @@
-import type { Micros, ServerId } from '../base/ids.ts'
+import type { Micros, ServerId, Term } from '../base/ids.ts'
+import { currentLeader } from '../queries/cluster.ts'
 import type { Condition } from '../simulation/columns.ts'
 
 export interface Reign {
@@ -70,8 +71,13 @@ function reignsIn(conditions: readonly Condition[], to: Micros): readonly Change
 }
 
 function leaderIn(latest: ReadonlyMap<ServerId, Condition>): Reign | null {
-  let found: Reign | null = null
-  for (const { server, role, state, term } of latest.values())
-    if (role === 'leader' && state === 'up' && term > (found?.term ?? -1)) found = { server, term }
-  return found
+  const leader = currentLeader(
+    [...latest.values()].map(({ server, role, state, term }) => ({
+      id: server,
+      role,
+      state,
+      currentTerm: term as Term,
+    })),
+  )
+  return leader && { server: leader.id, term: leader.currentTerm }
 }

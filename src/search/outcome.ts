@@ -1,6 +1,7 @@
 import { unreachable } from '../base/assert.ts'
 import { Judges, type JudgingMark } from '../check/judges.ts'
 import { isPromised, type Note } from '../check/properties.ts'
+import { hostLeads } from '../queries/world.ts'
 import type { World } from '../simulation/world.ts'
 
 /** How a run can go, to be asked how likely it is. */
@@ -107,7 +108,7 @@ class NoLeaderWatch implements OutcomeWatch {
 /** A server that is down or paused does not lead. */
 function leadersIn({ hosts }: World): number {
   let count = 0
-  for (const { up, paused, server } of hosts) if (up && !paused && server.role === 'leader') count++
+  for (const host of hosts) if (hostLeads(host)) count++
   return count
 }
 

@@ -1,29 +1,27 @@
-import type { ServerId } from '../base/ids.ts'
+import { type Cluster, isLeaderRuledOut, type QuorumCount, quorumShortage } from '../queries/cluster.ts'
 import { inWords, many } from './sentence.ts'
 
-/** A server as far as it matters for who can decide. */
-interface Part {
-  readonly id: ServerId
-  readonly state: 'up' | 'down' | 'paused'
-  readonly members: { readonly voters: readonly ServerId[]; readonly next: readonly ServerId[] | null }
+/**
+ * The status line for a cluster in which too few members are running; otherwise `null`. It says "No leader possible"
+ * only if that is proven: a leader can outlast its majority, and a vote can outlast its voter.
+ */
+export function standstill(cluster: Cluster): string | null {
+  const shortage = quorumShortage(cluster)
+  if (shortage === null) return null
+  if (cluster.servers.every(({ state }) => state === 'down'))
+    return 'No leader possible: every server is down.'
+  const count = describeShortage(shortage, cluster.servers.length)
+  return isLeaderRuledOut(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
 }
 
-/**
- * Why no leader is possible just now, as a state explains itself: `No leader possible: two of five servers are up, three
- * are needed.` `null` if one is, as far as servers that are up decide.
- */
-export function standstill(servers: readonly Part[]): string | null {
-  const up = new Set(servers.filter(({ state }) => state === 'up').map(({ id }) => id))
-  const [speaker] = servers.filter(({ members }) => members.voters.length > 0)
-  if (speaker === undefined) return null
-  const { voters, next } = speaker.members
-  const short = [voters, next ?? []].find((set) => {
-    const needed = Math.floor(set.length / 2) + 1
-    return set.length > 0 && set.filter((id) => up.has(id)).length < needed
-  })
-  if (short === undefined) return null
-  const running = short.filter((id) => up.has(id)).length
-  if (running === 0) return 'No leader possible: every server is down.'
-  const needed = Math.floor(short.length / 2) + 1
-  return `No leader possible: ${inWords(running)} of ${many(short.length, 'server')} ${running === 1 ? 'is' : 'are'} up, ${inWords(needed)} are needed.`
+/** `two of five servers are up, and three are needed`; `servers` includes those that are not members. */
+export function describeShortage(running: QuorumCount, servers: number): string {
+  const { count, needed } = running
+  return `${describeCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${inWords(needed)} ${needed === 1 ? 'is' : 'are'} needed`
+}
+
+/** `two of five servers`, `none of three members` or `one of three new members`. */
+export function describeCount({ set, count, size }: QuorumCount, servers: number): string {
+  const noun = set !== 'only' ? `${set} member` : size === servers ? 'server' : 'member'
+  return `${count === 0 ? 'none' : inWords(count)} of ${many(size, noun)}`
 }

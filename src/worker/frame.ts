@@ -1,6 +1,7 @@
-import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
+import { type LogIndex, logIndex, type Micros } from '../base/ids.ts'
+import { cutsOf, linksOf } from '../queries/world.ts'
 import type { World } from '../simulation/world.ts'
-import type { ClientFrame, Frame, LinkFrame, LogWindow, News } from './protocol.ts'
+import type { ClientFrame, Frame, LogWindow, News } from './protocol.ts'
 import { type Judged, safetyOf, violationIn } from './safety-frame.ts'
 import { serverFrame } from './server-frame.ts'
 import { upcomingOf } from './upcoming.ts'
@@ -53,23 +54,6 @@ function firstIndexOf({ first, columns }: LogWindow, world: World): LogIndex {
   const longest = Math.max(...world.hosts.map((host) => host.server.log.length))
   // One free column at the end, for nextIndex to stand in.
   return logIndex(Math.max(1, longest + 2 - columns))
-}
-
-function cutsOf(world: World): (readonly [ServerId, ServerId])[] {
-  const cuts: (readonly [ServerId, ServerId])[] = []
-  for (const { id: from } of world.hosts)
-    for (const { id: to } of world.hosts) if (world.network.isCut(from, to)) cuts.push([from, to])
-  return cuts
-}
-
-function linksOf(world: World): LinkFrame[] {
-  const links: LinkFrame[] = []
-  for (const { id: from } of world.hosts)
-    for (const { id: to } of world.hosts) {
-      const settings = world.network.settingsOf(from, to)
-      if (settings !== null) links.push({ from, to, settings })
-    }
-  return links
 }
 
 function clientFrame(client: World['clients'][number]): ClientFrame {

@@ -1,4 +1,5 @@
-import type { ServerId } from '../../base/ids.ts'
+import { logIndex, type ServerId } from '../../base/ids.ts'
+import { commitStatus, countQuorum, currentLeader, isQuorum, runningLeaders } from '../../queries/cluster.ts'
 import type { Frame, ServerFrame } from '../../worker/protocol.ts'
 import type { Run } from '../run/run.ts'
 
@@ -9,17 +10,14 @@ interface Situation {
   readonly script: readonly { readonly act: object }[]
 }
 
-const leadersIn = ({ servers }: Frame): readonly ServerFrame[] =>
-  servers.filter(({ role, state }) => role === 'leader' && state === 'up')
-
 const HALF_A_SECOND = 500_000
 
 /** For each challenge, whether it is solved at the moment on the screen. */
 export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
-  'elect-s4': ({ frame }) => leadersIn(frame).some(({ id }) => id === 4),
-  'two-leaders-at-once': ({ frame }) => leadersIn(frame).length > 1,
+  'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
+  'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
   'race-ahead': ({ frame }) =>
-    leadersIn(frame).some((leader) =>
+    runningLeaders(frame.servers).some((leader) =>
       frame.servers.some(({ currentTerm }) => currentTerm >= leader.currentTerm + 3),
     ),
   'hands-off': ({ frame, facts, script }) =>
@@ -32,23 +30,25 @@ export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
     ),
   'stop-all-commits': ({ frame, facts }) =>
     frame.clients.some(({ open }) => open.some(({ issuedAt }) => frame.time - issuedAt >= HALF_A_SECOND)) &&
-    leadersIn(frame).length > 0 &&
+    runningLeaders(frame.servers).length > 0 &&
     crashedIn(frame, facts).size === 0 &&
     frame.servers.every(({ state }) => state === 'up'),
   'three-crashes': ({ frame, facts }) => {
     const operations = frame.clients.flatMap(({ done }) => done)
     const answered = operations.filter(({ state }) => state === 'answered').length
-    const isWell = leadersIn(frame).length === 1 && frame.clients.every(({ open }) => open.length === 0)
+    const isWell =
+      runningLeaders(frame.servers).length === 1 && frame.clients.every(({ open }) => open.length === 0)
     return crashedIn(frame, facts).size >= 3 && answered >= 3 && answered === operations.length && isWell
   },
   'longer-than-the-leader': ({ frame }) => {
-    const [leader] = [...leadersIn(frame)].sort((a, b) => b.currentTerm - a.currentTerm)
+    const leader = currentLeader(frame.servers)
     return frame.servers.some(
       ({ role, state, lastIndex }) =>
-        role === 'follower' && state === 'up' && leader !== undefined && lastIndex >= leader.lastIndex + 3,
+        role === 'follower' && state === 'up' && leader !== null && lastIndex >= leader.lastIndex + 3,
     )
   },
-  'build-figure-8': ({ frame }) => leadersIn(frame).some((leader) => hasOldEntryOnMajority(frame, leader)),
+  'build-figure-8': ({ frame }) =>
+    runningLeaders(frame.servers).some((leader) => hasOldEntryOnMajority(frame, leader)),
   'read-the-past': ({ frame }) => frame.safety.broken.includes('Linearizability'),
 }
 
@@ -59,12 +59,13 @@ const crashedIn = ({ events }: Frame, facts: Situation['facts']): ReadonlySet<Se
     ),
   )
 
-/** §5.4.2: an entry of an earlier term that three of five have, and that is not committed. */
-function hasOldEntryOnMajority({ servers, committed }: Frame, leader: ServerFrame): boolean {
+/** §5.4.2: an entry of an earlier term that a majority has, and that is not committed. */
+function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
   return leader.tail.some((term, i) => {
     const index = leader.lastIndex - leader.tail.length + 1 + i
-    const isOld = term < leader.currentTerm && index > committed
-    return isOld && servers.filter((server) => termAt(server, index) === term).length > servers.length / 2
+    const isOld = term < leader.currentTerm && !commitStatus(frame, logIndex(index)).isCommitted
+    const stores = (id: ServerId) => frame.servers.some((one) => one.id === id && termAt(one, index) === term)
+    return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
   })
 }
 

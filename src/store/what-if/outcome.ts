@@ -1,5 +1,6 @@
 import type { Micros } from '../../base/ids.ts'
 import { leadershipWithin, ledAlikeUntil } from '../../compare/leadership.ts'
+import { isRunningLeader, runningLeaders } from '../../queries/cluster.ts'
 import type { Fact } from '../../simulation/facts.ts'
 import { PROPERTY_WORDS } from '../../words/safety/safety.ts'
 import { type Apart, type Outcome, outcomeWords } from '../../words/what-if.ts'
@@ -22,7 +23,7 @@ export function outcomeOf(run: Run, other: Run, parted: Micros | undefined): rea
     ...leadership,
     parted: isParted,
     why: first === null ? null : lossOf(run, first.server, from, now),
-    unaware: last !== null && deposed?.role === 'leader' && deposed.state === 'up',
+    unaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
     committed: [here?.committed ?? 0, there?.committed ?? 0],
     ...(here === null || there === null ? ALIKE : serversApart(here, there)),
     broken: (here?.safety.broken ?? []).map((id) => PROPERTY_WORDS[id].name),
@@ -52,19 +53,13 @@ function serversApart(here: Frame, there: Frame): Pick<Outcome, keyof typeof ALI
 
 /** Where both runs have the same leader, an older one may have heard of it in one of them only. */
 function deposedApart(here: Frame, there: Frame): Outcome['deposed'] {
-  const [[latest, old], [other, older]] = [leadersIn(here), leadersIn(there)]
+  const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
   if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
     return null
   if (old !== undefined) return { server: old.id, knows: false }
   const it = older && here.servers[older.id - 1]
   return it?.state === 'up' ? { server: it.id, knows: true } : null
 }
-
-/** Those that believe that they lead, the latest term first. */
-const leadersIn = ({ servers }: Frame): readonly ServerFrame[] =>
-  servers
-    .filter(({ role, state }) => role === 'leader' && state === 'up')
-    .sort((a, b) => b.currentTerm - a.currentTerm)
 
 function furthestApart(
   servers: readonly ServerFrame[],

@@ -1,10 +1,11 @@
 import { Crown } from 'lucide-react'
 import { memo } from 'react'
+import { leadersOf } from '../../queries/cluster.ts'
 import { inspect } from '../../store/editing/selection.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../worker/protocol.ts'
 import { serverName, termColor } from '../kit/format.ts'
 import { useCalm, useRun } from '../run-context.ts'
-import { leadersOf, type Standing } from '../stage/members.ts'
+import type { Standing } from '../stage/members.ts'
 
 interface Props {
   readonly id: ServerFrame['id']

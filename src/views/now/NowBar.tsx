@@ -42,7 +42,7 @@ export function Now() {
   const record = useCaption()
   const presenting = usePage((state) => state.presenting)
   const playing = useRunState((state) => state.playing)
-  const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame.servers)))
+  const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null) {
     return (

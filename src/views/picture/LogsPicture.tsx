@@ -1,4 +1,5 @@
 import type { CSSProperties } from 'react'
+import { leadersOf } from '../../queries/cluster.ts'
 import type { Entry } from '../../raft/log.ts'
 import { commandText } from '../../words/commands.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../worker/protocol.ts'
@@ -53,9 +54,7 @@ export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayou
   const { column, columns, width, height } = layout
   const first = Math.max(1, Math.max(...servers.map(({ lastIndex }) => lastIndex)) - columns + 1)
   const view = { column, columns, first }
-  const leader = servers
-    .filter(({ role, state }) => role === 'leader' && state !== 'down')
-    .reduce<ServerFrame | null>((a, b) => (a !== null && a.currentTerm > b.currentTerm ? a : b), null)
+  const leader = leadersOf(servers)[0] ?? null
   return (
     <svg className="logs-picture" width={width} height={height}>
       <title>Logs</title>

@@ -1,10 +1,10 @@
+import { configurationSource } from '../../queries/cluster.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { ClientMarks } from '../stage/Clients.tsx'
 import { Cluster } from '../stage/Cluster.tsx'
 import { Roles } from '../stage/FlightLayer.tsx'
 import type { Layout } from '../stage/geometry.ts'
 import { LEAST_WORDS } from '../stage/glyph-size.ts'
-import { spokesman } from '../stage/members.ts'
 import { Transfer } from '../stage/Transfer.tsx'
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
 
 /** The servers as on the page, without what is selected or pointed at. What moves between them comes before the roles. */
 export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlack }: Props) {
-  const speaker = spokesman(servers)
+  const speaker = configurationSource(servers)
   return (
     <>
       <Cluster

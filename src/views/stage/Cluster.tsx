@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
 import type { ServerId } from '../../base/ids.ts'
+import { configurationSource } from '../../queries/cluster.ts'
 import type { Selection } from '../../scenario/scenario.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import type { Layout } from './geometry.ts'
 import { Links } from './Links.tsx'
-import { spokesman, standingOf } from './members.ts'
+import { standingOf } from './members.ts'
 import { ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {
@@ -46,7 +47,7 @@ export function Cluster({
 }: Props) {
   const lights = lit.split(' ').filter(Boolean).map(Number)
   const tail = layout.tail
-  const speaker = spokesman(servers)
+  const speaker = configurationSource(servers)
   const round = speaker?.office?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (

@@ -1,3 +1,4 @@
+import { configurationSource } from '../../queries/cluster.ts'
 import { pickServer } from '../../store/editing/tools.ts'
 import { asksForServer, choose, isServerQuestion } from '../../store/playback/questions.ts'
 import { isAtStop, tourOf } from '../../store/playback/tour.ts'
@@ -11,7 +12,6 @@ import { Cluster } from './Cluster.tsx'
 import type { Layout } from './geometry.ts'
 import { LitLinks } from './LitLinks.tsx'
 import { LitMessages } from './LitMessages.tsx'
-import { spokesman } from './members.ts'
 import type { Beside } from './Stage.tsx'
 import { Transfer } from './Transfer.tsx'
 
@@ -34,7 +34,7 @@ export function Picture({ layout, words, isLesson, beside }: Props) {
   const spokenOf = useSpotlight()
   // Two runs have no such words.
   const spotlight = beside === null ? spokenOf : NOTHING
-  const speaker = spokesman(servers)
+  const speaker = configurationSource(servers)
   return (
     <Cluster
       layout={layout}

@@ -1,13 +1,13 @@
 import { Ellipsis } from 'lucide-react'
 import { lazy, type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { nameOf, type ServerId } from '../../base/ids.ts'
+import { configurationSource } from '../../queries/cluster.ts'
 import { QUICK, serverActions } from '../actions/server-actions.ts'
 import { Part } from '../failure/Part.tsx'
 import { Button } from '../kit/Button.tsx'
 import { useCalm, useRun, useRunState } from '../run-context.ts'
 import { type Box, placeActions } from './actions-place.ts'
 import type { Layout } from './geometry.ts'
-import { spokesman } from './members.ts'
 import './server-actions.css'
 
 const MoreActions = lazy(() => import('./MoreActions.tsx').then((it) => ({ default: it.MoreActions })))
@@ -23,7 +23,7 @@ export function ServerActions({ layout, isBeside }: { layout: Layout; isBeside: 
   const boxes = useBoxes(bar, id)
   const server = id === null ? undefined : frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const ballots = spokesman(frame.servers)?.members.next != null
+  const ballots = configurationSource(frame.servers)?.members.next != null
   const { x: left, y: top } = placeActions(layout, server.id, { ballots, boxes, isBeside })
   const name = nameOf(server.id)
   return (

@@ -1,7 +1,8 @@
 import { Check, X } from 'lucide-react'
+import { leadersOf, type ServerStatus } from '../../queries/cluster.ts'
 import { unsafeCount } from '../../store/editing/unsafe.ts'
 import { usePage } from '../../store/page/page.ts'
-import type { Frame, ServerFrame } from '../../worker/protocol.ts'
+import type { Frame } from '../../worker/protocol.ts'
 import { serverName } from '../kit/format.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import { useRunState } from '../run-context.ts'
@@ -92,19 +93,15 @@ export function Vitals({ isOpen = true }: { isOpen?: boolean }) {
   )
 }
 
-function vitalsOf({ servers, committed }: Frame): (string | number)[] {
-  const up = servers.filter((server) => server.state !== 'down')
+/** The values of the Term, Leader, Committed and Majority chips. */
+export function vitalsOf({ servers, committed }: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
   const term = Math.max(...servers.map((server) => server.currentTerm))
-  return [term, leadersText(up, term), committed, majorityText(servers)]
+  return [term, leadersText(servers, term), committed, majorityText(servers)]
 }
 
 /** Who leads, the latest first. A leader that others have left behind in an earlier term comes with that term. */
-export function leadersText(
-  up: readonly Pick<ServerFrame, 'id' | 'role' | 'currentTerm'>[],
-  term: number,
-): string {
-  const leaders = up.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)
-  const texts = leaders.map(
+export function leadersText(servers: readonly ServerStatus[], term: number): string {
+  const texts = leadersOf(servers).map(
     ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
   )
   return texts.length === 0 ? 'none' : texts.join(', ')

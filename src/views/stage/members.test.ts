@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, type Micros, serverId, term } from '../../base/ids.ts'
+import { configurationSource } from '../../queries/cluster.ts'
 import type { Role } from '../../raft/server.ts'
 import type { ServerFrame } from '../../worker/protocol.ts'
-import { cellText, majorityText, setText, spokesman, standingOf } from './members.ts'
+import { cellText, majorityText, setText, standingOf } from './members.ts'
 import { office } from './test-kit.ts'
 
 type Part = Pick<
@@ -45,7 +46,7 @@ describe('whose view of the members is shown (§6)', () => {
       server(2, 'leader', 3, joint),
       server(3, 'follower', 3, first),
     ]
-    expect(spokesman(servers)?.id).toBe(2)
+    expect(configurationSource(servers)?.id).toBe(2)
   })
 
   test('without a leader, that of the most up-to-date log; nobody’s who was told nothing', () => {
@@ -55,7 +56,7 @@ describe('whose view of the members is shown (§6)', () => {
       server(3, 'leader', 2, first, { state: 'down' }),
       server(4, 'follower', 2, members(0, []), { lastTerm: term(5) }),
     ]
-    expect(spokesman(servers)?.id).toBe(2)
+    expect(configurationSource(servers)?.id).toBe(2)
   })
 })
 

@@ -1,4 +1,5 @@
 import type { ServerId } from '../../base/ids.ts'
+import { clusterConfiguration, configurationSource, leadersOf } from '../../queries/cluster.ts'
 import { type Configuration, majorityOf } from '../../raft/configuration.ts'
 import type { MembersFrame, ServerFrame } from '../../worker/protocol.ts'
 import { serverName } from '../kit/format.ts'
@@ -10,28 +11,6 @@ type Part = Pick<
   ServerFrame,
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
 >
-
-/** The leaders that are up, the latest first. */
-export const leadersOf = <T extends Part>(servers: readonly T[]): T[] =>
-  servers
-    .filter(({ role, state }) => role === 'leader' && state !== 'down')
-    .sort((a, b) => b.currentTerm - a.currentTerm)
-
-/** Whose view of the members is shown: the latest leader's, or else that of the most up-to-date log (§5.4.1). */
-export function spokesman<T extends Part>(servers: readonly T[]): T | null {
-  const [leader] = leadersOf(servers)
-  if (leader !== undefined) return leader
-  const up = servers.filter(({ state }) => state !== 'down')
-  let best: T | null = null
-  for (const one of up.length > 0 ? up : servers) {
-    const isAhead =
-      best === null ||
-      one.lastTerm > best.lastTerm ||
-      (one.lastTerm === best.lastTerm && one.lastIndex > best.lastIndex)
-    if (isAhead && one.members.voters.length > 0) best = one
-  }
-  return best
-}
 
 /** What one server counts another as, by its own configuration. */
 function viewOf({ members: { voters, next }, office }: Part, id: ServerId): Standing {
@@ -49,9 +28,9 @@ function viewOf({ members: { voters, next }, office }: Part, id: ServerId): Stan
  */
 export function standingOf(servers: readonly Part[], server: Part): { standing: Standing; to: string } {
   const leaders = leadersOf(servers)
-  const speaker = spokesman(servers)
+  const speaker = configurationSource(servers)
   if (speaker === null) return { standing: 'voter', to: '' }
-  const judges = leaders.length > 0 ? leaders : [speaker]
+  const judges = [speaker, ...leaders.filter((leader) => leader !== speaker)]
   const theirs = judges.filter((judge) => viewOf(judge, server.id) !== 'outside')
   const [first] = theirs
   const name = ({ id }: Part) => (id === server.id ? 'itself' : serverName(id))
@@ -67,7 +46,7 @@ export function standingOf(servers: readonly Part[], server: Part): { standing: 
 
 /** Which sets decide now, as `3 of S1–S5 and 2 of S6–S8`; each leader's, where they differ. Empty if nothing changes members. */
 export function majorityText(servers: readonly Part[]): string {
-  const speaker = spokesman(servers)
+  const speaker = configurationSource(servers)
   if (speaker === null) return ''
   const others = leadersOf(servers).filter(
     ({ members }) => quorumText(members) !== quorumText(speaker.members),
@@ -109,6 +88,6 @@ function runsOf(set: readonly number[], name: (id: number) => string): string[] 
 
 /** The members as the leader knows them, or else the server that knows most; while they change, those to be. */
 export function membersOf({ servers }: { readonly servers: readonly ServerFrame[] }): readonly ServerId[] {
-  const known = spokesman(servers)?.members
-  return known?.next ?? known?.voters ?? []
+  const { voters, next } = clusterConfiguration(servers)
+  return next ?? voters
 }

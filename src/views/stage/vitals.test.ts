@@ -6,6 +6,7 @@ import { leadersText, PROPERTIES } from './Vitals.tsx'
 
 const server = (id: number, role: Role, currentTerm: number) => ({
   id: serverId(id),
+  state: 'up' as const,
   role,
   currentTerm: term(currentTerm),
 })

@@ -1,4 +1,5 @@
 import { type Micros, millis, nameOf } from '../../base/ids.ts'
+import { currentLeader } from '../../queries/cluster.ts'
 import type { Question } from '../../scenario/stops.ts'
 import type { Intervention } from '../../simulation/script.ts'
 import type { Run } from '../../store/run/run.ts'
@@ -80,7 +81,7 @@ export function WhatIfFields({ at, question, change }: Props) {
 /** The question that most ask first: what if the leader crashes? */
 export function firstWhatIf(run: Run, at: Micros): WhatIf | null {
   const servers = run.state.getState().frame?.servers ?? []
-  const server = servers.find(({ role, state }) => role === 'leader' && state === 'up') ?? servers[0]
+  const server = currentLeader(servers) ?? servers[0]
   if (server === undefined) return null
   const act: Intervention = { kind: 'Crash', server: server.id }
   return { kind: 'what if', text: asked(act), act, until: (at + millis(500)) as Micros, reply: '' }
