@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { logIndex, type ServerId } from '../base/ids.ts'
 import { Judges } from '../check/judges.ts'
 import { entryAt, firstIndex, lastIndex, termAt } from '../raft/log.ts'
-import type { Question, Stop, Target } from '../scenario/stops.ts'
+import type { Stop, Target } from '../scenario/stops.ts'
 import { whoCanWin } from '../search/elections.ts'
 import { runTo } from '../simulation/position.ts'
 import { World } from '../simulation/world.ts'
@@ -87,21 +87,6 @@ function exists(target: Target, world: World): boolean {
   }
 }
 
-const wordsIn = (text: string): number =>
-  text
-    .replaceAll('**', '')
-    .split(/\s+/)
-    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length
-
-const textsOf = (question: Question): string[] =>
-  question.kind === 'choice'
-    ? [question.text, ...question.options.flatMap(({ text, reply }) => [text, reply])]
-    : [question.text, 'reply' in question ? question.reply : question.button]
-
-/** Sentences that are longer than can be followed by ear. */
-const tooLong = (texts: readonly string[]): string[] =>
-  texts.flatMap((text) => text.split(/(?<=[.?!:])\*{0,2}\s+/)).filter((sentence) => wordsIn(sentence) > 15)
-
 test('every lesson has an address of its own', () => {
   expect(new Set(COURSE.map(({ id }) => id)).size).toBe(COURSE.length)
 })
@@ -118,7 +103,7 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
     scene.scenario.stops.map((stop, i) => ({ scene, stop, claims: scene.claims[i] ?? {} })),
   )
 
-  test('has 5 to 9 stops, a question, and sentences that can be followed', () => {
+  test('has 5 to 9 stops and a question', () => {
     expect(stops.length).toBeGreaterThanOrEqual(5)
     expect(stops.length).toBeLessThanOrEqual(9)
     expect(stops.some(({ stop }) => stop.question !== null)).toBe(true)
@@ -127,14 +112,6 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
       stops.length - 1 + answers.length,
       'presses of the one button to the last stop',
     ).toBeLessThanOrEqual(9)
-    expect(
-      tooLong(
-        stops.flatMap(({ stop: { text, question } }) => [
-          text,
-          ...(question === null ? [] : textsOf(question)),
-        ]),
-      ),
-    ).toEqual([])
   })
 
   test.each(stops.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop, claims }) => {

@@ -53,7 +53,7 @@ export const threeMinutes: Lesson = {
       ),
       stop(
         355,
-        'x←7 means: x becomes 7. More than half of the servers have stored it. So it is **committed**: it can no longer be lost.',
+        'x←7 means: x becomes 7. The leader has copied its new entry to a majority, so it is **committed**: it can no longer be lost.',
         {
           points: entry(1),
           shows: ['logs'],

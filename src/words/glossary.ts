@@ -52,7 +52,7 @@ export const GLOSSARY: readonly Explained[] = [
   {
     word: 'entry',
     forms: ['entry', 'entries'],
-    sentence: 'One command in a log, with the term in which a leader added it.',
+    sentence: 'One item in a log, usually a command, with an index and a term.',
   },
   {
     word: 'committed',
@@ -72,12 +72,12 @@ export const GLOSSARY: readonly Explained[] = [
   {
     word: 'nextIndex',
     forms: ['nextIndex'],
-    sentence: 'The next entry that the leader will send to a follower.',
+    sentence: 'The index of the next entry that the leader will send to a follower.',
   },
   {
     word: 'matchIndex',
     forms: ['matchIndex'],
-    sentence: 'The last entry that the leader knows a follower has.',
+    sentence: 'The highest index up to which a follower’s log is known to match the leader’s.',
   },
   {
     word: 'partition',
@@ -102,6 +102,7 @@ export const GLOSSARY: readonly Explained[] = [
   {
     word: 'lease',
     forms: ['lease', 'leases'],
-    sentence: 'A time in which no other server can become leader, so the leader may answer alone.',
+    sentence:
+      'A period in which the leader may answer reads alone because followers withhold their votes, provided the clocks run at nearly the same speed.',
   },
 ]

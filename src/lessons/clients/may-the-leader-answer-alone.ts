@@ -10,7 +10,7 @@ const sceneOf = (id: string) => {
 export const mayTheLeaderAnswerAlone: Lesson = {
   id: 'may-the-leader-answer-alone',
   title: 'May the leader answer alone?',
-  about: 'Stale reads, and three ways to avoid them',
+  about: 'Stale reads, and two ways to avoid them',
   chapter: 'Clients and reads',
   minutes: 4,
   picture: 'L1 L2 f2 f2 f2 | 1',
@@ -66,7 +66,7 @@ export const mayTheLeaderAnswerAlone: Lesson = {
       ),
       stop(
         993,
-        'C1 got no answer, so it asked S2. A majority confirmed that S2 leads, so S2 answered **2**.',
+        'C1 got no answer, so it asked S2. A majority confirmed that S2 leads, so S2 answered **2**. A new leader must also commit an entry from its own term first, and apply what is committed.',
         {
           points: servers(2),
           shows: ['logs'],
@@ -78,9 +78,18 @@ export const mayTheLeaderAnswerAlone: Lesson = {
       sceneOf('stale-read-lease'),
       stop(
         717,
-        'A faster way is a **lease**. A leader that has just heard a majority may answer alone. Its lease, the green arc, ends before another leader can be elected. S1 heard no majority, so it stopped leading.',
+        'A faster way is a **lease**. A leader that has just heard from a majority may answer alone until the green arc runs out. Meanwhile, its followers vote for nobody else. This relies on clocks: if the leader’s runs too slowly, it can return stale data.',
         {
-          points: servers(1, 2),
+          points: servers(2),
+          shows: ['logs'],
+          claims: { leaders: [2], broken: [] },
+        },
+      ),
+      stop(
+        718,
+        'S1’s lease ran out, and S1 is no longer a leader. Here an extra rule, **CheckQuorum**, makes a leader step down if it does not hear from a majority.',
+        {
+          points: servers(1),
           shows: ['logs'],
           claims: { leaders: [2], broken: [] },
         },

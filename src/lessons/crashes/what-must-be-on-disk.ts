@@ -79,15 +79,15 @@ export const whatMustBeOnDisk: Lesson = {
           shows: ['logs'],
           question: choice(
             'But S2 has forgotten which entries are committed. Is that bad?',
-            ['Yes', 'The leader knows it, and says so in its next message.'],
-            ['No', 'The leader knows it, and says so in its next message.', 'right'],
+            ['Yes', 'The leader tells it. A new leader finds out by committing an entry of its own.'],
+            ['No', 'The leader tells it. A new leader finds out by committing an entry of its own.', 'right'],
           ),
           claims: { logs: { 2: '11' }, data: [[2, 'x', null]], leaders: [1] },
         },
       ),
       stop(
         290,
-        'S2 has heard from the leader that both entries are committed. The leader can always tell it again. _The paper keeps commitIndex in memory only._',
+        'S2 has heard from the leader that both entries are committed. It can learn this again after any restart. _The paper keeps commitIndex in memory only._',
         {
           points: [...entry(1, 2), ...entry(2, 2)],
           shows: ['logs'],

@@ -24,7 +24,7 @@ export const timeoutTooShort: Lesson = {
       },
       stop(
         1,
-        'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**. _This time is the election timeout._',
+        'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**. _This wait is called the election timeout._',
         {
           question: choice(
             'Will these servers soon have a leader?',

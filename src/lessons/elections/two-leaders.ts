@@ -5,7 +5,7 @@ import { choice, type Lesson, scene, stop } from '../lesson.ts'
 export const twoLeaders: Lesson = {
   id: 'two-leaders',
   title: 'Can there be two leaders?',
-  about: 'Yes, and it does no harm',
+  about: 'Yes, but never in the same term',
   chapter: 'Elections',
   minutes: 3,
   picture: 'L1 f1 f2 f2 L2 | 1 2',

@@ -15,7 +15,7 @@ export const leaderRemovesItself: Lesson = {
   scenes: [
     scene(
       { seed: 6, settings, script },
-      stop(199, 'S1 leads five servers. Its machine is old, so **S1 will be removed**.', {
+      stop(199, 'S1 leads a cluster of five. Its machine is old, so **S1 will be removed**.', {
         points: servers(1),
         shows: ['logs'],
         claims: { leaders: [1] },

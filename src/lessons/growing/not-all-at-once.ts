@@ -83,7 +83,7 @@ export const notAllAtOnce: Lesson = {
       ),
       stop(
         443,
-        'S3 does not know of the change, so it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
+        'Each server uses the latest configuration in its own log. S3 still has the old one, so two votes are enough, and it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
         {
           points: [...servers(3), ...entry(4, 1, 4, 5)],
           shows: ['logs'],
@@ -92,7 +92,7 @@ export const notAllAtOnce: Lesson = {
       ),
       stop(
         760,
-        'The network is repaired. The change has failed, but **no committed entry was lost**. It is also safe to add one server at a time: then any two majorities share a server.',
+        'The network is repaired. The change has failed, but **no committed entry was lost**. Adding one server at a time is also safe, if the previous change and an entry from the leader’s own term are committed first.',
         {
           points: servers(1, 3),
           shows: ['logs'],

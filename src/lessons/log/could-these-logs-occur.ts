@@ -7,7 +7,7 @@ const { seed, servers: size, initial } = figure7
 export const couldTheseLogsOccur: Lesson = {
   id: 'could-these-logs-occur',
   title: 'Could these logs occur?',
-  about: 'Three rules that answer every exam question',
+  about: 'Three rules that every log obeys',
   chapter: 'The log',
   minutes: 3,
   picture: 'f2 f2 f4 f2 f3 f4 f5',
@@ -33,7 +33,7 @@ export const couldTheseLogsOccur: Lesson = {
         shows: ['logs'],
         claims: { logs: { 7: '11122233333' } },
       }),
-      stop(3, 'S1 and S6 both have an entry 5, and both are of term 4.', {
+      stop(3, 'In both S1 and S6, entry 5 is from term 4.', {
         points: entry(5, 1, 6),
         shows: ['logs'],
         question: choice(

@@ -56,7 +56,11 @@ export const lateMessage: Lesson = {
           question: choice(
             'What does S2 do with the copy?',
             ['It takes entry 1 again, and erases entry 2', 'Then a late message could destroy newer data.'],
-            ['Nothing', 'S2’s entry 1 is the same as the one in the copy, so nothing changes.', 'right'],
+            [
+              'It keeps both entries',
+              'S2’s entry 1 is the same as the one in the copy, so nothing changes.',
+              'right',
+            ],
           ),
           claims: { logs: { 2: '11' } },
         },
@@ -84,11 +88,15 @@ export const lateMessage: Lesson = {
           claims: { leaders: [3], terms: { 2: 2 } },
         },
       ),
-      stop(432, 'S2 has **refused** the copy. Every message carries its term, so a late one does no harm.', {
-        points: servers(2),
-        shows: ['logs'],
-        claims: { leaders: [3], logs: { 2: '11' } },
-      }),
+      stop(
+        432,
+        'S2 has **refused** the copy. Messages from older terms are rejected, and duplicates from the current term change nothing.',
+        {
+          points: servers(2),
+          shows: ['logs'],
+          claims: { leaders: [3], logs: { 2: '11' } },
+        },
+      ),
     ),
   ],
 }

@@ -41,12 +41,12 @@ export const whenIsACommandSafe: Lesson = {
           'Is it safe now, even if S1 crashes?',
           [
             'Yes',
-            'A new leader needs three votes. One of them must come from a server that has x←5. That server refuses every log without x←5.',
+            'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
             'right',
           ],
           [
             'No',
-            'A new leader needs three votes. One of them must come from a server that has x←5. That server refuses every log without x←5.',
+            'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
           ],
         ),
         claims: { stored: { index: 1, term: 1, on: [1, 2, 4] }, winners: [1, 2, 4] },

@@ -7,7 +7,7 @@ const { seed, servers: size, initial, script } = figure7
 export const whichCanWin: Lesson = {
   id: 'which-can-win',
   title: 'Which of these servers can win?',
-  about: 'Figure 7: the longest log does not',
+  about: 'Figure 7: a longer log is not always newer',
   chapter: 'The log',
   minutes: 4,
   picture: 'f2 f2 f4 f2 f3 f4 f5',

@@ -59,10 +59,13 @@ export const whoseLogIsRight: Lesson = {
         shows: ['logs'],
         question: choice(
           'Could a committed entry be erased like this?',
-          ['Yes', 'A committed entry is on most servers. They vote only for a leader that has it too.'],
+          [
+            'Yes',
+            'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
+          ],
           [
             'No',
-            'A committed entry is on most servers. They vote only for a leader that has it too.',
+            'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
             'right',
           ],
         ),
