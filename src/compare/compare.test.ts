@@ -99,7 +99,7 @@ describe('one moment of two runs', () => {
 
 describe('the course of two runs', () => {
   test('parts at the change', () => {
-    const times = differencesUntil(fresh, withScript(crash(3, 500)), millis(2000))
+    const { times } = differencesUntil(fresh, withScript(crash(3, 500)), millis(2000))
     expect(times[0]).toBe(millis(500))
     expect(times.length).toBeGreaterThan(1)
   })
@@ -107,7 +107,7 @@ describe('the course of two runs', () => {
   test('never parts without one', () => {
     for (const { scenario } of LIBRARY.slice(0, 6))
       expect(differencesUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
-        [],
+        { times: [], lags: [] },
       )
   })
 
@@ -116,7 +116,7 @@ describe('the course of two runs', () => {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
       const script = movedTo([...scenario.script, item], item, at)
-      const [first = at] = differencesUntil(scenario, { ...scenario, script }, millis(1000))
+      const [first = at] = differencesUntil(scenario, { ...scenario, script }, millis(1000)).times
       expect(first).toBeGreaterThanOrEqual(at)
     }
   })

@@ -3,16 +3,23 @@ import type { Fact } from '../simulation/facts.ts'
 import { weightOf } from '../simulation/notable.ts'
 import type { Setup } from '../simulation/script.ts'
 import { World } from '../simulation/world.ts'
+import { findLags, type Lag, Milestones } from './lag.ts'
 
 /** Neither run is followed further than so many events. */
 const MOST_EVENTS = 100_000
 
-/**
- * When two runs first differ, and after that each moment at which one of them has something worth telling that the
- * other does not have then. Chance is keyed, so all of it comes from what was changed.
- */
-export function differencesUntil(a: Setup, b: Setup, until: Micros): readonly Micros[] {
-  const [here, there] = [factsUntil(a, until), factsUntil(b, until)]
+/** How two runs differ over time. */
+export interface RunDifferences {
+  /** When they first differ, followed by each time at which only one of them has a notable event. */
+  readonly times: readonly Micros[]
+  /** The differences that are only a matter of timing. */
+  readonly lags: readonly Lag[]
+}
+
+/** Plays two setups up to `until` and compares them. Randomness is keyed, so every difference comes from the setups. */
+export function differencesUntil(a: Setup, b: Setup, until: Micros): RunDifferences {
+  const [first, second] = [play(a, until), play(b, until)]
+  const [here, there] = [first.facts, second.facts]
   const times = [...new Set([...here.keys(), ...there.keys()])].sort((x, y) => x - y)
   const found: Micros[] = []
   for (const at of times) {
@@ -21,16 +28,21 @@ export function differencesUntil(a: Setup, b: Setup, until: Micros): readonly Mi
     if (found.length === 0 ? apart.length > 0 : apart.some((fact) => weightOf(fact) === 'beat'))
       found.push(at)
   }
-  return found
+  return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
 /** What happens in a run, by the time. */
-function factsUntil(setup: Setup, until: Micros): ReadonlyMap<Micros, readonly Fact[]> {
+function play(
+  setup: Setup,
+  until: Micros,
+): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
   const world = new World(setup)
   const facts = new Map<Micros, Fact[]>()
+  const active = new Set(world.hosts.map(({ id }) => id))
   world.trace = {
     event: () => undefined,
     fact(fact) {
+      if ('server' in fact && fact.server !== null) active.add(fact.server)
       const now = facts.get(world.now)
       if (now === undefined) facts.set(world.now, [fact])
       else now.push(fact)
@@ -39,8 +51,12 @@ function factsUntil(setup: Setup, until: Micros): ReadonlyMap<Micros, readonly F
     ended: () => undefined,
     redirected: () => undefined,
   }
-  while (world.events < MOST_EVENTS && world.nextAt() <= until && world.advance());
-  return facts
+  const milestones = new Milestones()
+  do {
+    milestones.observe(world, active)
+    active.clear()
+  } while (world.events < MOST_EVENTS && world.nextAt() <= until && world.advance())
+  return { facts, milestones }
 }
 
 /** The facts that are not among the others. */

@@ -18,6 +18,7 @@ const calm: Outcome = {
   term: null,
   state: null,
   log: null,
+  lag: null,
   broken: [],
 }
 const crashed: Fact = { kind: 'ServerCrashed', server: S1, lastIndex: 0 as never, unwritten: 0 }

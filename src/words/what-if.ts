@@ -1,4 +1,4 @@
-import { nameOf, type ServerId } from '../base/ids.ts'
+import { type Micros, nameOf, type ServerId } from '../base/ids.ts'
 import type { Leadership } from '../compare/leadership.ts'
 import type { Aspect, Difference } from '../compare/moment.ts'
 import type { Fact } from '../simulation/facts.ts'
@@ -26,6 +26,12 @@ export interface Outcome extends Leadership {
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
   /** The server whose logs differ most in length. */
   readonly log: Apart | null
+  /** Set while one run is about to catch up with the other. */
+  readonly lag: {
+    /** The delay of an election or commit in µs, positive if this run is behind; `null` if only a term or log lags. */
+    readonly delay: number | null
+    readonly affectsLeader: boolean
+  } | null
   /** Names of promises that are broken. */
   readonly broken: readonly string[]
 }
@@ -39,12 +45,21 @@ export interface Apart {
 
 /** One or two short sentences; the first says the most. */
 export function outcomeWords(outcome: Outcome): readonly [string, string] {
-  const { parted, broken, first, last, without } = outcome
+  const { parted, broken, first, last, without, lag } = outcome
   if (!parted) return ['No difference yet.', '']
   const lead = leaderWords(outcome)
   const [violated] = broken
   if (violated !== undefined) return [`${violated} is violated.`, lead]
   const other = differenceWords(outcome)
+  if (other === '' && lag !== null) {
+    if (lag.delay === null) return [lead, 'So far, only the timing differs.']
+    const gap = ms(Math.abs(lag.delay) as Micros)
+    const same =
+      lag.delay > 0
+        ? `The outcome so far is the same, ${gap} later.`
+        : `The outcome so far is the same, ${gap} earlier.`
+    return lag.affectsLeader || last === null ? [same, lead] : [lead, same]
+  }
   // That there is no leader on either side is no news.
   if (first === null && last === null) return other === '' ? [lead, ''] : [other, lead]
   // A shorter time would not be noticed.

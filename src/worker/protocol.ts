@@ -1,5 +1,6 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { Note, PropertyId, Violation } from '../check/properties.ts'
+import type { RunDifferences } from '../compare/course.ts'
 import type { Entry } from '../raft/log.ts'
 import type { Role } from '../raft/server.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -61,7 +62,7 @@ export interface Answers {
   causes: { readonly links: readonly Caption[]; readonly stops: readonly Stop[] }
   winners: { readonly candidacies: readonly Candidacy[] }
   futures: Answered
-  differences: { readonly times: readonly Micros[] }
+  differences: RunDifferences
   lines: { readonly lines: readonly TraceLine[] }
   /** For a trace: with what does not fit in (see `as-scenario.ts`). */
   scenario: {

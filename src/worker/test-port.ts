@@ -52,9 +52,7 @@ export class SlowPort {
         return this.session.at(position, (setup, state) => answerTo(new Moment(setup, state), asked))
       }
       case 'differences':
-        return this.session.with(({ world }) => ({
-          times: differencesUntil(question.from, world.setup, question.until),
-        }))
+        return this.session.with(({ world }) => differencesUntil(question.from, world.setup, question.until))
       case 'corpus':
         throw new Error('nobody asks for the corpus here')
       default:

@@ -39,9 +39,7 @@ function handle(question: Question): Answers[keyof Answers] {
       )
     }
     case 'differences':
-      return session.with(({ world }) => ({
-        times: differencesUntil(question.from, world.setup, question.until),
-      }))
+      return session.with(({ world }) => differencesUntil(question.from, world.setup, question.until))
     case 'corpus':
       return corpusHashes()
     default:

@@ -1,15 +1,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../base/ids.ts'
+import type { RunDifferences } from '../../compare/course.ts'
 import { type Difference, differenceOf } from '../../compare/moment.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import type { Run } from '../run/run.ts'
 
 /** What is known of how two runs differ. */
-export interface Compared {
+export interface Compared extends RunDifferences {
   /** At the moment on the screen. */
   readonly now: Difference
-  /** When they differ first, and each later moment at which something happens in one alone. */
-  readonly times: readonly Micros[]
   /** Up to when that is known. */
   readonly until: number
 }
@@ -23,7 +22,7 @@ const EVERY_MS = 150
 
 /** Keeps comparing two runs. Returns what is known, and how to end it. */
 export function compare(own: Run, other: Run): { compared: StoreApi<Compared>; stop: () => void } {
-  const compared = createStore<Compared>()(() => ({ now: SAME, times: [], until: -1 }))
+  const compared = createStore<Compared>()(() => ({ now: SAME, times: [], lags: [], until: -1 }))
   let shown: readonly [Frame, Frame] | null = null
   let key = ''
   const look = () => {
@@ -50,7 +49,7 @@ export function compare(own: Run, other: Run): { compared: StoreApi<Compared>; s
     const from = { seed, servers, settings, initial, script }
     const found = await other.ask({ kind: 'differences', from, until: upTo })
     isSearching = false
-    if (found !== null) compared.setState({ times: found.times, until: upTo })
+    if (found !== null) compared.setState({ ...found, until: upTo })
   }
   const stopLooking = other.player.onTick(look)
   const timer = setInterval(() => void search(), EVERY_MS)

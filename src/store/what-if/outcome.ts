@@ -1,4 +1,5 @@
 import type { Micros } from '../../base/ids.ts'
+import type { Lag, Measure } from '../../compare/lag.ts'
 import { leadershipWithin, ledAlikeUntil } from '../../compare/leadership.ts'
 import { isRunningLeader, runningLeaders } from '../../queries/cluster.ts'
 import type { Fact } from '../../simulation/facts.ts'
@@ -7,8 +8,25 @@ import { type Apart, type Outcome, outcomeWords } from '../../words/what-if.ts'
 import type { Frame, ServerFrame } from '../../worker/protocol.ts'
 import type { Run } from '../run/run.ts'
 
-/** What became of a run since it parted from another, in one or two sentences. */
-export function outcomeOf(run: Run, other: Run, parted: Micros | undefined): readonly [string, string] {
+/** Returns the headline and second sentence for each of two runs at the playhead. `lags` cover the whole run. */
+export function describeOutcomes(own: Run, other: Run, parted: Micros | undefined, lags: readonly Lag[]) {
+  // The frames may trail the playhead, and it is their values that are described.
+  const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
+  const current = lags.filter(({ from, to }) => from <= at && at < to)
+  const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
+  return [outcomeOf(own, other, parted, reversed), outcomeOf(other, own, parted, current)] as const
+}
+
+/**
+ * Describes in one or two sentences what became of `run` since it diverged from `other` at `parted`.
+ * `lags` are those in effect now, with a positive delay where `run` is behind. They do not count as differences.
+ */
+function outcomeOf(
+  run: Run,
+  other: Run,
+  parted: Micros | undefined,
+  lags: readonly Lag[],
+): readonly [string, string] {
   const [here, there] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const isParted = parted !== undefined && parted <= now
@@ -24,22 +42,37 @@ export function outcomeOf(run: Run, other: Run, parted: Micros | undefined): rea
     parted: isParted,
     why: first === null ? null : lossOf(run, first.server, from, now),
     unaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
-    committed: [here?.committed ?? 0, there?.committed ?? 0],
-    ...(here === null || there === null ? ALIKE : serversApart(here, there)),
+    ...(here === null || there === null ? ALIKE : differencesBetween(here, there, lags)),
     broken: (here?.safety.broken ?? []).map((id) => PROPERTY_WORDS[id].name),
   })
 }
 
-const ALIKE = { deposed: null, term: null, state: null, log: null }
+const ALIKE = { committed: [0, 0], deposed: null, term: null, state: null, log: null, lag: null } as const
 
-/** The servers that differ most: in their terms, in whether they are up, and in the length of their logs. */
-function serversApart(here: Frame, there: Frame): Pick<Outcome, keyof typeof ALIKE> {
+/** The largest difference in each measure, ignoring measures in which one run merely lags. */
+function differencesBetween(
+  here: Frame,
+  there: Frame,
+  lags: readonly Lag[],
+): Pick<Outcome, keyof typeof ALIKE> {
   const { servers } = here
   const missing = there.servers[servers.length]
   const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
-  const followers = servers.filter(({ role }) => role !== 'leader')
+  const lagIn = (measure: Measure) => lags.find((lag) => lag.measure === measure)
+  const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
+  const leaderLags = servers
+    .filter((server) => termLedBy(server) !== termLedBy(there.servers[server.id - 1]))
+    .map(({ id }) => lagIn(`leads ${id}`))
+  const hasSameLeaders = !leaderLags.includes(undefined)
+  const lag = leaderLags[0] ?? lagIn('committed')
+  const isEquallySafe = here.safety.broken.length === there.safety.broken.length
   return {
-    deposed: deposedApart(here, there),
+    lag:
+      lags.length > 0 && hasSameLeaders && isEquallySafe
+        ? { delay: lag?.delay ?? null, affectsLeader: leaderLags.length > 0 }
+        : null,
+    committed: [here.committed, lagIn('committed') ? here.committed : there.committed],
+    deposed: hasSameLeaders ? null : deposedApart(here, there),
     term: furthestApart(followers, there, ({ currentTerm }) => currentTerm),
     state:
       missing !== undefined
@@ -47,9 +80,16 @@ function serversApart(here: Frame, there: Frame): Pick<Outcome, keyof typeof ALI
         : other === undefined
           ? null
           : { server: other.id, is: other.state },
-    log: furthestApart(servers, there, ({ lastIndex }) => lastIndex),
+    log: furthestApart(
+      servers.filter(({ id }) => !lagIn(`log ${id}`)),
+      there,
+      ({ lastIndex }) => lastIndex,
+    ),
   }
 }
+
+const termLedBy = (server: ServerFrame | undefined): number | null =>
+  server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /** Where both runs have the same leader, an older one may have heard of it in one of them only. */
 function deposedApart(here: Frame, there: Frame): Outcome['deposed'] {

@@ -1,10 +1,14 @@
 import { afterEach, expect, test } from 'vitest'
 import { millis, serverId } from '../../base/ids.ts'
+import { differencesUntil } from '../../compare/course.ts'
 import { votersOf } from '../../raft/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/log.ts'
 import { configuration } from '../../raft/server.ts'
+import { fresh } from '../../scenario/fresh.ts'
 import { LIBRARY } from '../../scenario/library.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import type { ScriptItem } from '../../simulation/script.ts'
+import { at, firstLeader } from '../../simulation/test-kit.ts'
 import { World } from '../../simulation/world.ts'
 import { SlowPort } from '../../worker/test-port.ts'
 import { undo } from '../editing/edit.ts'
@@ -13,6 +17,7 @@ import { goToTime, togglePlay } from '../playback/navigate.ts'
 import { Run } from '../run/run.ts'
 import type { RunState } from '../run/state.ts'
 import { keepOther } from './keep.ts'
+import { describeOutcomes } from './outcome.ts'
 import { hasEnded, type Pair, startPair } from './pair.ts'
 
 const AT = millis(150)
@@ -200,4 +205,36 @@ test('what is tried becomes the scenario in one step, which can be undone', asyn
   expect(page.getState().whatIf).toBeNull()
   undo(own)
   expect(own.state.getState().scenario).toEqual(before)
+})
+
+/** Every pair of outcomes shown during the first election, with and without `changes`. */
+async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
+  const original = { ...fresh, seed, script: firstLeader }
+  const changed = { ...original, script: [...firstLeader, ...changes] }
+  const { times, lags } = differencesUntil(original, changed, millis(500))
+  const [own, other] = [await runOf(original), await runOf(changed)]
+  const shown = new Set<string>()
+  for (let ms = 3; ms < 120; ms++) {
+    for (const run of [own, other]) goToTime(run, millis(ms))
+    await settle()
+    shown.add(describeOutcomes(own, other, times[0], lags).flat().join(' '))
+  }
+  own.close()
+  other.close()
+  return [...shown]
+}
+
+test.each([1, 2])('one lost vote request changes only the timing (seed %i)', async (seed) => {
+  const shown: string[] = []
+  for (const to of [2, 3, 4, 5])
+    shown.push(
+      ...(await outcomesWith(seed, at(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
+    )
+  expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
+  expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
+})
+
+test('a commit that one run never reaches is a different outcome', async () => {
+  const shown = await outcomesWith(fresh.seed, at(42, { kind: 'Isolate', server: 1 }))
+  expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
 })
