@@ -15,3 +15,7 @@ export function cleanName(text: string): string {
   const name = text.replace(CONTROLS, ' ').replace(/\s+/g, ' ').trim()
   return BLANK.test(name) ? '' : name
 }
+
+/** Replaces control characters, line breaks and bidi marks with `\uXXXX`. One-line JSON keeps its value. */
+export const escapeControls = (text: string): string =>
+  text.replace(CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`)

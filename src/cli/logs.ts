@@ -5,7 +5,7 @@ import type { Board } from '../board/board.ts'
 import { parseBoard } from '../board/parse.ts'
 import { encodeLink } from '../scenario/link.ts'
 import { tellAnswer, tellCandidate } from '../words/board.ts'
-import { Mistake, runTool } from './tool.ts'
+import { Mistake, print, runTool } from './tool.ts'
 
 const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
   LOG     the terms of a server's entries, S1 first: 1,1,2 or - for an empty log
@@ -16,7 +16,7 @@ async function main(args: readonly string[]): Promise<void> {
   const { board, json } = read(args)
   const answer = answerBoard(board)
   const link = answer.kind === 'possible' ? await encodeLink(answer.run, null) : null
-  console.log(json ? asJson(answer, link) : asText(board, answer, link))
+  print(json ? asJson(answer, link) : asText(board, answer, link))
 }
 
 function read(args: readonly string[]): { readonly board: Board; readonly json: boolean } {

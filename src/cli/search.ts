@@ -8,7 +8,7 @@ import { shrunk } from '../search/shrink.ts'
 import { defaultSettings, type Settings } from '../simulation/settings.ts'
 import { tellViolation } from '../words/safety/safety.ts'
 import { plain } from '../words/sentence.ts'
-import { Mistake, runTool } from './tool.ts'
+import { Mistake, print, runTool } from './tool.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
@@ -52,8 +52,8 @@ async function main(args: readonly string[]): Promise<void> {
   const options = optionsFrom(args)
   const { found, effort } = searchFor(options)
   if (found === null) {
-    if (options.json) console.log(JSON.stringify({ ...effort, found }))
-    else console.log(`No violation in ${effortText(effort)}. This does not prove that there is none.`)
+    if (options.json) print(JSON.stringify({ ...effort, found }))
+    else print(`No violation in ${effortText(effort)}. This does not prove that there is none.`)
     return
   }
   const start = performance.now()
@@ -63,7 +63,7 @@ async function main(args: readonly string[]): Promise<void> {
   const [only, ...others] = options.breakages
   const opened = foundScenario(small, only !== undefined && others.length === 0 ? only.title : '')
   const link = await linkOf(small, opened)
-  console.log(
+  print(
     options.json
       ? foundJson(small, opened, effort, sizes, link)
       : foundText(small, opened, effort, sizes, link),

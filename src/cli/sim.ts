@@ -13,7 +13,7 @@ import { World } from '../simulation/world.ts'
 import { RunWriter } from '../trace/writing/run-writer.ts'
 import { plain } from '../words/sentence.ts'
 import { tell } from '../words/tell.ts'
-import { Mistake, runTool } from './tool.ts'
+import { Mistake, print, printError, runTool } from './tool.ts'
 
 const USAGE = `Usage: sim WHAT [--until MS] [--all] [--json] [--link]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${LIBRARY.map(({ id }) => id).join(', ')}
@@ -29,17 +29,17 @@ async function main(args: readonly string[]): Promise<void> {
   if (what === undefined || positionals.length !== 1) throw new Mistake(USAGE)
   const { scenario, expected } = await open(what)
   const hash = expected !== null || values.link ? hashAtView(scenario) : null
-  if (expected !== null && expected !== hash) console.error(replaysDifferently(scenario.view.at))
-  if (values.link) return console.log(await encodeLink(scenario, hash))
+  if (expected !== null && expected !== hash) printError(replaysDifferently(scenario.view.at))
+  if (values.link) return print(await encodeLink(scenario, hash))
   const until = untilOf(values.until, scenario)
   if (values.trace) return printTrace(scenario, until)
   const world = run(scenario, until, (event) => {
-    if (values.json) console.log(asJson(event))
-    else for (const line of asText(event, values.all)) console.log(line)
+    if (values.json) print(asJson(event))
+    else for (const line of asText(event, values.all)) print(line)
   })
   const end = stateHash(world).toString(16).padStart(8, '0')
-  if (values.json) console.log(JSON.stringify({ hash: end }))
-  else console.log(`${(until / 1000).toFixed(3).padStart(10)}  ${world.events} events, state hash ${end}`)
+  if (values.json) print(JSON.stringify({ hash: end }))
+  else print(`${(until / 1000).toFixed(3).padStart(10)}  ${world.events} events, state hash ${end}`)
 }
 
 function parse(args: readonly string[]) {
@@ -104,7 +104,7 @@ function untilOf(given: string | undefined, { view }: Scenario): Micros {
 
 function printTrace(scenario: Scenario, until: Micros): void {
   const world = new World(scenario)
-  const writer = new RunWriter(world, (line) => console.log(JSON.stringify(line)))
+  const writer = new RunWriter(world, (line) => print(JSON.stringify(line)))
   world.trace = writer
   runTo(world, until, null)
   writer.end()

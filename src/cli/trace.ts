@@ -1,8 +1,9 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { escapeControls } from '../base/visible.ts'
 import { Reading, type Recording } from '../trace/reading/reading.ts'
 import { type ReportedProblem, reportOf, type ToldLine, type TraceReport } from '../trace/report.ts'
-import { Mistake, runTool } from './tool.ts'
+import { Mistake, print, printError, runTool } from './tool.ts'
 
 const USAGE = `Usage: trace FILE... [--json]
   FILE    a trace that a Raft program has written (docs/trace.md), or a log of etcd/raft or CCF
@@ -16,8 +17,8 @@ async function main(args: readonly string[]): Promise<void> {
   for (const file of positionals) {
     const recording = await read(file)
     const report = reportOf(recording ?? new Reading().end())
-    if (values.json) console.log(JSON.stringify(report))
-    else if (recording !== null) console.log(asText(positionals.length > 1 ? `${file}: ` : '', report))
+    if (values.json) print(JSON.stringify(report))
+    else if (recording !== null) print(asText(positionals.length > 1 ? `${file}: ` : '', report))
     if (report.problems.length > 0) code = 1
     else if (report.events === 0 && code === 0) code = 2
   }
@@ -43,7 +44,7 @@ async function read(file: string): Promise<Recording | null> {
     for await (const piece of createReadStream(file, { encoding: 'utf8' })) reading.write(piece)
   } catch (error) {
     const why = error instanceof Error ? error.message : error
-    console.error(existsSync(file) ? `${file} cannot be read: ${why}` : `There is no file ${file}.`)
+    printError(existsSync(file) ? `${file} cannot be read: ${why}` : `There is no file ${file}.`)
     return null
   }
   return reading.end()
@@ -61,7 +62,8 @@ function asText(file: string, { servers, events, problems, unreadable, undecided
     lines.push('There is no line that says what a server did. docs/trace.md shows the format.')
   else if (undecided !== undefined) lines.push('', `Undecided. ${undecided}`)
   else if (problems.length === 0) lines.push('Raft allows everything in this trace.')
-  return lines.join('\n')
+  // A line break in a server or file name must not forge a line of the report.
+  return lines.map(escapeControls).join('\n')
 }
 
 const MOST_LINES = 10
