@@ -20,3 +20,10 @@ test.for([
 ] as const)('%s: %s', ([address, sentence]) => {
   expect(readAddress(address)).toEqual({ ok: false, sentence })
 })
+
+test('an oversized address is rejected by its length, before it is parsed', () => {
+  expect(readAddress('1'.repeat(200_000))).toEqual({
+    ok: false,
+    sentence: 'The address of these logs is too long.',
+  })
+})

@@ -1,5 +1,5 @@
 import type { Board } from './board.ts'
-import { type Parsed, parseBoard } from './parse.ts'
+import { MAX_BOARD_TEXT_LENGTH, type Parsed, parseBoard } from './parse.ts'
 
 /**
  * Logs as part of an address, short enough to be read out: `1124.112.0.113d` are four logs, the third one empty and S4
@@ -22,6 +22,8 @@ export function addressOf(board: Board): string {
 
 /** The logs in an address, or a sentence about what is wrong with it. */
 export function readAddress(address: string): Parsed {
+  if (address.length > MAX_BOARD_TEXT_LENGTH)
+    return { ok: false, sentence: 'The address of these logs is too long.' }
   const lines = address.split('.').map((part) => {
     const [, terms, currentTerm, vote, down] = /^([\d-]+)(?:t(\d+))?(?:v(\d))?(d)?$/.exec(part) ?? []
     if (terms === undefined) return null

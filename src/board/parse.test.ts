@@ -42,3 +42,10 @@ test.each([
 ])('%j is refused', (text, sentence) => {
   expect(parseBoard(text)).toEqual({ ok: false, sentence })
 })
+
+test('oversized text is rejected by its length, before it is parsed', () => {
+  expect(parseBoard('1 '.repeat(200_000))).toEqual({
+    ok: false,
+    sentence: expect.stringMatching(/^This text is too long/),
+  })
+})

@@ -3,6 +3,8 @@ import type { Board, BoardServer } from './board.ts'
 
 export const MOST_ENTRIES = 30
 export const LATEST_TERM = 99
+/** In characters. The largest board takes about 1,000, so this leaves room for any spacing. */
+export const MAX_BOARD_TEXT_LENGTH = 10_000
 
 export type Parsed =
   { readonly ok: true; readonly board: Board } | { readonly ok: false; readonly sentence: string }
@@ -12,13 +14,17 @@ export type Parsed =
  * entries there can be `term 4`, `vote S2`, `vote none` and `down`.
  */
 export function parseBoard(text: string): Parsed {
+  if (text.length > MAX_BOARD_TEXT_LENGTH)
+    return no(
+      `This text is too long. The board holds at most ${MOST_SERVERS} logs of ${MOST_ENTRIES} entries each.`,
+    )
   const lines = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (lines.length === 0) return no('Type the logs, one line for each server, such as 1 1 2.')
   if (lines.length > MOST_SERVERS)
     return no(`There are ${lines.length} logs, but a cluster has at most ${MOST_SERVERS} servers.`)
   const servers: (BoardServer | undefined)[] = lines.map(() => undefined)
   for (const [i, line] of lines.entries()) {
-    const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/i.exec(line) ?? []
+    const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/is.exec(line) ?? []
     const id = label === undefined ? i + 1 : Number(label)
     if (id < 1 || id > lines.length)
       return no(`There is a log for S${id}, but there are only ${lines.length} logs.`)

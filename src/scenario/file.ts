@@ -35,6 +35,11 @@ export function fromFile(text: string): Checked {
   } catch {
     return no('This file is not a scenario: it is not JSON.')
   }
+  return fromParsedFile(given)
+}
+
+/** Like `fromFile`, for JSON that has already been parsed. */
+export function fromParsedFile(given: unknown): Checked {
   if (!isObject(given) || typeof given['whitewater'] !== 'number')
     return no('This file is not a scenario: its first field should be "whitewater": 1.')
   const { whitewater, ...fields } = given

@@ -1,5 +1,5 @@
-import { fromFile, LONGEST_FILE, toFile } from './file.ts'
-import { type CheckedLecture, checkLecture, type Lecture } from './lecture.ts'
+import { fromParsedFile, LONGEST_FILE, toFile } from './file.ts'
+import { type CheckedLecture, checkLecture, type Lecture, MOST_PARTS } from './lecture.ts'
 import { LECTURE_MARK as MARK } from './lecture-mark.ts'
 import { isObject } from './part.ts'
 
@@ -27,14 +27,15 @@ export function fromLectureFile(text: string): CheckedLecture {
   if (version > FILE_VERSION)
     return no('This file was made by a newer version of the program. Reload the page to get it.')
   const whole = { name: '', about: '', parts: [], ...fields }
-  const parts = Array.isArray(whole.parts) ? whole.parts.map(readPart) : whole.parts
+  const parts =
+    Array.isArray(whole.parts) && whole.parts.length <= MOST_PARTS ? whole.parts.map(readPart) : whole.parts
   return checkLecture({ ...whole, parts }, 'This file cannot be read as a lecture.')
 }
 
 /** With its scenario as it is simulated; left as it is where it cannot be read, to be refused with a sentence. */
 function readPart(part: unknown): unknown {
   if (!isObject(part)) return part
-  const read = part['kind'] === 'own' ? fromFile(JSON.stringify(part['scenario'] ?? null)) : null
+  const read = part['kind'] === 'own' ? fromParsedFile(part['scenario']) : null
   return { notes: '', ...part, ...(read?.ok === true ? { scenario: read.scenario } : {}) }
 }
 

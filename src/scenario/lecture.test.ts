@@ -72,3 +72,10 @@ describe('a lecture’s file', () => {
     expect(isLectureFile('{"whitewater": 1, "seed": 1}')).toBe(false)
   })
 })
+
+it('a deeply nested scenario is rejected without overflowing the stack', () => {
+  const nested = '['.repeat(200_000) + ']'.repeat(200_000)
+  expect(fromLectureFile(`{"whitewaterLecture":1,"parts":[{"kind":"own","scenario":${nested}}]}`).ok).toBe(
+    false,
+  )
+})

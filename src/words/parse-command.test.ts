@@ -49,3 +49,10 @@ describe('what somebody types', () => {
     expect(parseCommand(text)).toEqual({ ok: false, sentence })
   })
 })
+
+it('an oversized command is rejected by its length, before it is parsed', () => {
+  expect(parseCommand(`${'<-'.repeat(100_000)} a b`)).toEqual({
+    ok: false,
+    sentence: expect.stringMatching(/^This command is too long/),
+  })
+})

@@ -5,10 +5,14 @@ export type Parsed =
   { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly sentence: string }
 
 const MOST_CHARACTERS = 16
+/** Checked first, because `ARROW` takes quadratic time and error messages quote the input. */
+const MAX_COMMAND_LENGTH = 1000
 const ARROW = /^([^=←\s]+?)\s*(?:=|<-|←)\s*(\S+)$/u
 
 /** Reads the text of the command box. */
 export function parseCommand(text: string): Parsed {
+  if (text.length > MAX_COMMAND_LENGTH)
+    return no(`This command is too long. Keys and values have at most ${MOST_CHARACTERS} characters.`)
   const [verb = '', ...words] = text.trim().split(/\s+/)
   switch (verb.toLowerCase()) {
     case '':

@@ -66,3 +66,7 @@ test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/
 test('a link is read as ever', async () => {
   expect((await scenarioAt(await encodeLink(crash, null))).name).toBe(crash.name)
 })
+
+test('an oversized address is rejected without backtracking', async () => {
+  expect((await readAddress(scenarioAddress(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
+})

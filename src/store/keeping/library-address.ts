@@ -12,16 +12,19 @@ export const scenarioAddress = (id: string, stop = 1): string =>
 /** The scenario that an address names: by its id in the library, or by all it holds. */
 export async function readAddress(fragment: string): Promise<Decoded> {
   if (!fragment.startsWith(LIBRARY_ADDRESS)) return decodeLink(fragment)
-  const [, id, stop] = /^([\w-]+)(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_ADDRESS.length)) ?? []
+  const [, id, stop] =
+    /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_ADDRESS.length)) ?? []
   const known = await library().catch(() => null)
   const found = known?.find((entry) => entry.id === id)
   if (found === undefined)
-    return { ok: false, problem: 'not a scenario', sentence: known === null ? MISSING : NONE }
+    return { ok: false, problem: 'not a scenario', sentence: known === null ? LIBRARY_LOAD_ERROR : NONE }
   return { ok: true, scenario: atStop(found.scenario, Number(stop ?? 1)), stateHash: null }
 }
 
 const NONE = 'There is no scenario at this address. It may have been typed or copied wrongly.'
-const MISSING = 'The scenario could not be loaded. Check the connection, then reload the page.'
+/** The sentence that `readAddress` returns when the library's chunk is missing. */
+export const LIBRARY_LOAD_ERROR =
+  'The scenario could not be loaded. Check the connection, then reload the page.'
 
 function atStop(scenario: Scenario, stop: number): Scenario {
   const { stops, view } = scenario

@@ -12,20 +12,23 @@ export const etcdLog: Format = {
 
 type Groups = Readonly<Record<string, string>>
 
+// Lines can be megabytes long, so every pattern must fail in linear time: `\b` keeps a search from restarting inside a
+// word, and the `s` flag keeps `.*$` from failing at a stray carriage return.
+
 /** A logger may put a time before it. A dropped message reached no server. */
 const MESSAGE =
-  /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/
-const ENTRY = /^(?<term>\d+)\/(?<index>\d+) Entry\w+ ?(?<command>.*)$/
+  /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/s
+const ENTRY = /^(?<term>\d+)\/(?<index>\d+) Entry\w+ ?(?<command>.*)$/s
 const HARD_STATE = /^HardState Term:(?<term>\d+)(?: Vote:(?<vote>\w+))? Commit:(?<commit>\d+)/
 /** Whose messages, or whose new state, the next lines show. */
 const HEADING = /^(?:> (?<node>\w+) (?<what>receiving messages|handling Ready)|process-ready (?<alone>\w+))$/
-const BECAME = /(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
+const BECAME = /\b(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
 /** A Ready that stores a snapshot. */
 const STORED = /^Snapshot Index:(?<index>\d+) Term:(?<logTerm>\d+)/
 const STARTED =
-  /newRaft (?<node>\w+) \[peers: .*term: (?<term>\d+), commit: (?<commit>\d+), .*lastindex: (?<index>\d+), lastterm: (?<logTerm>\d+)\]$/
+  /newRaft (?<node>\w+) \[peers: \[[^[\]]*\], term: (?<term>\d+), commit: (?<commit>\d+), (?:applied: \d+, )?lastindex: (?<index>\d+), lastterm: (?<logTerm>\d+)\]$/
 const RESTORED =
-  /(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
+  /\b(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
 
 class EtcdLogReader implements LineReader {
   /** Whose lines these are, under a heading. */
@@ -80,7 +83,7 @@ class EtcdLogReader implements LineReader {
       commit: numberOf(/ Commit:(\d+)/.exec(rest)?.[1]) ?? 0,
       reject: rest.includes(' Rejected'),
     }
-    const entries = [...rest.matchAll(/(\d+)\/\d+ Entry/g)].map(([, term]) => ({
+    const entries = [...rest.matchAll(/\b(\d+)\/\d+ Entry/g)].map(([, term]) => ({
       term: Number(term),
       command: null,
     }))

@@ -20,7 +20,7 @@ export interface Recording {
   readonly hasGaps: boolean
   /** Whether its lines hold only what has changed. */
   readonly tellsChanges: boolean
-  /** The first line that begins as a JSON object, but is none; Infinity if there is no such line. */
+  /** The first line that begins as a JSON object, but is none, or names too many servers; otherwise Infinity. */
   readonly firstDamaged: number
 }
 
@@ -30,6 +30,9 @@ export interface UnreadableLine {
 }
 
 const NOT_JSON: LineRead = { why: 'It is neither a JSON object nor a known log line.' }
+
+/** Checking takes more than quadratic time in the number of servers. Real clusters are far smaller. */
+const MAX_TRACE_SERVERS = 100
 
 /** Reads a trace piece by piece, so that a long file never has to be in memory as text. */
 export class Reading {
@@ -89,13 +92,17 @@ export class Reading {
     const read = this.readLine(content)
     if (read === null) return
     if ('why' in read) this.unreadable.push({ line: this.line, why: read.why })
-    else this.events.push(this.eventOf(read))
+    else if (this.names.hasRoomFor(read)) this.events.push(this.eventOf(read))
+    else {
+      this.firstDamaged = Math.min(this.firstDamaged, this.line)
+      this.unreadable.push({ line: this.line, why: `A trace can name at most ${MAX_TRACE_SERVERS} servers.` })
+    }
   }
 
   private readLine(content: string | object): LineRead {
     let best: LineRead = NOT_JSON
     for (const reader of this.readers) {
-      const read = typeof content === 'string' ? reader.text?.(content) : reader.json?.(content)
+      const read = readWith(reader, content)
       if (read === undefined) continue
       if (read !== null && 'node' in read) {
         this.choose(reader)
@@ -149,6 +156,17 @@ export class Reading {
       index: read.index,
       command: read.command,
     }
+  }
+}
+
+function readWith(reader: LineReader, content: string | object): LineRead | undefined {
+  try {
+    return typeof content === 'string' ? reader.text?.(content) : reader.json?.(content)
+  } catch (error) {
+    // `JSON.parse` accepts nesting that overflows the stack in `JSON.stringify`. Firefox calls that an InternalError.
+    if (error instanceof Error && ['RangeError', 'InternalError'].includes(error.name))
+      return { why: 'A value in it is too large or too deeply nested.' }
+    throw error
   }
 }
 
@@ -207,6 +225,11 @@ function parse(text: string): object | null {
 class Names {
   readonly all: string[] = []
   private readonly places = new Map<string, number>()
+
+  hasRoomFor({ node, peer }: Recorded): boolean {
+    const isPeerNew = peer !== null && peer !== node && !this.places.has(peer)
+    return this.all.length + Number(!this.places.has(node)) + Number(isPeerNew) <= MAX_TRACE_SERVERS
+  }
 
   placeOf(name: string): number {
     const known = this.places.get(name)

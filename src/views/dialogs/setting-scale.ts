@@ -16,7 +16,7 @@ export const withUnit = (row: NumberRow, value: number): string =>
 /** A typed text as a value; `null` if this setting cannot have it. */
 export function typed(row: NumberRow, text: string): number | null {
   const plain = text.trim().replace(',', '.')
-  if (!/^\d+\.?\d*$/.test(plain)) return null
+  if (!/^\d+(\.\d*)?$/.test(plain)) return null
   const value = Math.round(Number(plain) * SCALES[row.kind])
   return value >= row.min && value <= row.max ? value : null
 }
