@@ -44,10 +44,10 @@ const STRICT = [
  * `strict` is set.
  * @param {string} folder
  * @param {number} [port] a free one if none is given
- * @param {{ readonly strict?: boolean }} [options]
+ * @param {{ readonly strict?: boolean, readonly headers?: Record<string, string> }} [options] `headers` are sent with every file
  * @returns {Promise<{ url: string, asked: Asked[], close: () => void }>} `asked` grows while it is served
  */
-export async function serve(folder, port = 0, { strict = false } = {}) {
+export async function serve(folder, port = 0, { strict = false, headers = {} } = {}) {
   /** @type {Asked[]} */
   const asked = []
   const server = createServer(async ({ url = '/' }, response) => {
@@ -63,6 +63,7 @@ export async function serve(folder, port = 0, { strict = false } = {}) {
       const body = await readFile(join(folder, file))
       asked.push({ file: file.slice(1), at })
       response.writeHead(200, {
+        ...headers,
         'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
         ...(strict || extname(file) !== '.html' ? { 'content-security-policy': STRICT } : {}),
       })
@@ -74,7 +75,7 @@ export async function serve(folder, port = 0, { strict = false } = {}) {
   await new Promise((resolve) => server.listen(port, '127.0.0.1', () => resolve(undefined)))
   const address = server.address()
   const at = typeof address === 'object' ? address?.port : undefined
-  return { url: `http://127.0.0.1:${at}/`, asked, close: () => server.close() }
+  return { url: `http://127.0.0.1:${at}/`, asked, close: () => server.close().closeAllConnections() }
 }
 
 const [, program = '', folder, port] = process.argv

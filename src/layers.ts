@@ -119,10 +119,10 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   // It runs in other people's pages, and is nothing but itself.
   host: { values: [] },
   // It keeps the page's files, and knows nothing of what they do.
-  offline: { values: [] },
+  offline: { values: [], packages: ['workbox-precaching', 'workbox-routing'] },
   prerender: {
-    values: ['scenario', 'store', 'views', 'app', 'host', 'offline'],
-    packages: ['react-dom', 'rolldown', 'vite', '@vitejs/plugin-react', 'marked', 'node:'],
+    values: ['scenario', 'store', 'views', 'app', 'host'],
+    packages: ['react-dom', 'rolldown', 'vite', 'vite-plugin-pwa', '@vitejs/plugin-react', 'marked', 'node:'],
   },
   cli: { values: NOT_PAGE, packages: ['node:'] },
   bench: { values: NOT_PAGE, packages: ['node:'] },

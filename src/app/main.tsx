@@ -1,12 +1,13 @@
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { begin } from '../store/keeping/begin.ts'
+import { sayMissing } from '../store/page/page.ts'
 import { report } from '../store/report.ts'
 import type { Port } from '../store/run/engine.ts'
 import { tellFaults } from '../store/run/faults.ts'
 import { firstFrame } from '../store/run/first-frame.ts'
 import { Run } from '../store/run/run.ts'
-import { background } from '../store/searching/background.ts'
+import { type BackgroundWorker, background } from '../store/searching/background.ts'
 import { paintElsewhere } from '../views/painter/painter.ts'
 import { loadDetails } from './Detail.tsx'
 import { workOffline } from './offline.ts'
@@ -24,6 +25,7 @@ export async function open(first: Port): Promise<void> {
   provideWorkers()
   const run = new Run()
   tellFaults(run)
+  addEventListener('vite:preloadError', sayMissing)
   run.player.start()
   const isShown = firstAnswerShown(run)
   // A hidden tab shows nothing. Until it is seen, another tab may have begun work that is not this one's.
@@ -66,7 +68,25 @@ export async function embed(): Promise<void> {
 
 function provideWorkers(): void {
   paintElsewhere(painter)
-  Object.assign(background, { engine, futures, searcher, board, trace })
+  Object.assign(background, {
+    engine,
+    futures: withReloadOffer(futures),
+    searcher: withReloadOffer(searcher),
+    board: withReloadOffer(board),
+    trace: withReloadOffer(trace),
+  })
+}
+
+/** Wraps a worker factory so that a script that cannot be loaded offers a reload. */
+function withReloadOffer<T extends Pick<BackgroundWorker, 'addEventListener'>>(create: () => T): () => T {
+  return () => {
+    const worker = create()
+    worker.addEventListener('error', (event) => {
+      // An exception inside the worker has a source file, and a failed download has none.
+      if (!(event instanceof ErrorEvent && event.filename)) sayMissing()
+    })
+    return worker
+  }
 }
 
 /** A worker whose answers wait: what React takes over must stay as it was drawn until it has. */

@@ -1,4 +1,6 @@
+import { placeIn } from '../store/lesson/place.ts'
 import { page, say } from '../store/page/page.ts'
+import { reloadPage } from '../store/page/reload.ts'
 
 /** The first visit needs the network and the processor for other things. */
 const LATER_MS = 4000
@@ -11,28 +13,25 @@ export function workOffline(): void {
   setTimeout(() => void register().catch(() => undefined), LATER_MS)
 }
 
+// The plugin's `registerSW` is not used: it reloads every tab when one of them accepts an update.
 async function register(): Promise<void> {
-  const { serviceWorker } = navigator
-  const registration = await serviceWorker.register('./service-worker.js')
-  // The first visit has the newest version anyway.
-  if (serviceWorker.controller === null) return
-  const announce = () => registration.waiting !== null && whenNotPresenting(() => tellOf(registration))
-  announce()
-  registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', announce)
-  })
-  // By itself a browser may look for one only much later.
-  await registration.update()
+  const registration = await navigator.serviceWorker.register('./service-worker.js')
+  const check = () => {
+    // A first installation also passes through `waiting`, but it has no active worker to replace.
+    if (registration.waiting !== null && registration.active !== null) whenNotPresenting(offerUpdate)
+  }
+  const watchInstallation = () => registration.installing?.addEventListener('statechange', check)
+  registration.addEventListener('updatefound', watchInstallation)
+  // The browser's own update check may have started, or finished, before this code runs.
+  watchInstallation()
+  check()
+  if (registration.active !== null) await registration.update()
 }
 
-function tellOf({ waiting }: ServiceWorkerRegistration): void {
-  say('There is a new version of this page.', 'plain', {
-    label: 'Use it now',
-    run: () => {
-      navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true })
-      waiting?.postMessage('take over')
-    },
-  })
+function offerUpdate(): void {
+  // The speaker window is part of a running lecture.
+  if (placeIn(location.hash).kind === 'speaker') return
+  say('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
 }
 
 /** A lecture is not disturbed. */

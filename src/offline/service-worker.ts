@@ -1,36 +1,60 @@
-/** Written before this script by the build: every file of the page, and a name for this very set of them. */
-declare const FILES: readonly string[]
-declare const VERSION: string
+// Precaches the whole app with Workbox. A new version waits until a tab asks for it or all tabs are closed.
+//
+// Deployments may share an origin, even one inside another's folder. That rules out two common Workbox features:
+// a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
+import { PrecacheController, PrecacheRoute } from 'workbox-precaching'
+import { registerRoute } from 'workbox-routing'
 
-const worker = self as unknown as ServiceWorkerGlobalScope
-const PREFIX = 'whitewater '
-const NAME = PREFIX + VERSION
+declare const self: ServiceWorkerGlobalScope
 
-// The whole page is kept, so a hall without network sees what the last visit saw. A new version waits until the viewer
-// takes it: until then all parts come from the same one.
-worker.addEventListener('install', (event) => {
-  event.waitUntil(caches.open(NAME).then((cache) => cache.addAll([...FILES])))
-})
-// The first visit, too, can go on without a network: it has not loaded all of its parts yet.
-worker.addEventListener('activate', (event) =>
-  event.waitUntil(Promise.all([forgetOthers(), worker.clients.claim()])),
+const { scope } = self.registration
+const precache = new PrecacheController()
+precache.addToCacheList(self.__WB_MANIFEST)
+
+registerRoute(new PrecacheRoute(precache, { ignoreURLParametersMatching: [/.*/] }))
+// Tabs that still run an earlier version need its chunks. Their names contain a content hash, so any copy will do.
+registerRoute(
+  ({ url }) => url.href.startsWith(`${scope}assets/`),
+  async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
 )
-worker.addEventListener('message', ({ data }) => {
-  if (data === 'take over') void worker.skipWaiting()
-})
-worker.addEventListener('fetch', (event) => {
-  if (event.request.method === 'GET') event.respondWith(answer(event.request))
+
+/** The tab that accepted this update. It is about to reload, so it needs no old files. */
+let reloadingClientId: string | null = null
+
+self.addEventListener('install', (event) => event.waitUntil(install(event)))
+self.addEventListener('activate', (event) => event.waitUntil(activate(event)))
+self.addEventListener('message', ({ data, source }) => {
+  // The sender is a page of an earlier version, so this message must never change.
+  if (data !== 'take over') return
+  if (source instanceof Client) reloadingClientId = source.id
+  void self.skipWaiting()
 })
 
-async function answer(request: Request): Promise<Response> {
-  const cache = await caches.open(NAME)
-  const options = { ignoreSearch: true }
-  return (await cache.match(request, options)) ?? (await caches.match(request, options)) ?? fetch(request)
+async function install(event: ExtendableEvent): Promise<void> {
+  await precache.install(event)
+  // Under `Vary: Origin` the legacy worker misses its cached scripts, so its page cannot start and offer this update.
+  const isStuck = (await legacyCaches()).some(({ page }) => /origin/i.test(page.headers.get('vary') ?? ''))
+  if (isStuck) void self.skipWaiting()
 }
 
-/** The version before stays: a lecture may still run it in another window, and load more of its parts. */
-async function forgetOthers(): Promise<void> {
-  const names = await caches.keys()
-  const old = names.filter((name) => name.startsWith(PREFIX) && name !== NAME)
-  await Promise.all(old.slice(0, -1).map((name) => caches.delete(name)))
+async function activate(event: ExtendableEvent): Promise<void> {
+  // This lets the first visit continue offline.
+  await self.clients.claim()
+  const tabs = await self.clients.matchAll({ type: 'window' })
+  // Old files stay until an update finds no tab that could still need them.
+  if (tabs.some(({ id }) => id !== reloadingClientId)) return
+  // All versions share one cache, and an even newer one may be filling it.
+  if (self.registration.installing === null) await precache.activate(event)
+  for (const { name } of await legacyCaches()) await caches.delete(name)
+}
+
+/** Returns this deployment's caches from before Workbox. Only the page in them shows whose they are. */
+async function legacyCaches(): Promise<{ name: string; page: Response }[]> {
+  const found = []
+  for (const name of await caches.keys()) {
+    if (!name.startsWith('whitewater ')) continue
+    const page = await caches.match(scope, { cacheName: name, ignoreVary: true })
+    if (page !== undefined) found.push({ name, page })
+  }
+  return found
 }

@@ -1,3 +1,5 @@
+import { reloadPage } from '../store/page/reload.ts'
+
 /** Without the program, the first picture would look like a page that hangs. */
 export function tellMissing(): void {
   const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })
@@ -6,5 +8,12 @@ export function tellMissing(): void {
   })
   const words = 'Check the connection, then reload it. Your work is safe.'
   notice.append(heading, Object.assign(document.createElement('p'), { textContent: words }))
+  notice.append(
+    Object.assign(document.createElement('button'), {
+      className: 'button',
+      textContent: 'Reload',
+      onclick: reloadPage,
+    }),
+  )
   document.body.append(notice)
 }

@@ -2,9 +2,10 @@ import { encodeLink, fitsLink, LINK_BUDGET } from '../../scenario/link.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { fullAddress } from '../lesson/place.ts'
 import { page, say } from '../page/page.ts'
+import { reloadPage } from '../page/reload.ts'
 import { positionOf, type Run } from '../run/run.ts'
 import { openAnother } from './current.ts'
-import { readAddress } from './library-address.ts'
+import { LIBRARY_LOAD_ERROR, readAddress } from './library-address.ts'
 import { settledScenario } from './moment.ts'
 import { strayedText } from './strayed.ts'
 
@@ -78,7 +79,8 @@ export async function openLink(run: Run, fragment: string, isWanted = () => true
   const decoded = await readAddress(own)
   if (!isWanted()) return false
   if (!decoded.ok) {
-    say(decoded.sentence, 'bad')
+    const needsReload = decoded.problem === 'newer version' || decoded.sentence === LIBRARY_LOAD_ERROR
+    say(decoded.sentence, 'bad', needsReload ? { label: 'Reload', run: reloadPage } : null)
     return false
   }
   const { scenario, stateHash } = decoded

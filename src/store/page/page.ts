@@ -4,6 +4,7 @@ import type { Scenario, View } from '../../scenario/scenario.ts'
 import type { Intervention } from '../../simulation/script.ts'
 import { createState } from '../create-state.ts'
 import type { Edits } from '../editing/edits.ts'
+import { reloadPage } from './reload.ts'
 
 /** A sentence shown for a while, with at most one thing to do about it. */
 export interface Notice {
@@ -70,5 +71,8 @@ export function say(text: string, tone: Notice['tone'] = 'plain', action: Notice
 
 /** A part of the page that is loaded only when wanted did not come: a bad network, or a new version in its place. */
 export function sayMissing(): void {
-  say('A part of this page could not be loaded. Reload it to try again; nothing of your work is lost.', 'bad')
+  say('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
+    label: 'Reload',
+    run: reloadPage,
+  })
 }

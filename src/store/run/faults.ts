@@ -1,10 +1,17 @@
-import { say } from '../page/page.ts'
+import { say, sayMissing } from '../page/page.ts'
 import type { Run } from './run.ts'
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
+/** Recognizes a failed `import()` by its message in Chromium, Firefox, Safari, or Vite's style sheet loader. */
+export const isChunkLoadError = (error: unknown): boolean =>
+  /dynamically imported module|importing a module script|valid JavaScript MIME type|unable to preload css/i.test(
+    String(error),
+  )
+
 /** The page itself is at fault: what the viewer sees may have stopped, though the rest goes on. */
 export function sayFault(run: Run, error: unknown): void {
+  if (isChunkLoadError(error)) return sayMissing()
   const restart = () => run.restart()
   say(`A part of this page failed: “${messageOf(error)}”. Your scenario is safe.`, 'bad', {
     label: 'Start it again here',

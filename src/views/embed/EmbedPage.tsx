@@ -6,6 +6,7 @@ import { preferences } from '../../store/page/preferences.ts'
 import { messageOf } from '../../store/run/faults.ts'
 import { Failure } from '../failure/Failure.tsx'
 import { Guard } from '../failure/Guard.tsx'
+import { ReloadButton } from '../failure/ReloadButton.tsx'
 import { RunContext } from '../run-context.ts'
 import { Embedded } from './Embedded.tsx'
 import { useEmbeddedRun } from './use-embedded-run.ts'
@@ -53,7 +54,12 @@ function Open({ options, isSeen }: { options: EmbedOptions; isSeen: boolean }) {
       for (const stop of stops) stop()
     }
   }, [options, run, problem])
-  if (problem !== null) return <p className="embed-problem">{problem}</p>
+  if (problem !== null)
+    return (
+      <p className="embed-problem">
+        {problem} <ReloadButton />
+      </p>
+    )
   if (run === null || shown === null || typeof shown === 'string')
     return <div className="embed" aria-busy="true" />
   return (

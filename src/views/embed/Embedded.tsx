@@ -1,9 +1,8 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
-import { lazy, type ReactNode } from 'react'
+import { lazy, type ReactNode, Suspense } from 'react'
 import type { EmbedOptions } from '../../store/embed/options.ts'
 import { stepEvent, togglePlay } from '../../store/playback/navigate.ts'
 import { Area } from '../failure/Area.tsx'
-import { Part } from '../failure/Part.tsx'
 import { Button } from '../kit/Button.tsx'
 import { StopWords } from '../lesson/StopWords.tsx'
 import { useIsAtStop, useTour } from '../lesson/use-tour.ts'
@@ -29,9 +28,9 @@ export function Embedded({ told, options, address }: Props) {
   if (told.other !== null)
     return (
       <div className="embed-pair">
-        <Part>
+        <Suspense>
           <WhatIf whatIf={told.other} onExplore={null} />
-        </Part>
+        </Suspense>
       </div>
     )
   return (

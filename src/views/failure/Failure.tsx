@@ -3,11 +3,13 @@ import { openFresh } from '../../store/keeping/current.ts'
 import { rescue } from '../../store/keeping/files.ts'
 import { placeIn } from '../../store/lesson/place.ts'
 import { pause } from '../../store/playback/navigate.ts'
+import { isChunkLoadError } from '../../store/run/faults.ts'
 import { useRun } from '../run-context.ts'
+import { ReloadButton } from './ReloadButton.tsx'
 import './failure.css'
 
 /**
- * The simulation or the page itself has failed: what is known of it, and three ways on. Nothing of the scenario is lost.
+ * The simulation or the page itself has failed: what is known of it, and how to recover. Nothing of the scenario is lost.
  * Whatever failed is not used here: no other view, nothing that has yet to be loaded, and no answer of the worker.
  */
 export function Failure({ message }: { message: string }) {
@@ -15,6 +17,17 @@ export function Failure({ message }: { message: string }) {
   // Its cluster is part of it.
   const isLesson = placeIn(location.hash).kind === 'lesson'
   useEffect(() => pause(run), [run])
+  // Restarting cannot help, because the browser remembers a failed import.
+  if (isChunkLoadError(message))
+    return (
+      <div className="failure" role="alert">
+        <h2>This page could not be loaded</h2>
+        <p>The site may have been updated. Check the connection, then reload the page.</p>
+        <div className="failure-ways">
+          <ReloadButton />
+        </div>
+      </div>
+    )
   return (
     <div className="failure" role="alert">
       <h2>The simulation stopped working</h2>
@@ -38,6 +51,7 @@ export function Failure({ message }: { message: string }) {
             Open a fresh cluster
           </button>
         )}
+        <ReloadButton />
       </div>
     </div>
   )

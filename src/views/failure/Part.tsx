@@ -1,5 +1,4 @@
 import { type ReactNode, Suspense } from 'react'
-import { sayMissing } from '../../store/page/page.ts'
 import { sayFault } from '../../store/run/faults.ts'
 import { useRun } from '../run-context.ts'
 import { Guard } from './Guard.tsx'
@@ -16,8 +15,7 @@ interface Props {
 export function Part({ children, fallback = null, onMissing }: Props) {
   const run = useRun()
   const tell = (error: unknown) => {
-    if (isNotLoaded(error)) sayMissing()
-    else sayFault(run, error)
+    sayFault(run, error)
     onMissing?.()
   }
   return (
@@ -26,7 +24,3 @@ export function Part({ children, fallback = null, onMissing }: Props) {
     </Guard>
   )
 }
-
-/** As Chromium and Firefox say it, as Safari does, or Vite of a part’s styles. */
-const isNotLoaded = (error: unknown): boolean =>
-  /dynamically imported module|importing a module script|unable to preload css/i.test(String(error))

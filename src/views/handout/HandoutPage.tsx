@@ -2,6 +2,7 @@ import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { visit } from '../../store/lesson/place.ts'
 import type { Run } from '../../store/run/run.ts'
+import { ReloadButton } from '../failure/ReloadButton.tsx'
 import { Button } from '../kit/Button.tsx'
 import { useRun } from '../run-context.ts'
 import { findTold } from './find-told.ts'
@@ -32,7 +33,13 @@ export function HandoutPage({ of }: { of: string }) {
         </Button>
       </header>
       <main aria-busy={handout === null}>
-        {isReady ? <Sheets {...handout} /> : <p className="handout-wait">{handout ?? 'Simulating …'}</p>}
+        {isReady ? (
+          <Sheets {...handout} />
+        ) : (
+          <p className="handout-wait">
+            {handout ?? 'Simulating …'} {handout !== null && <ReloadButton />}
+          </p>
+        )}
       </main>
     </div>
   )

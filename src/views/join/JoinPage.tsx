@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { lessonAddress } from '../../store/lesson/place.ts'
+import { ReloadButton } from '../failure/ReloadButton.tsx'
 import { Vignette } from '../learn/Vignette.tsx'
 import type { Invitation } from './invitation.ts'
 import { useInvitation } from './use-invitation.ts'
@@ -20,6 +21,7 @@ export function JoinPage({ to }: { to: string }) {
         <>
           <h1>{title}</h1>
           <p>{invitation}</p>
+          <ReloadButton />
           <p>Scan the code once more, or see first what this is about.</p>
           <a className="button primary" href={FIRST_LESSON}>
             Raft in three minutes
