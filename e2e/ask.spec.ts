@@ -13,7 +13,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await panel.getByRole('button', { name: 'Who can win an election now?' }).click()
   await expect(panel).toContainText('S1, S2 and S3 can win.')
   await panel.getByRole('button', { name: 'What must happen before it is committed?' }).click()
-  await expect(panel).toContainText('A client must send a new command.')
+  await expect(panel).toContainText('One way: send a new command.')
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
   await expect(panel).toContainText('Yes. S5 does not store it and can become leader.')
   await expect(panel).toContainText('2 futures tried')
@@ -41,7 +41,7 @@ test('before an audience the questions open over the stage', async ({ page }) =>
   const questions = dialog(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
-    'The network must heal. Two of five servers store it, and three must.',
+    /One way: heal the network\..* Two of five servers store it, and a quorum is three\./,
   )
   await questions.getByRole('button', { name: 'Watch it' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()

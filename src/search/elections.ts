@@ -1,19 +1,44 @@
 import { type Micros, NEVER, type ServerId, type Term } from '../base/ids.ts'
+import {
+  countQuorum,
+  isElectionRuledOut,
+  isQuorum,
+  reachesQuorum,
+  type ServerStatus,
+} from '../queries/cluster.ts'
+import { lacksCommittedEntry } from '../queries/entry.ts'
+import { clusterOf } from '../queries/world.ts'
 import type { VoteRefusal } from '../raft/election-facts.ts'
 import type { Message } from '../raft/messages.ts'
+import { configuration, peerOf } from '../raft/server.ts'
 import type { Fact } from '../simulation/facts.ts'
-import { setWake } from '../simulation/host.ts'
+import { type Host, setWake } from '../simulation/host.ts'
 import type { Setup } from '../simulation/script.ts'
 import type { Trace } from '../simulation/trace.ts'
 import { World } from '../simulation/world.ts'
 import type { WorldState } from '../simulation/world-state.ts'
+import { roundTripMicros } from './asking/future.ts'
 
 /** How a server fares that starts an election at some moment, while no other server does. */
-export interface Candidacy {
+export interface Candidacy extends ElectionTrial {
+  /** Whether it can exchange messages with a quorum now. */
+  readonly reachesQuorum: boolean
+  readonly lacksCommitted: boolean
+  /** Whether it is proven that it is not the next to win. Losing the trial is no proof. */
+  readonly isRuledOut: boolean
+}
+
+/** What happened when one server's election was played. */
+interface ElectionTrial {
   readonly server: ServerId
   readonly wins: boolean
-  /** Why it cannot start one, or need not; `null` if it did. */
-  readonly instead: 'down' | 'paused' | 'leads' | 'waits' | null
+  /**
+   * Why it started no election; `null` if it did. A server in the leader role `leads` if a quorum acknowledged its next
+   * heartbeats, and is `unconfirmed` if none did and it won no later term either.
+   */
+  readonly instead: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
+  /** Whether its vote requests were still waiting for its disk when an election timed out. */
+  readonly waitedForDisk: boolean
   /** The other servers that voted for it in the election that decided. */
   readonly voters: readonly ServerId[]
   readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusal }[]
@@ -27,31 +52,52 @@ const MOST_EVENTS = 5_000
 
 /** Makes each server start an election, in a future of its own, and tells how each comes out (§5.2, §5.4.1). */
 export function whoCanWin(setup: Setup, from: WorldState): readonly Candidacy[] {
-  return from.hosts.map(({ id }) => tryCandidate(setup, from, id))
+  const cluster = clusterOf(from)
+  return cluster.servers.map((server) => ({
+    ...tryCandidate(setup, from, server),
+    reachesQuorum: reachesQuorum(cluster, server),
+    lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
+    isRuledOut: isElectionRuledOut(cluster, server),
+  }))
 }
 
-function tryCandidate(setup: Setup, from: WorldState, id: ServerId): Candidacy {
-  const host = from.hosts[id - 1]
-  const instead = host?.up !== true ? 'down' : host.paused ? 'paused' : null
-  if (instead !== null) return abstention(id, instead)
-  if (host?.server.role === 'leader') return { ...abstention(id, 'leads'), wins: true }
-  const timeOut = { at: from.now, skip: from.eventsNow, act: { kind: 'TimeOut', server: id } as const }
-  const world = new World({ ...setup, script: [...setup.script.slice(0, from.scriptDone), timeOut] })
+function tryCandidate(setup: Setup, from: WorldState, { id, state, role }: ServerStatus): ElectionTrial {
+  if (state !== 'up') return abstention(id, state)
+  const trial = playElection(setup, from, id, role !== 'leader')
+  if (trial.wins) return trial
+  if (role === 'leader') return { ...trial, instead: 'unconfirmed' }
+  // A new election discards the votes that a candidate has already been given.
+  const ongoing = role === 'candidate' ? playElection(setup, from, id, false) : trial
+  return ongoing.wins ? ongoing : trial
+}
+
+function playElection(setup: Setup, from: WorldState, id: ServerId, timesOutNow: boolean): ElectionTrial {
+  const script = setup.script.slice(0, from.scriptDone)
+  if (timesOutNow) script.push({ at: from.now, skip: from.eventsNow, act: { kind: 'TimeOut', server: id } })
+  const world = new World({ ...setup, script })
   world.restore(from)
-  const ballots = new Ballots(id)
+  const host = world.hostOf(id) as Host
+  const { server } = host
+  const { currentTerm, lastRpcId } = server
+  const hasAcknowledged = (peer: ServerId) => peer === id || (peerOf(server, peer)?.ackedRpc ?? 0) > lastRpcId
+  const ballots = new Ballots(host)
   world.trace = ballots
-  const horizon = from.now + MOST_TIMEOUTS * from.settings.electionTimeoutMax
+  const horizon = from.now + MOST_TIMEOUTS * from.settings.electionTimeoutMax + 2 * roundTripMicros(from)
   for (let events = 0; events < MOST_EVENTS && !ballots.isDecided(world); events++) {
+    const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
+    if (stillLeads && isQuorum(countQuorum(configuration(server), world.settings, hasAcknowledged)))
+      return { ...abstention(id, 'leads'), wins: true }
     silenceOthers(world, id)
     if (world.nextAt() > horizon || !world.advance()) break
   }
   return ballots.result()
 }
 
-const abstention = (server: ServerId, instead: Candidacy['instead']): Candidacy => ({
+const abstention = (server: ServerId, instead: Candidacy['instead']): ElectionTrial => ({
   server,
   wins: false,
   instead,
+  waitedForDisk: false,
   voters: [],
   refusals: [],
   term: null,
@@ -69,16 +115,19 @@ function silenceOthers(world: World, id: ServerId): void {
 /** Follows what becomes of one server's vote requests. */
 class Ballots implements Trace {
   private readonly id: ServerId
+  private readonly host: Host
+  private waitedForDisk = false
   private term: Term | null = null
   private voters: ServerId[] = []
   private refusals: Candidacy['refusals'][number][] = []
   private wins = false
   private waits = false
   /** What the last whole election came to, in case the next is not over in time. */
-  private before: Candidacy | null = null
+  private before: ElectionTrial | null = null
 
-  constructor(id: ServerId) {
-    this.id = id
+  constructor(host: Host) {
+    this.id = host.id
+    this.host = host
   }
 
   fact(fact: Fact): void {
@@ -89,16 +138,22 @@ class Ballots implements Trace {
         return
       case 'VoteGranted':
       case 'PreVoteGranted':
-        if (fact.candidate === this.id && !this.voters.includes(fact.server)) this.voters.push(fact.server)
+        if (fact.candidate === this.id && fact.term === this.term && !this.voters.includes(fact.server))
+          this.voters.push(fact.server)
         return
       case 'VoteRefused':
       case 'PreVoteRefused':
-        if (fact.candidate === this.id && this.refusals.every(({ voter }) => voter !== fact.server))
+        if (
+          fact.candidate === this.id &&
+          fact.term === this.term &&
+          this.refusals.every(({ voter }) => voter !== fact.server)
+        )
           this.refusals.push({ voter: fact.server, why: fact.why })
         return
       case 'BecameLeader':
         if (fact.server !== this.id) return
         this.wins = true
+        this.term = fact.term
         this.voters = fact.voters.filter((voter) => voter !== this.id)
         return
       case 'NotStanding':
@@ -112,6 +167,9 @@ class Ballots implements Trace {
   redirected(): void {}
 
   private begin(term: Term): void {
+    this.waitedForDisk ||= this.host.writing.held.some(
+      ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
+    )
     if (this.voters.length + this.refusals.length > 0) this.before = this.result()
     this.term = term
     this.voters = []
@@ -119,21 +177,27 @@ class Ballots implements Trace {
   }
 
   /** It has won, or so many logs are newer than its own that no later term can help it. */
-  isDecided({ hosts, network }: World): boolean {
-    const newer = this.refusals.filter(({ why }) => why.kind === 'LogBehind').length
+  isDecided({ settings, network }: World): boolean {
     if (this.wins || this.waits) return true
+    if (this.refusals.length === 0) return false
+    const mayVote = (id: ServerId) =>
+      !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
+    if (isQuorum(countQuorum(configuration(this.host.server), settings, mayVote))) return false
     // A student who compares the logs must find the same servers, so all that are being asked have their say.
-    return newer * 2 >= hosts.length && ![...network.flights.all()].some(({ message }) => this.asks(message))
+    return ![...network.flights.all()].some(({ message }) => this.asks(message))
   }
 
   private asks({ kind, from }: Message): boolean {
     return from === this.id && (kind === 'RequestVote' || kind === 'PreVote')
   }
 
-  result(): Candidacy {
-    const { id: server, wins, waits, voters, refusals, term } = this
-    const isUnheard = voters.length + refusals.length === 0
-    if (!wins && isUnheard && this.before !== null) return this.before
-    return { server, wins, instead: waits ? 'waits' : null, voters, refusals, term }
+  result(): ElectionTrial {
+    const { id: server, wins, waits, waitedForDisk, voters, refusals, term } = this
+    const { before } = this
+    // The trial can end in the middle of an election, before all the answers are in.
+    const isCutShort =
+      before !== null && voters.length + refusals.length < before.voters.length + before.refusals.length
+    if (!wins && isCutShort && !refusals.some(({ why }) => why.kind === 'LogBehind')) return before
+    return { server, wins, instead: waits ? 'waits' : null, waitedForDisk, voters, refusals, term }
   }
 }

@@ -1,4 +1,4 @@
-import type { LogIndex, Micros } from '../base/ids.ts'
+import type { LogIndex, Micros, Term } from '../base/ids.ts'
 import type { Client } from './clients.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
@@ -11,6 +11,8 @@ export interface WorldState {
   readonly events: number
   readonly eventsNow: number
   readonly committed: LogIndex
+  /** The first committed entry of each term, in log order. Snapshots erase this from the logs. */
+  readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
   readonly scriptDone: number
   readonly entries: number
   readonly terms: number

@@ -11,8 +11,9 @@ import {
 } from '../base/ids.ts'
 import { NO_CONFIGURATION } from '../raft/configuration.ts'
 import { Impossible } from '../raft/effects.ts'
+import { entriesBetween } from '../raft/log.ts'
 import type { Message } from '../raft/messages.ts'
-import { firstConfiguration } from '../raft/server.ts'
+import { firstConfiguration, type Server } from '../raft/server.ts'
 import { type Input, step } from '../raft/step.ts'
 import {
   type Client,
@@ -67,6 +68,8 @@ export class World {
   acked = new Map<string, LogIndex>()
   /** The highest commitIndex that any server has had. A crash resets the server's own, but entries stay committed. */
   committed = logIndex(0)
+  /** Replaced, never changed, because keyframes share it. */
+  committedTerms: WorldState['committedTerms'] = []
   /** How many lines of the script have been executed. */
   scriptDone = 0
   /** How many entries leaders have appended, and how many terms have begun. */
@@ -209,10 +212,17 @@ export class World {
       throw new Impossible(server, { kind: 'Contradiction', assumed: error.assumed })
     }
     if (server.electionDue !== electionDue) host.electionCause = this.event
-    if (server.commitIndex > this.committed) this.committed = server.commitIndex
+    if (server.commitIndex > this.committed) this.recordCommit(server)
     if (server.role === 'leader') this.entries += server.log.length - length
     this.terms = Math.max(this.terms, server.currentTerm - this.firstTerm)
     setWake(host, this.now)
+  }
+
+  private recordCommit({ log, commitIndex }: Server): void {
+    for (const { index, term } of entriesBetween(log, logIndex(this.committed + 1), commitIndex))
+      if (term !== this.committedTerms.at(-1)?.term)
+        this.committedTerms = [...this.committedTerms, { index, term }]
+    this.committed = commitIndex
   }
 
   /** Delivers a message. */
@@ -263,6 +273,7 @@ export class World {
       events,
       eventsNow,
       committed,
+      committedTerms: this.committedTerms,
       scriptDone,
       entries,
       terms,
@@ -282,6 +293,7 @@ export class World {
     this.events = from.events
     this.eventsNow = from.eventsNow
     this.committed = from.committed
+    this.committedTerms = from.committedTerms
     this.scriptDone = from.scriptDone
     this.entries = from.entries
     this.terms = from.terms

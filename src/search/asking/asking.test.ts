@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, type Micros, millis, serverId, term } from '../../base/ids.ts'
+import { fateOf } from '../../queries/entry.ts'
 import { crash, at as line } from '../../scenario/library/script.ts'
 import { LIBRARY } from '../../scenario/library.ts'
 import { runTo } from '../../simulation/position.ts'
@@ -8,7 +9,6 @@ import { World } from '../../simulation/world.ts'
 import { lossWords } from '../../words/futures/asking.ts'
 import { whatCommits } from './commit.ts'
 import { electionOf } from './election.ts'
-import { fateOf } from './entry.ts'
 import { Moment, type Played } from './future.ts'
 import { canBeLost } from './loss.ts'
 import { canProgress } from './progress.ts'
@@ -78,8 +78,8 @@ describe('Can this entry still be lost?', () => {
 describe('What must happen before this is committed?', () => {
   test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
     const moment = at('figure-8', 350)
-    const { found, holders, needed } = whatCommits(moment, entry(2, 2))
-    expect([holders.length, needed]).toEqual([3, 3])
+    const { found, stored } = whatCommits(moment, entry(2, 2))
+    expect([stored.count, stored.needed]).toEqual([3, 3])
     expect(found?.help).toEqual([{ kind: 'Command' }])
     expect(found && fateOf(played(moment, found.future), entry(2, 2))).toBe('committed')
   })
@@ -90,9 +90,9 @@ describe('What must happen before this is committed?', () => {
     expect(found && fateOf(played(moment, found.future), entry(1, 1))).toBe('committed')
   })
 
-  test('for a leader in the minority, the network must heal', () => {
+  test('for a leader in the minority, healing the network works', () => {
     const answer = whatCommits(at('minority-leader', 300), entry(2, 1))
-    expect(answer).toMatchObject({ holders: [1, 2], needed: 3, leader: { id: 1, hasIt: true } })
+    expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasIt: true } })
     expect(answer.found?.help).toEqual([{ kind: 'Heal' }])
   })
 })
@@ -107,7 +107,10 @@ describe('Can the cluster still make progress?', () => {
     const setup = { ...usual, script: [1, 2, 3].map((server) => line(800, crash(server))) }
     const moment = momentIn(setup, 1500)
     const answer = canProgress(moment)
-    expect(answer).toMatchObject({ up: [4, 5], needed: 3, servers: 5, isMajorityUp: false })
+    expect(answer).toMatchObject({
+      isRuledOut: true,
+      obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
+    })
     expect(answer.found?.help).toEqual([{ kind: 'Restart', server: 1 }])
     // Any of the three would do.
     expect(answer.found?.instead).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))

@@ -1,9 +1,11 @@
 import type { ServerId, Term } from '../../base/ids.ts'
-import { majorityOf, votersOf } from '../../raft/configuration.ts'
-import { configuration } from '../../raft/server.ts'
+import { clusterConfiguration, commitStatus, countQuorum, type QuorumCount } from '../../queries/cluster.ts'
+import { type EntryName, fateOf, hasEntry, holdersOf } from '../../queries/entry.ts'
+import { type Obstacle, obstaclesOf } from '../../queries/obstacles.ts'
+import { clusterOf, leaderOf } from '../../queries/world.ts'
+import { rulesBroken } from '../../simulation/rules-broken.ts'
 import type { World } from '../../simulation/world.ts'
-import { type EntryName, fateOf, hasEntry, holdersOf, leaderOf } from './entry.ts'
-import type { Future, Moment } from './future.ts'
+import { type Future, type Moment, waitUnitMicros } from './future.ts'
 import { type Help, type Helped, leastHelp } from './help.ts'
 
 /** What must happen before an entry is committed. */
@@ -11,27 +13,30 @@ export interface CommitAnswer {
   readonly kind: 'commit'
   readonly entry: EntryName
   readonly fate: 'committed' | 'replaced' | 'open'
-  /** The members that store it, and how many have to. */
-  readonly holders: readonly ServerId[]
-  readonly needed: number
+  /** Whether all rules have been kept. */
+  readonly isPromised: boolean
+  /** The running servers that know that its index is committed. */
+  readonly knownBy: readonly ServerId[]
+  /** How many members have it on disk. */
+  readonly stored: QuorumCount
+  /** How many servers exist, members or not. */
   readonly servers: number
+  readonly obstacles: readonly Obstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasIt: boolean } | null
-  /** The least that has to happen; `null` if no future was found in which it is committed. */
+  /** The smallest remedy found; `null` if no future was found in which it is committed. */
   readonly found: Helped | null
   readonly tried: number
 }
 
 export function whatCommits(moment: Moment, entry: EntryName): CommitAnswer {
-  const { state } = moment
+  const { setup, state } = moment
   const { hosts } = state
   const fate = fateOf(state, entry)
   const leader = leaderOf(hosts)
-  const stored = holdersOf(hosts, entry)
-  const judge = leader ?? hosts[(stored[0] ?? 1) - 1]
-  const voters = judge === undefined ? [] : votersOf(configuration(judge.server))
-  const holders = stored.filter((id) => voters.includes(id))
+  const cluster = clusterOf(state)
+  const holders = holdersOf(hosts, entry)
   const elections = hosts
-    .filter((host) => host !== leader && hasEntry(host.server.log, entry))
+    .filter((host) => host.server.role !== 'leader' && hasEntry(host.server.log, entry))
     .map(({ id }): Help => ({ kind: 'Elect', server: id }))
   const also: readonly Help[] = [{ kind: 'Command' }, ...elections]
   const found =
@@ -40,9 +45,11 @@ export function whatCommits(moment: Moment, entry: EntryName): CommitAnswer {
     kind: 'commit',
     entry,
     fate,
-    holders,
-    needed: majorityOf(voters),
-    servers: voters.length,
+    isPromised: !rulesBroken({ setup, scriptDone: state.scriptDone }),
+    knownBy: commitStatus(cluster, entry.index).knownBy,
+    stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
+    servers: hosts.length,
+    obstacles: obstaclesOf(cluster),
     leader: leader && {
       id: leader.id,
       term: leader.server.currentTerm,
@@ -54,7 +61,7 @@ export function whatCommits(moment: Moment, entry: EntryName): CommitAnswer {
 }
 
 function commits(future: Future, help: readonly Help[], entry: EntryName): boolean {
-  const patience = 4 * future.world.settings.electionTimeoutMax
+  const patience = 4 * waitUnitMicros(future.world)
   const isDecided = (world: World) => fateOf(world, entry) !== 'open'
   for (const one of help) if (one.kind === 'Elect' && !future.elect(one.server)) return false
   if (help.some(({ kind }) => kind === 'Command')) {

@@ -1,4 +1,5 @@
 import { type Micros, millis, type ServerId } from '../../base/ids.ts'
+import { hostLeads, linksOf } from '../../queries/world.ts'
 import type { Intervention, ScriptItem, Setup } from '../../simulation/script.ts'
 import { World } from '../../simulation/world.ts'
 import type { WorldState } from '../../simulation/world-state.ts'
@@ -77,14 +78,19 @@ export class Future {
     return true
   }
 
-  /** Has a server time out until it leads: in the first term the others may have voted already. */
+  /** Has a server time out until it wins: in the first term the others may have voted already. */
   elect(id: ServerId): boolean {
-    const leads = ({ hosts }: World) => hosts[id - 1]?.server.role === 'leader'
-    for (let i = 0; i < MOST_TIMEOUTS && !leads(this.world); i++) {
+    const { world } = this
+    const host = world.hostOf(id)
+    if (host === undefined) return false
+    // Still acting as the leader of an old term is not winning an election.
+    const oldTerm = hostLeads(host) ? host.server.currentTerm : -1
+    const hasWon = () => hostLeads(host) && host.server.currentTerm > oldTerm
+    for (let i = 0; i < MOST_TIMEOUTS && !hasWon(); i++) {
       this.act({ kind: 'TimeOut', server: id })
-      this.until(leads, this.world.settings.electionTimeoutMin / 2)
+      this.until(hasWon, Math.max(world.settings.electionTimeoutMin / 2, roundTripMicros(world)))
     }
-    return leads(this.world)
+    return hasWon()
   }
 
   played(): Played {
@@ -94,3 +100,15 @@ export class Future {
 }
 
 const MOST_TIMEOUTS = 6
+
+/** How long an RPC and its reply take over the slowest link, with a write to the slowest disk at each end. */
+export function roundTripMicros(world: WorldState): number {
+  const { settings, hosts } = world
+  const links = [settings, ...linksOf(world).map((link) => link.settings)]
+  const disks = hosts.map(({ writing }) => writing.latency ?? settings.diskLatency)
+  return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
+}
+
+/** The unit in which a search waits for something: an election timeout, or a round trip if that is longer. */
+export const waitUnitMicros = (world: WorldState): number =>
+  Math.max(world.settings.electionTimeoutMax, roundTripMicros(world))

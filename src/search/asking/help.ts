@@ -1,24 +1,27 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
-import { hasQuorum } from '../../raft/configuration.ts'
-import { configuration } from '../../raft/server.ts'
+import { type Cluster, countQuorum, currentLeader, isQuorum } from '../../queries/cluster.ts'
+import { clusterOf } from '../../queries/world.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Future, Moment, Played } from './future.ts'
 
-/** One thing that must happen first. */
+/** One step of a remedy. */
 export type Help =
   | { readonly kind: 'Restart'; readonly server: ServerId }
   | { readonly kind: 'Resume'; readonly server: ServerId }
   | { readonly kind: 'Heal' }
+  | { readonly kind: 'Crash'; readonly server: ServerId }
+  /** It crashes and restarts at once, which ends its leadership. */
+  | { readonly kind: 'Reboot'; readonly server: ServerId }
   /** It wins an election. */
   | { readonly kind: 'Elect'; readonly server: ServerId }
   /** A client sends a new command. */
   | { readonly kind: 'Command' }
 
-/** The least help with which something happens, and the future in which it does. */
+/** The smallest remedy that was found, and the future in which it works. It is an example, not a requirement. */
 export interface Helped {
   readonly help: readonly Help[]
-  /** As much help of the same kinds, from other servers, that does as well; `null` if not all of it was tried. */
-  readonly instead: readonly (readonly Help[])[] | null
+  /** Other remedies with as many steps that also worked. */
+  readonly instead: readonly (readonly Help[])[]
   readonly future: Played
   /** How long after the moment it happens, in µs. */
   readonly after: Micros
@@ -26,6 +29,7 @@ export interface Helped {
 
 /** No answer tries more futures than this. */
 const MOST_FUTURES = 60
+const MAX_ALTERNATIVES = 2
 
 /**
  * Tries futures with ever more help until something happens in one; first the one in which the cluster just goes on.
@@ -40,15 +44,21 @@ export function leastHelp(
   const triedBefore = moment.tried
   const instead: (readonly Help[])[] = []
   let least: Omit<Helped, 'instead'> | null = null
-  for (const help of sets([...basics(moment, hosts), ...also])) {
-    if (least !== null && help.length > least.help.length) break
-    if (least !== null && kindsOf(help) !== kindsOf(least.help)) continue
-    // Without a majority, no future is worth a try.
-    if (help.length > 0 && !isMajorityUp(hosts, help)) continue
-    if (moment.isOver || moment.tried - triedBefore >= MOST_FUTURES)
-      return least && { ...least, instead: null }
+  const cluster = clusterOf(moment.state)
+  const leader = currentLeader(cluster.servers)
+  const depose =
+    leader === null ? [] : (['Crash', 'Reboot'] as const).map((kind) => ({ kind, server: leader.id }))
+  for (const help of sets<Help>([...basics(moment, hosts), ...also, ...depose])) {
+    if (least !== null && (help.length > least.help.length || instead.length === MAX_ALTERNATIVES)) break
+    if (moment.isOver || moment.tried - triedBefore >= MOST_FUTURES) break
+    if (help.length > 0 && !isWorthTrying(cluster, help)) continue
     const future = moment.begin()
-    for (const one of help) if (one.kind !== 'Command' && one.kind !== 'Elect') future.act(one)
+    for (const one of help) {
+      if (one.kind === 'Reboot') {
+        future.act({ kind: 'Crash', server: one.server })
+        future.act({ kind: 'Restart', server: one.server })
+      } else if (one.kind !== 'Command' && one.kind !== 'Elect') future.act(one)
+    }
     if (!happens(future, help)) continue
     if (least !== null) {
       instead.push(help)
@@ -59,10 +69,6 @@ export function leastHelp(
   }
   return least && { ...least, instead }
 }
-
-/** For the others it is the same whether a server was down or paused. */
-const kindsOf = (help: readonly Help[]): string =>
-  help.map(({ kind }) => (kind === 'Resume' ? 'Restart' : kind)).join()
 
 function basics(moment: Moment, hosts: readonly Host[]): Help[] {
   const { network } = moment.state
@@ -85,13 +91,13 @@ function* ofSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
     for (const rest of ofSize(all.slice(i + 1), size - 1)) yield [one, ...rest]
 }
 
-/** Whether enough servers are up to decide anything, by the members that the newest configuration names. */
-export function isMajorityUp(hosts: readonly Host[], help: readonly Help[] = []): boolean {
-  const isBack = (id: ServerId) => help.some((one) => 'server' in one && one.server === id)
-  const isUp = (id: ServerId) => {
-    const host = hosts[id - 1]
-    return host !== undefined && ((host.up && !host.paused) || isBack(id))
-  }
-  const known = hosts.map(({ server }) => configuration(server)).filter(({ voters }) => voters.length > 0)
-  return known.some((members) => hasQuorum(members, isUp))
+/** Rejects remedies that contradict themselves, or that leave no server with a running quorum. */
+function isWorthTrying({ servers, settings }: Cluster, help: readonly Help[]): boolean {
+  const has = (kind: Help['kind'], id: ServerId) =>
+    help.some((one) => one.kind === kind && 'server' in one && one.server === id)
+  const runs = (id: ServerId) =>
+    servers[id - 1]?.state === 'up' ? !has('Crash', id) : has('Restart', id) || has('Resume', id)
+  if (help.filter(({ kind }) => kind === 'Elect').length > 1) return false
+  if (help.some((one) => (one.kind === 'Elect' || one.kind === 'Reboot') && !runs(one.server))) return false
+  return servers.some(({ id, members }) => runs(id) && isQuorum(countQuorum(members, settings, runs)))
 }

@@ -1,7 +1,7 @@
 import { nameOf, type ServerId } from '../../base/ids.ts'
+import type { EntryName } from '../../queries/entry.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { Answered, Asked } from '../../search/asking/ask.ts'
-import type { EntryName } from '../../search/asking/entry.ts'
 import type { Played } from '../../search/asking/future.ts'
 import type { Candidacy } from '../../search/elections.ts'
 import { createState } from '../create-state.ts'

@@ -63,7 +63,7 @@ function Words({ words, answer }: WordsProps) {
 
 function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
   const run = useRun()
-  const tried = candidacies.filter(({ instead }) => instead === null || instead === 'waits')
+  const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
   return (
     <div className="asking-answer" ref={bringIntoView}>
       <p>
@@ -71,7 +71,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
       </p>
       <ul className="asking-servers">
         {candidacies.map((candidacy) => {
-          const { server, wins } = candidacy
+          const { server, wins, instead } = candidacy
           const name = serverName(server)
           return (
             <li key={server}>
@@ -81,7 +81,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
               <span>
                 <b>{name}</b> {tellCandidacy(candidacy)}
               </span>
-              {tried.includes(candidacy) && (
+              {(instead === null || instead === 'waits') && (
                 <Button
                   small
                   look="quiet"

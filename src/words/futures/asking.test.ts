@@ -19,6 +19,7 @@ const loss: LossAnswer = {
   isPromised: true,
   holders: ids(1, 2, 3),
   servers: 5,
+  isEverywhere: false,
   found: null,
   tried: 2,
 }
@@ -33,12 +34,16 @@ test('only what is committed is said to be safe', () => {
   )
 })
 
+const twoOfFive = { set: 'only', count: 2, needed: 3, size: 5 } as const
+
 const commit: CommitAnswer = {
   kind: 'commit',
   entry,
   fate: 'open',
-  holders: ids(1, 2),
-  needed: 3,
+  isPromised: true,
+  knownBy: [],
+  stored: twoOfFive,
+  obstacles: [],
   servers: 5,
   leader: { id: serverId(1), term: term(2), hasIt: true },
   found: { help: [], instead: [], future, after },
@@ -47,7 +52,7 @@ const commit: CommitAnswer = {
 
 test('what must happen is said first, and then why', () => {
   expect(text(commitWords(commit))).toBe(
-    'One more server must store it. Two of five servers store it, and three must. No help is needed: it is committed after 48.2 ms. §5.3',
+    'It is waiting for one more server to store it. Two of five servers store it, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
     help: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
@@ -56,64 +61,32 @@ test('what must happen is said first, and then why', () => {
     after,
   } as const
   expect(commitWords({ ...commit, found: healed }).answer).toBe(
-    'The network must heal, and S2 must become leader.',
+    'One way: heal the network and have S2 win an election.',
   )
-  const old = { ...commit, holders: ids(1, 2, 3), leader: { id: serverId(1), term: term(4), hasIt: true } }
+  const old = {
+    ...commit,
+    stored: { ...twoOfFive, count: 3 },
+    leader: { id: serverId(1), term: term(4), hasIt: true },
+  }
   expect(
     text(commitWords({ ...old, found: { help: [{ kind: 'Command' }], instead: [], future, after } })),
   ).toBe(
-    'A client must send a new command. Three of five servers store it: a majority. A leader counts only copies of entries of its own term. Older entries follow. Then it is committed after 48.2 ms. §5.4.2',
+    'One way: send a new command. It is then committed after 48.2 ms. Three of five servers store it: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
   )
 })
 
 const back = (id: number): Help => ({ kind: 'Restart', server: serverId(id) })
-const elect = (id: number): Help => ({ kind: 'Elect', server: serverId(id) })
-
-test.for<readonly [string, readonly Help[], readonly (readonly Help[])[] | null]>([
-  ['S1 must come back.', [back(1)], []],
-  ['S1 or S2 must come back.', [back(1)], [[back(2)]]],
-  ['Any one of S1, S2 and S3 must come back.', [back(1)], [[back(2)], [back(3)]]],
-  [
-    'Any two of S1, S2 and S3 must come back.',
-    [back(1), back(2)],
-    [
-      [back(1), back(3)],
-      [back(2), back(3)],
-    ],
-  ],
-  [
-    'The network must heal, and S2 or S3 must become leader.',
-    [{ kind: 'Heal' }, elect(2)],
-    [[{ kind: 'Heal' }, elect(3)]],
-  ],
-  // Not any two of the three: S2 and S3 together were no help.
-  [
-    'One way: S1 and S2 must come back.',
-    [back(1), back(2)],
-    [
-      [back(1), back(3)],
-      [back(4), back(3)],
-    ],
-  ],
-  // There was no time to try the others.
-  ['One way: S1 must come back.', [back(1)], null],
-])('%s', ([words, help, instead]) => {
-  const open = { ...commit, leader: null }
-  expect(commitWords({ ...open, found: { help, instead, future, after } }).answer).toBe(words)
-})
 
 test('without a majority, what is missing is counted', () => {
   const progress: ProgressAnswer = {
     kind: 'progress',
-    up: ids(4, 5),
-    needed: 3,
-    servers: 5,
-    isMajorityUp: false,
+    isRuledOut: true,
+    obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
     leader: null,
-    found: { help: [back(1)], instead: [], future, after },
+    found: { help: [back(1)], instead: [[back(2)], [back(3)]], future, after },
     tried: 2,
   }
   expect(text(progressWords(progress))).toBe(
-    'Not now. S1 must come back. Two of five servers are up, and three are needed. Then a new command is committed after 48.2 ms. §5.2',
+    'Not now. Two of five servers are up, and three are needed. One way out: restart S1. A new command is then committed after 48.2 ms. You could instead restart S2, or restart S3. §5.2',
   )
 })

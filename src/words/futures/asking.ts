@@ -1,12 +1,14 @@
 import { unreachable } from '../../base/assert.ts'
-import { nameOf, type ServerId } from '../../base/ids.ts'
+import { nameOf } from '../../base/ids.ts'
+import type { EntryName } from '../../queries/entry.ts'
+import type { Obstacle } from '../../queries/obstacles.ts'
 import type { CommitAnswer } from '../../search/asking/commit.ts'
-import type { EntryName } from '../../search/asking/entry.ts'
 import type { Help, Helped } from '../../search/asking/help.ts'
 import type { LossAnswer } from '../../search/asking/loss.ts'
 import type { ProgressAnswer } from '../../search/asking/progress.ts'
 import type { Candidacy } from '../../search/elections.ts'
 import { capital, inWords, many, ms, names } from '../sentence.ts'
+import { describeCount, describeShortage } from '../standstill.ts'
 
 /** An answer: the short one first, and then why. */
 export interface AnswerWords {
@@ -18,7 +20,8 @@ export interface AnswerWords {
 
 /** Can this entry still be lost? */
 export function lossWords(loss: LossAnswer): AnswerWords {
-  const { fate, isPromised, holders, servers, found } = loss
+  const { fate, isPromised, holders, servers, isEverywhere, found } = loss
+  if (fate === 'replaced' && !isPromised) return REPLACED_UNDER_BROKEN_RULE
   if (fate === 'replaced')
     return says('It is lost already.', ['Another entry is committed in its place.'], '§5.3')
   if (fate === 'committed' && isPromised)
@@ -37,14 +40,16 @@ export function lossWords(loss: LossAnswer): AnswerWords {
       ? says('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
       : says('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
-  if (holders.length === servers)
+  if (isEverywhere)
     return isPromised
       ? says('No.', [`All ${many(servers, 'server')} store it, so every new leader has it.`], '§5.4.1')
       : says('No such future was found.', [`All ${many(servers, 'server')} store it.`], null)
   return says(
     'No such future was found.',
     [
-      'It stays in every future that was tried.',
+      loss.tried === 0
+        ? 'Every server has it in its log.'
+        : 'Each attempt to have a server without it overwrite it failed.',
       fate === 'committed' ? 'But a rule of Raft was broken in this run.' : 'That is no proof.',
     ],
     null,
@@ -53,108 +58,145 @@ export function lossWords(loss: LossAnswer): AnswerWords {
 
 /** What must happen before this entry is committed? */
 export function commitWords(commit: CommitAnswer): AnswerWords {
-  const { fate, entry, holders, needed, servers, leader, found } = commit
-  if (fate === 'committed') return says('Nothing: it is committed.', [], null)
+  const { fate, isPromised, entry, knownBy, stored, servers, obstacles, leader, found } = commit
+  if (fate === 'committed')
+    return knownBy.length > 0
+      ? says('Nothing: it is committed.', [], null)
+      : says(
+          'It is committed, but no running server knows that.',
+          ['A leader that stores it finds out by committing an entry from its own term.'],
+          '§5.4.2',
+        )
   if (fate === 'replaced')
-    return says('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
-  const some = holders.length === 0 ? 'none' : inWords(holders.length)
-  const count = `${capital(some)} of ${many(servers, 'server')} ${holders.length < 2 ? 'stores' : 'store'} it`
-  const stored = holders.length < needed ? `${count}, and ${inWords(needed)} must.` : `${count}: a majority.`
-  const needsNewer = found?.help.some(({ kind }) => kind === 'Command') === true
-  const isOld = needsNewer || (leader?.hasIt === true && entry.term < leader.term)
+    return isPromised
+      ? says('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
+      : REPLACED_UNDER_BROKEN_RULE
+  const count = `${capital(describeCount(stored, servers))} ${stored.count < 2 ? 'stores' : 'store'} it`
+  const isOld =
+    leader?.hasIt === true
+      ? entry.term < leader.term
+      : found?.help.some(({ kind }) => kind === 'Command') === true
   const why = [
-    stored,
+    stored.count * 2 > stored.size
+      ? `${count}: a majority.`
+      : `${count}, and a quorum is ${inWords(stored.needed)}.`,
     ...(isOld ? ['A leader counts only copies of entries of its own term. Older entries follow.'] : []),
     ...(leader !== null && !leader.hasIt
       ? [`${nameOf(leader.id)} leads term ${leader.term} without it.`]
       : []),
+    ...obstacles.map(describeObstacle),
   ]
   const rule = isOld ? '§5.4.2' : '§5.3'
   if (found === null) return says('No future was found in which it is committed.', why, rule)
-  const after = `Then it is committed after ${ms(found.after)}.`
-  if (found.help.length > 0) return says(helpWords(found), [...why, after], rule)
+  if (found.help.length === 0)
+    return says(
+      nextStep(commit),
+      [...why, `No help is needed: it is committed after ${ms(found.after)}.`],
+      rule,
+    )
   return says(
-    nextStep(commit),
-    [...why, `No help is needed: it is committed after ${ms(found.after)}.`],
+    `One way: ${describeRemedy(found.help)}.`,
+    [`It is then committed after ${ms(found.after)}.`, ...describeAlternatives(found), ...why],
     rule,
   )
 }
 
 /** Where the cluster only has to go on. */
-function nextStep({ entry, holders, needed, leader }: CommitAnswer): string {
-  const missing = needed - holders.length
-  if (leader === null || !leader.hasIt) return 'A server that stores it must become leader.'
-  if (entry.term < leader.term) return 'The leader must commit an entry of its own term.'
-  if (missing > 0) return `${capital(many(missing, 'more server'))} must store it.`
-  return 'The leader must hear that a majority stores it.'
+function nextStep({ entry, stored, leader }: CommitAnswer): string {
+  const missing = stored.needed - stored.count
+  if (leader === null || !leader.hasIt) return 'It is waiting for a leader that stores it.'
+  if (entry.term < leader.term) return 'It is waiting for a leader to commit an entry from its own term.'
+  if (missing <= 0) return 'It is waiting for a leader to learn that a quorum stores it.'
+  return stored.set === 'only'
+    ? `It is waiting for ${many(missing, 'more server')} to store it.`
+    : 'It is waiting for majorities of both the old and the new members to store it.'
 }
 
 /** Can the cluster still make progress? */
-export function progressWords({
-  up,
-  needed,
-  servers,
-  isMajorityUp,
-  leader,
-  found,
-}: ProgressAnswer): AnswerWords {
-  const reason = isMajorityUp
-    ? []
-    : [
-        `${capital(inWords(up.length))} of ${many(servers, 'server')} ${up.length === 1 ? 'is' : 'are'} up, and ${inWords(needed)} are needed.`,
-      ]
-  if (found === null)
-    return says('No future was found in which it can.', reason, isMajorityUp ? null : '§5.2')
-  const after = `a new command is committed after ${ms(found.after)}.`
-  if (found.help.length === 0)
-    return says('Yes.', [leader === null ? `A leader is elected, and ${after}` : capital(after)], null)
-  return says(`Not now. ${helpWords(found)}`, [...reason, `Then ${after}`], isMajorityUp ? null : '§5.2')
+export function progressWords({ isRuledOut, obstacles, leader, found }: ProgressAnswer): AnswerWords {
+  const causes = obstacles.map(describeObstacle)
+  if (found?.help.length === 0) {
+    const how =
+      leader === null
+        ? `A leader is elected, and a new command is committed after ${ms(found.after)}.`
+        : `A new command is committed after ${ms(found.after)}.`
+    return says('Yes.', [how, ...causes], null)
+  }
+  const remedies =
+    found === null
+      ? ['No remedy was found.']
+      : [
+          `One way out: ${describeRemedy(found.help)}.`,
+          `A new command is then committed after ${ms(found.after)}.`,
+          ...describeAlternatives(found),
+        ]
+  return isRuledOut
+    ? says('Not now.', [...causes, ...remedies], '§5.2')
+    : says('Left alone, it stalled in the future that was tried.', [...causes, ...remedies], null)
 }
 
-/** `The network must heal, and S2 must become leader.` Where others would do as well, no server is said to be needed. */
-function helpWords({ help, instead }: Helped): string {
-  const all = [help, ...(instead ?? [])]
-  const always = help.filter((one) => all.every((other) => other.some((it) => isSame(it, one))))
-  const some = help.filter((one) => !always.includes(one))
-  if (instead !== null && some.length === 0) return sentence(needs(always))
-  const among = serversIn(all.map((one) => one.filter((it) => !always.some((other) => isSame(it, other)))))
-  const isElected = some.every(({ kind }) => kind === 'Elect')
-  const isOneKind = isElected || some.every(({ kind }) => kind === 'Restart' || kind === 'Resume')
-  const isAnyOfThem = all.length === choices(among.length, some.length)
-  if (instead === null || !isOneKind || !isAnyOfThem) return `One way: ${sentence(needs(help))}`
-  const who =
-    among.length === 2
-      ? `${nameOf(among[0] as ServerId)} or ${nameOf(among[1] as ServerId)}`
-      : `any ${inWords(some.length)} of ${names(among)}`
-  return sentence([...needs(always), `${who} must ${isElected ? 'become leader' : 'come back'}`])
+function describeObstacle(obstacle: Obstacle): string {
+  switch (obstacle.kind) {
+    case 'TooFewRunning':
+      return `${capital(describeShortage(obstacle.running, obstacle.servers))}.`
+    case 'NoConnectedQuorum':
+      return 'No server can exchange messages with a majority.'
+    case 'LeaderCutOff': {
+      const { followers } = obstacle
+      const leader = nameOf(obstacle.leader)
+      const cutOff = `Right now the leader, ${leader}, cannot exchange messages with a majority.`
+      if (followers.length === 0) return cutOff
+      return `${cutOff} ${names(followers)} can, but each heartbeat from ${leader} resets ${followers.length === 1 ? 'its election timer' : 'their election timers'}.`
+    }
+    case 'LostEntries': {
+      const [leader, follower] = [nameOf(obstacle.leader), nameOf(obstacle.follower)]
+      return `${leader}’s matchIndex still counts entries that ${follower} has lost, so ${leader} does not resend them. The next election resets matchIndex.`
+    }
+    case 'WaitingForDisk':
+      return `Messages from ${names(obstacle.servers)} are waiting for a disk write.`
+    default:
+      return unreachable(obstacle)
+  }
 }
 
-/** `['the network must heal', 'S2 must become leader']` */
-function needs(help: readonly Help[]): readonly string[] {
-  const back = help.flatMap((one) => (one.kind === 'Restart' || one.kind === 'Resume' ? [one.server] : []))
-  const leaders = help.flatMap((one) => (one.kind === 'Elect' ? [one.server] : []))
-  const others = back.filter((id) => !leaders.includes(id))
-  return [
-    ...(help.some(({ kind }) => kind === 'Heal') ? ['the network must heal'] : []),
-    ...(others.length > 0 ? [`${names(others)} must come back`] : []),
-    ...leaders.map((id) => `${nameOf(id)} must ${back.includes(id) ? 'come back and ' : ''}become leader`),
-    ...(help.some(({ kind }) => kind === 'Command') ? ['a client must send a new command'] : []),
-  ]
+const describeAlternatives = ({ instead }: Helped): readonly string[] =>
+  instead.length === 0 ? [] : [`You could instead ${instead.map(describeRemedy).join(', or ')}.`]
+
+/** `heal the network and have S2 win an election`, in the order in which the steps were played. */
+function describeRemedy(help: readonly Help[]): string {
+  const phase = ({ kind }: Help) => ['Elect', 'Command'].indexOf(kind)
+  const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
+  const last = steps.pop() ?? ''
+  return steps.length === 0 ? last : `${steps.join(', ')} and ${last}`
 }
 
-function sentence(parts: readonly string[]): string {
-  const last = parts.at(-1) ?? ''
-  return `${capital(parts.length < 2 ? last : `${parts.slice(0, -1).join(', ')}, and ${last}`)}.`
+function describeStep(step: Help): string {
+  switch (step.kind) {
+    case 'Heal':
+      return 'heal the network'
+    case 'Restart':
+      return `restart ${nameOf(step.server)}`
+    case 'Resume':
+      return `resume ${nameOf(step.server)}`
+    case 'Crash':
+      return `crash ${nameOf(step.server)}`
+    case 'Reboot':
+      return `crash and restart ${nameOf(step.server)}`
+    case 'Elect':
+      return `have ${nameOf(step.server)} win an election`
+    case 'Command':
+      return 'send a new command'
+    default:
+      return unreachable(step)
+  }
 }
 
-const isSame = (a: Help, b: Help): boolean => JSON.stringify(a) === JSON.stringify(b)
-
-const serversIn = (all: readonly (readonly Help[])[]): readonly ServerId[] =>
-  [...new Set(all.flat().flatMap((one) => ('server' in one ? [one.server] : [])))].sort((a, b) => a - b)
-
-/** In how many ways so many can be chosen from so many. */
-const choices = (from: number, count: number): number =>
-  count === 0 ? 1 : (choices(from - 1, count - 1) * from) / count
+/** With a rule broken, committing one entry does not rule out another at the same index. */
+const REPLACED_UNDER_BROKEN_RULE: AnswerWords = {
+  answer: 'Another entry was committed at its index.',
+  why: ['A rule of Raft was broken in this run, so that may not be final.'],
+  rule: null,
+}
 
 const says = (answer: string, why: readonly string[], rule: string | null): AnswerWords => ({
   answer,
@@ -171,7 +213,10 @@ export const triedWords = (tried: number): string => `${tried} ${tried === 1 ? '
 /** Who can win an election now? `S2, S3 and S5 can win.` */
 export function winnersWords(candidacies: readonly Candidacy[]): string {
   const winners = candidacies.filter(({ wins }) => wins).map(({ server }) => server)
-  return winners.length === 0 ? 'No server can win now.' : `${names(winners)} can win.`
+  if (winners.length > 0) return `${names(winners)} can win.`
+  return candidacies.every(({ isRuledOut }) => isRuledOut)
+    ? 'No server can win now.'
+    : 'No server won in the futures that were tried.'
 }
 
 /** What a future shows, as the title above it. */

@@ -4,15 +4,34 @@ import type { Candidacy } from '../../search/elections.ts'
 import { names } from '../sentence.ts'
 
 /** How one server’s election came out, and why it was lost: `loses: S2 and S3 have newer logs`. */
-export function tellCandidacy({ instead, wins, voters, refusals }: Candidacy): string {
+export function tellCandidacy(candidacy: Candidacy): string {
+  const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
+  if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
   if (instead !== null) return INSTEAD[instead]
-  const newer = refusals.filter(({ why }) => why.kind === 'LogBehind').map(({ voter }) => voter)
   if (wins) return voters.length === 0 ? 'wins' : `wins with ${listed(voters)}`
-  if (newer.length > 0)
-    return `loses: ${listed(newer)} ${newer.length === 1 ? 'has a newer log' : 'have newer logs'}`
-  if (voters.length + refusals.length === 0) return 'loses: no other server can hear it'
-  const why = refusals[0]?.why
-  return why === undefined ? 'loses: too few servers can hear it' : `loses: ${REFUSED[why.kind]}`
+  const refused = (kind: VoteRefusal['kind']) => {
+    const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
+    return ids.length === 0 ? null : `loses: ${listed(ids)} ${REFUSED[kind][ids.length === 1 ? 0 : 1]}`
+  }
+  if (!reachesQuorum) return 'loses: it cannot exchange messages with a majority'
+  if (waitedForDisk) return 'loses: its election times out while its vote requests wait for its disk'
+  return (
+    refused('LogBehind') ??
+    refused('HearsLeader') ??
+    refused('AlreadyVoted') ??
+    refused('StaleTerm') ??
+    'loses: too few votes arrive in time'
+  )
+}
+
+function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: Candidacy): string {
+  if (reachesQuorum)
+    return lacksCommitted
+      ? 'still acts as leader, but it lacks a committed entry'
+      : 'still acts as leader, but no majority confirmed it in the future that was tried'
+  return lacksCommitted
+    ? 'still acts as leader, but cannot win: it reaches no majority and lacks a committed entry'
+    : 'still acts as leader, but it reaches no majority'
 }
 
 const INSTEAD = {
@@ -22,11 +41,12 @@ const INSTEAD = {
   waits: 'does not start an election now',
 } as const
 
-const REFUSED: Readonly<Record<VoteRefusal['kind'], string>> = {
-  LogBehind: 'the others have newer logs',
-  AlreadyVoted: 'the others have voted in that term already',
-  HearsLeader: 'the others still hear a leader',
-  StaleTerm: 'the others are in a later term',
+/** Singular and plural. */
+const REFUSED: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
+  LogBehind: ['has a newer log', 'have newer logs'],
+  AlreadyVoted: ['has already voted in that term', 'have already voted in that term'],
+  HearsLeader: ['still recognizes a leader', 'still recognize a leader'],
+  StaleTerm: ['is in a later term', 'are in a later term'],
 }
 
 const listed = (ids: readonly ServerId[]): string => names([...ids].sort((a, b) => a - b))
