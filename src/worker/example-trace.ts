@@ -32,12 +32,12 @@ const broken = scenario({
 })
 
 /** A trace of a Raft with one mistake, to try the page with. */
-export function exampleTrace(): Blob {
+export function exampleTrace(): string {
   const world = new World(broken)
   const lines: string[] = []
   const writer = new RunWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
   world.trace = writer
   runTo(world, millis(500), null)
   writer.end()
-  return new Blob(lines)
+  return lines.join('')
 }

@@ -7,14 +7,17 @@ import type { JudgedTrace } from './trace-messages.ts'
 
 const NOWHERE = { events: 0, at: 0 as Micros }
 
-async function judgeFile(file: Blob, tell: (share: number) => void): Promise<JudgedTrace> {
+async function judgeFile(file: Blob | ArrayBuffer, tell: (share: number) => void): Promise<JudgedTrace> {
   const lines = new FileLines(file)
   const recording = await readFile(lines, tell)
   return tellFound(recording, await judgeSlowly(recording), lines, () => NOWHERE)
 }
 
 test('the example has one mistake, and shows what it led to', async () => {
-  const { problems, texts, unreadableLines } = await judgeFile(exampleTrace(), () => undefined)
+  const { problems, texts, unreadableLines } = await judgeFile(
+    new TextEncoder().encode(exampleTrace()).buffer,
+    () => undefined,
+  )
   expect(problems).toHaveLength(1)
   const [first] = problems
   expect(first).toMatchObject({
@@ -27,7 +30,7 @@ test('the example has one mistake, and shows what it led to', async () => {
 })
 
 test('a line is found, and its text is whole, wherever the pieces of a long file end', async () => {
-  const example = await exampleTrace().text()
+  const example = exampleTrace()
   // Letters of three bytes: a piece ends within one of them.
   const note = `${JSON.stringify({ t: 0, node: 1, event: 'state', note: '←'.repeat(1000) })}\n`
   const before = 700

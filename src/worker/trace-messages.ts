@@ -2,7 +2,8 @@ import type { Micros, ServerId } from '../base/ids.ts'
 import type { ReportedProblem, ToldLine, TraceReport } from '../trace/report.ts'
 
 /** What the page asks the worker that judges traces. With it comes a port for questions about the run that it shows. */
-export type TraceJob = { readonly kind: 'file'; readonly file: Blob } | { readonly kind: 'example' }
+export type TraceJob =
+  { readonly kind: 'file'; readonly file: Blob | ArrayBuffer } | { readonly kind: 'example' }
 
 /** What the worker says on the way, and at the end. */
 export type TraceNews =

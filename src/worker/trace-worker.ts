@@ -12,7 +12,9 @@ const tell = (news: TraceNews) => self.postMessage(news)
 
 self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceJob>) => {
   try {
-    const lines = new FileLines(job.kind === 'file' ? job.file : exampleTrace())
+    const lines = new FileLines(
+      job.kind === 'file' ? job.file : new TextEncoder().encode(exampleTrace()).buffer,
+    )
     const recording = await readFile(lines, (share) => tell({ kind: 'progress', share }))
     const { names, events } = recording
     // The stage has no room for more.

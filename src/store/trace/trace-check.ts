@@ -41,7 +41,13 @@ export function checkTrace(name: string, job: TraceJob): void {
     if (worker === hired) hear(name, hired, (event as MessageEvent<TraceNews>).data)
   })
   hired.addEventListener('error', () => worker === hired && fail(name))
-  hired.postMessage(job)
+  // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
+  if (job.kind === 'file' && job.file instanceof Blob && location.protocol === 'file:')
+    job.file
+      .arrayBuffer()
+      .then((file) => hired.postMessage({ kind: 'file', file }))
+      .catch(() => worker === hired && fail(name))
+  else hired.postMessage(job)
 }
 
 function hear(name: string, hired: TraceWorker, news: TraceNews): void {

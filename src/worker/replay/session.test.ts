@@ -9,7 +9,7 @@ import type { Answers, Frame } from '../protocol.ts'
 import { ReplaySession } from './session.ts'
 
 const reading = new Reading()
-reading.write(await exampleTrace().text())
+reading.write(exampleTrace())
 const recording = reading.end()
 const replay = new Replay(recording)
 const session = new ReplaySession(replay, () => 0)
