@@ -11,6 +11,7 @@ import { type BackgroundWorker, background } from '../store/searching/background
 import { paintElsewhere } from '../views/painter/painter.ts'
 import { loadDetails } from './Detail.tsx'
 import { workOffline } from './offline.ts'
+import { supportPageTranslation } from './translation.ts'
 import { Whole } from './Whole.tsx'
 import { board, engine, futures, painter, searcher, trace } from './workers.ts'
 import './tokens.css'
@@ -22,6 +23,7 @@ import './tokens.css'
 export async function open(first: Port): Promise<void> {
   const root = document.getElementById('root')
   if (root === null) return
+  supportPageTranslation()
   provideWorkers()
   const run = new Run()
   tellFaults(run)
@@ -58,6 +60,7 @@ export async function embed(): Promise<void> {
   const root = document.getElementById('root')
   const { EmbedPage } = await import('../views/embed/EmbedPage.tsx')
   if (root === null) return
+  supportPageTranslation()
   provideWorkers()
   createRoot(root).render(
     <StrictMode>

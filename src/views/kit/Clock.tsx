@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react'
 import { isFrameTaken } from '../../store/run/paced.ts'
 import type { Run } from '../../store/run/run.ts'
 import { msText } from './format.ts'
+import { setText } from './set-text.ts'
 
 /** How far apart the digits change while time runs: each change has a part of the page laid out and painted anew. */
 const READ_MS = 100
@@ -11,14 +12,16 @@ export function Clock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)
   useEffect(() => {
     let last = 0
+    let shown = ''
     return run.player.onTick((now) => {
-      const digits = time.current?.firstChild
+      const digits = time.current
       const drawn = performance.now()
       const due = last + (isFrameTaken() ? 2 : 1) * READ_MS
-      if (!(digits instanceof Text) || (run.state.getState().playing && drawn < due)) return
+      if (digits === null || (run.state.getState().playing && drawn < due)) return
       const text = msText(now)
-      if (digits.data === text) return
-      digits.data = text
+      if (shown === text) return
+      setText(digits, text)
+      shown = text
       last = drawn
     })
   }, [run])
@@ -26,7 +29,10 @@ export function Clock({ run }: { run: Run }) {
     <div className="transport-clock">
       <div className="transport-digits">
         <span className="unseen">Simulated time </span>
-        <span ref={time}>0.0</span> <small>ms</small>
+        <span ref={time} translate="no">
+          0.0
+        </span>{' '}
+        <small>ms</small>
       </div>
     </div>
   )

@@ -1,6 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { perRun, type Run } from '../../store/run/run.ts'
 import { msText } from '../kit/format.ts'
+import { setText } from '../kit/set-text.ts'
 import { useRun } from '../run-context.ts'
 
 interface Props {
@@ -22,15 +23,17 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()
   const ref = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
-    const digits = ref.current?.firstChild ?? ref.current?.appendChild(new Text())
-    if (!(digits instanceof Text)) return
+    const digits = ref.current
+    if (digits === null) return
+    let shown = ''
     const write = (now: number) => {
       const text = `${msText(Math.max(0, sign * (at - now)))} ms`
-      if (text !== digits.data) digits.data = text
+      if (text !== shown) setText(digits, text)
+      shown = text
     }
     return running(run, write)
   }, [run, at, sign])
-  return <span ref={ref} className="tabular" />
+  return <span ref={ref} className="tabular" translate="no" />
 }
 
 type Write = (now: number) => void

@@ -77,6 +77,7 @@ export class Easel {
     this.box.className = 'picture-easel stage'
     this.box.dataset['theme'] = ink
     this.box.inert = true
+    this.box.translate = false
     document.body.append(this.box)
     this.root = createRoot(this.box)
   }
