@@ -19,6 +19,10 @@ test.for([
   ['with ⌘', { ...none, key: 'z', metaKey: true }, 'undo'],
   ['with ⌘ and Shift', { ...none, key: 'Z', metaKey: true, shiftKey: true }, 'redo'],
   ['a browser’s own', { ...none, key: 't', ctrlKey: true }, null],
+  ['a bracket typed with Option', { ...none, key: '[', altKey: true }, 'slower'],
+  ['a bracket typed with AltGr', { ...none, key: ']', altKey: true, ctrlKey: true }, 'faster'],
+  ['a bracket with Command', { ...none, key: '[', altKey: true, metaKey: true }, null],
+  ['a digit with Alt', { ...none, key: '1', altKey: true }, null],
   ['with Alt', { ...none, key: 'x', altKey: true }, null],
   ['a digit that no server has', { ...none, key: '0' }, null],
 ] as const)('%s', ([, event, name]) => {

@@ -61,17 +61,18 @@ export type KeyName = (typeof KEYS)[number]['name']
 type Pressed = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Whether it is a letter, a digit or a symbol alone. Such shortcuts can be switched off: they disturb people who dictate. */
-export const isSingleKey = ({
-  key,
-  ctrlKey,
-  metaKey,
-}: Pick<Pressed, 'key' | 'ctrlKey' | 'metaKey'>): boolean => /^[!-~]$/.test(key) && !ctrlKey && !metaKey
+export const isSingleKey = (event: Omit<Pressed, 'shiftKey'>): boolean =>
+  isAltSymbol(event) || (/^[!-~]$/.test(event.key) && !event.ctrlKey && !event.metaKey)
+
+/** Many layouts type symbols such as `[` with Option or AltGr. Windows reports AltGr as Ctrl+Alt. */
+const isAltSymbol = ({ key, altKey, metaKey }: Omit<Pressed, 'shiftKey'>): boolean =>
+  altKey && !metaKey && /^[!-~]$/.test(key) && !/[a-z\d]/i.test(key)
 
 /** What a pressed key means; `null` if nothing. */
 export function keyPressed(event: Pressed): KeyName | null {
-  if (event.altKey) return null
+  if (event.altKey && !isAltSymbol(event)) return null
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key
-  const ctrl = event.ctrlKey || event.metaKey
+  const ctrl = (event.ctrlKey && !event.altKey) || event.metaKey
   // A letter is the same key under caps lock, and `?` needs Shift on some keyboards and none on others.
   const shiftCounts = ctrl || key.length > 1
   const found = (KEYS as readonly KeyRow[]).find(({ keys }) =>
