@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { hostScript } from './src/prerender/as-script.ts'
+import { hostScript, supportedBrowsers } from './src/prerender/as-script.ts'
 import { linkPreview } from './src/prerender/link-preview.ts'
 import { markdown } from './src/prerender/markdown.ts'
 import { offline } from './src/prerender/offline.ts'
@@ -16,11 +16,19 @@ const filesIn = (folders: string) =>
 
 export default defineConfig({
   base: './', // relative addresses, so the built page works from any folder
-  plugins: [react(), markdown(), hostScript(), prerender(), linkPreview(), policy(), offline()],
+  plugins: [
+    react(),
+    markdown(),
+    hostScript(),
+    supportedBrowsers(),
+    prerender(),
+    linkPreview(),
+    policy(),
+    offline(),
+  ],
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
   build: {
-    target: 'es2022',
     outDir: 'dist',
     sourcemap: false,
     assetsInlineLimit: 0, // the page's policy allows no fonts as text

@@ -1,37 +1,48 @@
 import { useEffect } from 'react'
 import { titleOf } from '../store/keeping/names.ts'
-import { page, usePage } from '../store/page/page.ts'
+import { usePage } from '../store/page/page.ts'
 import { useRunState } from '../views/run-context.ts'
 
-/** Present mode fills the screen; leaving full screen leaves it. */
+/** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
+const FULLSCREEN_EXIT_MS = 1000
+
+/** Present mode fills the screen, or only the window where there is no Fullscreen API, as on iPhones. */
 export function useFullScreen(): void {
   const presenting = usePage((state) => state.presenting)
   useEffect(() => {
     if (!presenting) {
-      if (document.fullscreenElement !== null) document.exitFullscreen().catch(() => undefined)
+      if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
       return
     }
-    if (navigator.userActivation?.isActive !== false) return fillScreen()
     // After a reload the browser waits for a key or a click. Until then, and where it refuses, the window is filled.
-    const stop = new AbortController()
-    for (const kind of ['keydown', 'pointerdown'])
-      addEventListener(
-        kind,
-        () => {
-          stop.abort()
-          fillScreen()
-        },
-        { capture: true, signal: stop.signal },
-      )
-    return () => stop.abort()
-  }, [presenting])
-  useEffect(() => {
-    const onChange = () => {
-      if (document.fullscreenElement === null) page.setState({ presenting: false })
+    let needsGesture = navigator.userActivation?.isActive === false
+    let lastEscapeAt = -Infinity
+    if (!needsGesture) fillScreen()
+    const onGesture = (event: Event) => {
+      if (event instanceof KeyboardEvent && event.key === 'Escape') {
+        if (event.isTrusted) lastEscapeAt = performance.now()
+      } else if (needsGesture) {
+        needsGesture = false
+        fillScreen()
+      }
     }
-    document.addEventListener('fullscreenchange', onChange)
-    return () => document.removeEventListener('fullscreenchange', onChange)
-  }, [])
+    // Without Keyboard Lock, Escape leaves full screen and may never reach the page. Forward it, so that it closes
+    // only the topmost thing. If present mode continues, the next key or click fills the screen again.
+    const onChange = () => {
+      if (document.fullscreenElement) return
+      needsGesture = true
+      if (performance.now() - lastEscapeAt < FULLSCREEN_EXIT_MS) return
+      document.activeElement?.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
+      )
+    }
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    addEventListener('keydown', onGesture, options)
+    addEventListener('pointerdown', onGesture, options)
+    document.addEventListener('fullscreenchange', onChange, options)
+    return () => listeners.abort()
+  }, [presenting])
 }
 
 function fillScreen(): void {

@@ -1,7 +1,9 @@
 import { reloadPage } from '../store/page/reload.ts'
+import { rejectOldBrowser } from './browser-support.ts'
 
 /** Without the program, the first picture would look like a page that hangs. */
 export function tellMissing(): void {
+  if (rejectOldBrowser()) return
   const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })
   const heading = Object.assign(document.createElement('h2'), {
     textContent: 'This page could not be loaded',

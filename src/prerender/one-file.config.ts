@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { supportedBrowsers } from './as-script.ts'
 import { markdown } from './markdown.ts'
 import { oneFile, workersWithin } from './one-file.ts'
 
@@ -7,10 +8,9 @@ import { oneFile, workersWithin } from './one-file.ts'
 export default defineConfig({
   base: './',
   publicDir: false,
-  plugins: [react(), markdown(), workersWithin(), oneFile()],
+  plugins: [react(), markdown(), supportedBrowsers(), workersWithin(), oneFile()],
   worker: { format: 'iife' },
   build: {
-    target: 'es2022',
     outDir: 'dist-single',
     assetsInlineLimit: () => true,
     cssCodeSplit: false,

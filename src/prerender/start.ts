@@ -1,5 +1,6 @@
 import { engine } from '../app/workers.ts'
 import { followPreferences } from '../store/page/preferences.ts'
+import { rejectOldBrowser } from './browser-support.ts'
 import { tellMissing } from './missing.ts'
 import { showPicture, showRestAfter } from './picture.ts'
 
@@ -8,7 +9,7 @@ const isEmbedded = 'embedded' in document.documentElement.dataset
 // The first worker starts to load before anything else: while the page is drawn, a browser cannot start one.
 const first = isEmbedded ? null : engine()
 followPreferences()
-start().catch(tellMissing)
+if (!rejectOldBrowser()) start().catch(tellMissing)
 
 async function start(): Promise<void> {
   const styles = document.querySelector<HTMLLinkElement>('link[rel=stylesheet][disabled]')

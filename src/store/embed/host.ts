@@ -27,8 +27,13 @@ export function hostAt(origin: string | null): Host | null {
   }
 }
 
-const isOrigin = (text: string): boolean =>
-  text === NO_ORIGIN || (URL.canParse(text) && new URL(text).origin === text)
+function isOrigin(text: string): boolean {
+  try {
+    return text === NO_ORIGIN || new URL(text).origin === text
+  } catch {
+    return false
+  }
+}
 
 const isOrder = (data: unknown): data is Order =>
   typeof data === 'object' && data !== null && typeof (data as Partial<Order>).whitewater === 'string'

@@ -1,4 +1,5 @@
-import { type ReactNode, useId } from 'react'
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
 import { type Explained, GLOSSARY } from '../../words/glossary.ts'
 import './words.css'
 
@@ -35,16 +36,49 @@ export function explained(text: string, seen: Set<Explained>): ReactNode[] {
   })
 }
 
+/** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
 function Word({ about, children }: { about: Explained; children: string }) {
   const id = useId()
+  const button = useRef<HTMLButtonElement>(null)
+  const card = useRef<HTMLDivElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  useEffect(() => {
+    if (!isOpen) return
+    const closeIfOutside = ({ target }: Event) => {
+      const isInside = target instanceof Node && [button, card].some((it) => it.current?.contains(target))
+      if (!isInside) setOpen(false)
+    }
+    const closeOnEscape = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return
+      event.stopPropagation()
+      setOpen(false)
+    }
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    addEventListener('pointerdown', closeIfOutside, options)
+    addEventListener('click', closeIfOutside, options)
+    addEventListener('keydown', closeOnEscape, options)
+    return () => listeners.abort()
+  }, [isOpen])
   return (
     <>
-      <button type="button" className="word" popoverTarget={id}>
+      <button
+        type="button"
+        className="word"
+        ref={button}
+        aria-expanded={isOpen}
+        aria-describedby={isOpen ? id : undefined}
+        onClick={() => setOpen(!isOpen)}
+      >
         {children}
       </button>
-      <span id={id} popover="auto" className="word-card">
-        <b>{about.word}</b> {about.sentence}
-      </span>
+      {isOpen &&
+        createPortal(
+          <div id={id} ref={card} role="alert" className="word-card">
+            <b>{about.word}</b> {about.sentence}
+          </div>,
+          document.body,
+        )}
     </>
   )
 }

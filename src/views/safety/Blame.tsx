@@ -28,7 +28,7 @@ function rulesFor(violation: Violation, servers: Frame['servers']): string {
     const glyph = `.server[aria-label^="${serverName(id)},"]`
     return [
       `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
-      `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline 2px}`,
+      `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,
       ...indexesOf(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
     ]
   })

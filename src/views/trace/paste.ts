@@ -11,7 +11,7 @@ function checkText(text: string): void {
 
 /** Checks what was copied, if the browser allows to read it. */
 export async function paste(): Promise<void> {
-  const text = await navigator.clipboard?.readText().catch(() => null)
+  const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
     say('The browser does not allow this button to paste. Press Ctrl+V.')
   else checkText(text)

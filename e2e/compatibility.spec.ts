@@ -1,0 +1,112 @@
+import type { Page } from '@playwright/test'
+import { clusterOf, leader, linkTo, open, openTab, server } from './screen.ts'
+import { expect, test } from './visit.ts'
+
+const TRANSLATORS = ['replaces', 'inserts and removes', 'merges', 'wraps', 'copies'] as const
+
+/** Changes all text nodes as a translator would, but keeps their wording so that pages can be compared. */
+const translate = (page: Page, how: (typeof TRANSLATORS)[number]) =>
+  page.evaluate((how) => {
+    if (how === 'merges') document.body.normalize()
+    for (const parent of document.querySelectorAll('body :not(font, script, style, textarea)'))
+      for (const text of [...parent.childNodes].filter((node) => node instanceof Text)) {
+        const font = document.createElement('font')
+        font.textContent = text.data
+        if (how === 'inserts and removes') {
+          parent.insertBefore(font, text)
+          parent.removeChild(text)
+        } else parent.replaceChild(how === 'copies' ? text.cloneNode() : font, text)
+        if (how === 'wraps') font.replaceChildren(text)
+      }
+  }, how)
+
+for (const how of TRANSLATORS)
+  test(`the whole page stays current under a translator that ${how} text nodes`, async ({
+    page,
+    newVisitor,
+  }) => {
+    test.slow()
+    const untranslated = await newVisitor()
+    const both = (action: (page: Page) => Promise<unknown>) => Promise.all([page, untranslated].map(action))
+    const link = await linkTo(clusterOf(5, { clientRate: 20 }), 400)
+    await both(async (it) => {
+      await it.goto(`/${link}`)
+      await it.locator('.timeline canvas').first().waitFor()
+      await server(it, 1).waitFor()
+    })
+    const textOf = (it: Page) => it.locator('#root').textContent()
+    const keys = (...all: string[]) => all.map((key) => (it: Page) => it.keyboard.press(key))
+    for (const action of [
+      ...keys('ArrowRight', 'ArrowRight', 'ArrowLeft', '3', 'ArrowRight', '2', 'Home'),
+      (it: Page) => openTab(it, 'Clients'),
+      (it: Page) => it.keyboard.press('p').then(() => it.locator('.hall').waitFor()),
+      ...keys('PageDown', 'p'),
+    ]) {
+      const before = await textOf(untranslated)
+      await translate(page, how)
+      await both(action)
+      await expect(async () => {
+        const [actual, expected] = await both(textOf)
+        expect(expected).not.toBe(before)
+        expect(actual).toBe(expected)
+      }).toPass({ timeout: 15_000 })
+    }
+  })
+
+test('when the browser takes Escape to leave full screen, only the topmost thing closes', async ({
+  page,
+}) => {
+  const leaveFullScreen = async () => {
+    await page.waitForFunction(() => document.fullscreenElement !== null)
+    await page.evaluate(() => document.exitFullscreen())
+  }
+  await open(page)
+  await page.keyboard.press('p')
+  await expect(page.locator('.hall')).toBeVisible()
+  await page.keyboard.press('q')
+  await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
+  await leaveFullScreen()
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await expect(page.locator('.hall')).toBeVisible()
+  await page.keyboard.press('ArrowRight')
+  await leaveFullScreen()
+  await expect(page.locator('.hall')).toBeHidden()
+})
+
+test('the page runs and presents without any optional API', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const [owner, names] of [
+      [Document.prototype, ['fullscreenElement', 'exitFullscreen']],
+      [Element.prototype, ['requestFullscreen']],
+      [HTMLCanvasElement.prototype, ['transferControlToOffscreen']],
+      [Navigator.prototype, ['clipboard', 'keyboard', 'locks', 'storage', 'userActivation', 'serviceWorker']],
+      [window, ['OffscreenCanvas', 'VideoEncoder', 'ClipboardItem', 'indexedDB']],
+    ] as const)
+      for (const name of names) Reflect.deleteProperty(owner, name)
+  })
+  await open(page)
+  await expect(leader(page)).toBeVisible({ timeout: 15_000 })
+  await page.keyboard.press('p')
+  await expect(page.locator('.hall')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(page.locator('.hall')).toBeHidden()
+  await expect(server(page, 1)).toBeVisible()
+})
+
+test.describe('an old browser', () => {
+  test.use({ expected: /Unexpected token/ })
+  for (const path of ['/', '/embed.html'])
+    for (const canParse of [true, false])
+      test(`gets a notice at ${path} if it ${canParse ? 'can' : 'cannot'} parse the scripts`, async ({
+        page,
+      }) => {
+        await page.addInitScript(() => Reflect.deleteProperty(window, 'DecompressionStream'))
+        if (!canParse)
+          await page.route('**/assets/*.js', (route) =>
+            route.fulfill({ contentType: 'text/javascript', body: ')' }),
+          )
+        await page.goto(path)
+        await expect(page.getByRole('alert')).toContainText('Safari 16.4')
+        await expect(page.locator('body > :not(script)')).toHaveCount(1)
+      })
+})

@@ -1,0 +1,27 @@
+// This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs.
+
+/** Replaces the page with a notice if the browser is older than those in the README. Returns whether it is. */
+export function rejectOldBrowser(): boolean {
+  if (isSupported()) return false
+  const notice = document.createElement('div')
+  notice.setAttribute('role', 'alert')
+  notice.style.cssText = 'max-width:32em;margin:15vh auto 0;padding:24px;font:18px/1.5 sans-serif'
+  notice.appendChild(document.createElement('h2')).textContent = 'This browser is too old for Whitewater'
+  notice.appendChild(document.createElement('p')).textContent =
+    'Whitewater needs at least Safari 16.4, Firefox 121, or Chrome or Edge 111. ' +
+    'Update your browser, or open this link on another device. On an iPhone or iPad, update to iOS 16.4 or later.'
+  document.body.textContent = ''
+  document.body.appendChild(notice)
+  return true
+}
+
+/** Tests the most recent feature that the page requires of each engine. */
+function isSupported(): boolean {
+  return (
+    typeof DecompressionStream === 'function' && // Safari 16.4
+    typeof CompressionStream === 'function' &&
+    typeof Array.prototype.toSorted === 'function' &&
+    CSS.supports('selector(:has(a))') && // Firefox 121
+    CSS.supports('color', 'color-mix(in srgb, red, blue)') // Chrome 111
+  )
+}
