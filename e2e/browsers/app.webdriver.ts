@@ -1,0 +1,201 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { By, Key, type WebDriver } from 'selenium-webdriver'
+import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
+import { COURSE } from '../../src/lessons/course.ts'
+import { exampleTrace } from '../../src/worker/example-trace.ts'
+import { serve } from '../serve.mjs'
+import { launch } from './driver.ts'
+import { ERRORS_KEY, prepareSite } from './site.ts'
+
+const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
+const LEADER = '[aria-label*=", leader, term"]'
+const SERVERS = '.server[aria-label]'
+const engine = inject('engine')
+let driver: WebDriver
+let folder: string
+let site: string
+let otherSite: string
+
+beforeAll(async () => {
+  const browser = await launch(engine)
+  driver = browser.driver
+  return browser.close
+})
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
+  prepareSite(folder, engine === 'webkit')
+  const [server, other] = await Promise.all([serve(folder), serve(folder)])
+  site = server.url
+  otherSite = other.url.replace('127.0.0.1', 'localhost')
+  return () => {
+    server.close()
+    other.close()
+    rmSync(folder, { recursive: true })
+  }
+})
+
+afterEach(async ({ task }) => {
+  if (task.result?.state === 'fail') {
+    mkdirSync(SCREENSHOTS, { recursive: true })
+    const name = `${engine}-${task.name.replace(/\W+/g, '-')}.png`
+    writeFileSync(join(SCREENSHOTS, name), await driver.takeScreenshot(), 'base64')
+  }
+  const errors = await driver.executeScript(
+    `const errors = sessionStorage.getItem('${ERRORS_KEY}'); sessionStorage.removeItem('${ERRORS_KEY}'); return errors`,
+  )
+  expect(errors).toBeNull()
+  // A dead simulation logs nothing, and a lesson's text still shows.
+  expect(await read('.failure')).toEqual([])
+})
+
+/** The label, or else the text, of every element that matches. */
+const read = (selector: string): Promise<string[]> =>
+  driver.executeScript(
+    (css: string) =>
+      [...document.querySelectorAll(css)].map((it) => it.getAttribute('aria-label') ?? it.textContent),
+    selector,
+  )
+const pageText = (): Promise<string> => driver.executeScript('return document.body.innerText')
+const find = (selector: string) => driver.findElement(By.css(selector))
+const press = (...keys: string[]) =>
+  driver
+    .actions()
+    .sendKeys(...keys)
+    .perform()
+const expectShown = (selector: string) =>
+  expect.poll(() => read(selector), { message: selector }).not.toEqual([])
+const expectGone = (selector: string) => expect.poll(() => read(selector), { message: selector }).toEqual([])
+
+async function click(name: string): Promise<void> {
+  const button = By.xpath(`//button[@aria-label="${name}" or normalize-space()="${name}"]`)
+  await vi.waitFor(() => driver.findElement(button).click(), { timeout: 30_000, interval: 300 })
+}
+
+/** Loads a new document, even if only the fragment differs. */
+async function open(url: string): Promise<void> {
+  await driver.get('about:blank')
+  await driver.get(url)
+}
+
+/** Opens the share dialog, which pauses, and returns its link. */
+async function shareLink(): Promise<string> {
+  await click('Share link')
+  const link = async () => `${await find('[role=dialog] [readonly]').getAttribute('value')}`
+  await expect.poll(link).toContain('#w')
+  const url = await link()
+  await press(Key.ESCAPE)
+  await expectGone('[role=dialog]')
+  return url
+}
+
+test('elects a leader, replicates a command, replaces a crashed leader, reloads, and shares the result', async () => {
+  await open(site)
+  await expectShown(LEADER)
+  await press(']', ']', Key.ENTER)
+  await expectShown('input:focus')
+  await find('input:focus').sendKeys('put x 7', Key.ENTER, Key.ESCAPE)
+  await expect.poll(pageText).toMatch(/Committed\s*2/)
+  const [first = ''] = await read(LEADER)
+  await press(first.charAt(1), 'x')
+  await expectShown(`${LEADER}:not([aria-label^="${first.slice(0, 2)}"])`)
+  const link = await shareLink()
+  const servers = await read(SERVERS)
+  expect(servers).toHaveLength(5)
+
+  await driver.navigate().refresh()
+  await expect.poll(() => read(SERVERS)).toEqual(servers)
+  // Another origin has no saved work, so everything comes from the link.
+  await open(link.replace(site, otherSite))
+  await expect.poll(() => read(SERVERS)).toEqual(servers)
+})
+
+test('opens a link after an edit and a visit to another site', async () => {
+  await open(`${site}#/learn/two-leaders/1`)
+  await expectShown(SERVERS)
+  await click('Try it yourself')
+  const link = await shareLink()
+  const servers = await read(SERVERS)
+  await press('2', 'x')
+  await expect.poll(() => read(SERVERS)).not.toEqual(servers)
+  await driver.get(`${otherSite}other.html`)
+  await driver.get(link)
+  await expect.poll(() => read(SERVERS)).toEqual(servers)
+})
+
+test.for(COURSE)('simulates the lesson $id to its last step', async ({ id, scenes }) => {
+  await open(`${site}#/learn/${id}/${scenes.flatMap(({ scenario }) => scenario.stops).length}`)
+  // Neither is shown until the worker has reached the step.
+  await expectShown(SERVERS)
+  await expect.poll(() => find('[aria-label="This stop"]').getText()).toMatch(/\w/)
+})
+
+test('presents a lesson, and Escape closes the QR code before it leaves present mode', async () => {
+  await open(`${site}#/learn/two-leaders/1`)
+  await expectShown(SERVERS)
+  await press('p')
+  await expectShown('.hall .server')
+  await press(Key.PAGE_DOWN)
+  await expect.poll(() => driver.getCurrentUrl()).toMatch(/\/2$/)
+  await press('q')
+  await expectShown('.join-address')
+  const code = await find('.join-code').getRect()
+  expect(code.height).toBeGreaterThan(500)
+  expect(code.y + code.height).toBeLessThanOrEqual((await find('.join-address').getRect()).y)
+  await press(Key.ESCAPE)
+  await expectGone('.join')
+  await expectShown('.hall')
+  await press('p')
+  await expectGone('.hall')
+})
+
+test('underlines and explains glossary terms', async () => {
+  await open(`${site}#/learn/two-leaders/3`)
+  await expectShown('.word')
+  expect(await find('.word').getCssValue('text-decoration-line')).toBe('underline')
+  await expectGone('.word-card')
+  await find('.word').click()
+  await expectShown('.word-card')
+  await press(Key.ESCAPE)
+  await expectGone('.word-card')
+})
+
+test('answers on the log board', async () => {
+  await open(`${site}#/board`)
+  await expect.poll(pageText).toContain('A correct cluster can get here')
+})
+
+test('plays in an embed and reports to the host page', async () => {
+  await open(`${otherSite}other.html`)
+  await driver.executeScript((src: string) => {
+    const embed = document.createElement('raft-scenario')
+    embed.setAttribute('src', src)
+    embed.setAttribute('autoplay', '')
+    embed.addEventListener('event', () => document.body.append('Event received.'), { once: true })
+    document.body.append(embed)
+  }, `${site}#/learn/two-leaders/1`)
+  await expect.poll(pageText).toContain('Event received.')
+})
+
+test('opens the example trace and a trace file in the single-file build', async () => {
+  const single = join(folder, 'single')
+  execFileSync('npm', ['run', 'build:single', '--', '--outDir', single], {
+    env: { ...process.env, NODE_ENV: 'production' },
+    stdio: 'pipe',
+  })
+  const url = `${pathToFileURL(join(single, 'index.html'))}#/trace`
+  await open(url)
+  await click('Try an example')
+  await expect.poll(() => read(SERVERS)).toHaveLength(3)
+
+  const trace = join(folder, 'trace.ndjson')
+  writeFileSync(trace, exampleTrace())
+  await open(url)
+  await expectShown('input[type=file]')
+  await find('input[type=file]').sendKeys(trace)
+  await expect.poll(() => read(SERVERS)).toHaveLength(3)
+})
