@@ -42,6 +42,7 @@ export function EntryBar({ board, cell, onChange }: Props) {
         ))}
         <Button
           look="quiet"
+          singleClick
           label="Remove this entry"
           disabled={term === undefined}
           onClick={() => onChange(withoutEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })}

@@ -15,6 +15,8 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   hotkey?: string | undefined
   /** Why it can do nothing now: it tells this instead. */
   whyNot?: string | null
+  /** Ignores the second click of a double-click. For buttons that remove something, or take the place of one that did. */
+  singleClick?: boolean
   children: ReactNode
 }
 
@@ -26,6 +28,7 @@ export function Button({
   hotkey,
   whyNot = null,
   disabled = whyNot !== null,
+  singleClick = false,
   onClick,
   children,
   className,
@@ -47,7 +50,13 @@ export function Button({
       title={whyNot ?? title}
       // A button that is disabled in the browser's sense would lose the focus, and could not say why.
       aria-disabled={disabled || undefined}
-      onClick={disabled ? tell : onClick}
+      onClick={
+        disabled
+          ? tell
+          : (event) => {
+              if (!singleClick || event.detail <= 1) onClick?.(event)
+            }
+      }
     >
       {children}
       {hint !== undefined && label === undefined && <Key>{hint}</Key>}

@@ -56,7 +56,12 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
       >
         <ChevronDown aria-hidden="true" />
       </Button>
-      <Button look="quiet" label={`Take out ‘${title}’`} onClick={() => changePart(lecture, index, null)}>
+      <Button
+        look="quiet"
+        singleClick
+        label={`Take out ‘${title}’`}
+        onClick={() => changePart(lecture, index, null)}
+      >
         <X aria-hidden="true" />
       </Button>
       {(isNoting || part.notes !== '') && (

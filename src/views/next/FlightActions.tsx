@@ -35,12 +35,19 @@ export const FlightActions = memo(function FlightActions({ message, wordy = fals
     <span className={wordy ? 'panel-actions' : 'next-actions'}>
       {actions.map(({ label, icon, deed }) =>
         wordy ? (
-          <Button key={label} small onClick={deed}>
+          <Button key={label} small singleClick={label === 'Drop' || label === 'Deliver now'} onClick={deed}>
             {icon}
             {label}
           </Button>
         ) : (
-          <Button key={label} small look="quiet" label={label} onClick={deed}>
+          <Button
+            key={label}
+            small
+            look="quiet"
+            label={label}
+            singleClick={label === 'Drop' || label === 'Deliver now'}
+            onClick={deed}
+          >
             {icon}
           </Button>
         ),

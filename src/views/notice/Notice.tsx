@@ -40,6 +40,7 @@ function Toast({ notice }: { notice: Said }) {
       {action !== null && (
         <Button
           small
+          singleClick
           onClick={() => {
             dismiss()
             action.run()

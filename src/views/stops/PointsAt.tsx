@@ -28,6 +28,7 @@ export function PointsAt({ stop }: { stop: Stop }) {
           <Button
             look="quiet"
             small
+            singleClick
             label={`Let go of ${nameOfTarget(target)}`}
             onClick={() => pointAt(run, target)}
           >

@@ -108,7 +108,7 @@ function Options({ question, change }: { question: Question & { kind: 'choice' }
             >
               <Check aria-hidden="true" /> Right
             </Button>
-            <Button look="quiet" label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
+            <Button look="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
               <X aria-hidden="true" />
             </Button>
             <Typed

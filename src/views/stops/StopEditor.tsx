@@ -104,7 +104,7 @@ function Place({ index, count }: { index: number; count: number }) {
       >
         Move it to this moment
       </Button>
-      <Button label="Delete the stop" onClick={() => deleteStop(run, index)}>
+      <Button singleClick label="Delete the stop" onClick={() => deleteStop(run, index)}>
         <Trash2 aria-hidden="true" />
       </Button>
     </div>
