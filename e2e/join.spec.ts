@@ -134,10 +134,11 @@ test('a link that is opened while the page still looks for earlier work is not l
     const open = IDBFactory.prototype.open
     IDBFactory.prototype.open = function (...args) {
       const request = open.apply(this, args)
-      Object.defineProperty(request, 'onsuccess', {
-        set: (deed) =>
-          request.addEventListener('success', (event) => void gone.then(() => deed.call(request, event))),
-      })
+      const delay = (event: Event) => {
+        event.stopImmediatePropagation()
+        void gone.then(() => request.dispatchEvent(new Event('success')))
+      }
+      request.addEventListener('success', delay, { once: true })
       return request
     }
   })

@@ -92,7 +92,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
       'compare/change.ts',
       'compare/lanes.ts',
     ],
-    packages: ['zustand', 'immer'],
+    packages: ['zustand', 'immer', 'idb'],
   },
   views: {
     values: ['base', 'queries', 'store', 'words', 'lessons'],

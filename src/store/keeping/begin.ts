@@ -1,14 +1,20 @@
 import type { View } from '../../scenario/scenario.ts'
 import { placeIn } from '../lesson/place.ts'
+import { progress, syncProgress } from '../lesson/progress.ts'
 import { page, say } from '../page/page.ts'
 import type { Run } from '../run/run.ts'
-import { idOf, openKept, save } from './current.ts'
+import { idOf, openEarlier, openKept, save } from './current.ts'
+import { titleOf } from './names.ts'
 import { takeOver } from './old-works.ts'
 import { IN_PROGRESS, idHere, isLink, opensFresh } from './opens-fresh.ts'
 import { openBeside, openLink } from './share.ts'
 import { isBehind, shelf, type Work } from './shelf.ts'
 import { lasting } from './storage.ts'
 import { BESIDE, recall, rememberPresenting, tab, takePlace, wasPresenting } from './tab.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
+
+/** How long startup waits for a saved scenario before it continues without it. */
+const STARTUP_TIMEOUT_MS = 1000
 
 /**
  * Opens what was open here before a reload, what the address names, or the work in progress, and keeps the viewer's work
@@ -21,6 +27,7 @@ export async function begin(run: Run, isShown: Promise<unknown> = Promise.resolv
   if (isFresh) takePlace(idOf(run), hash)
   if (wasPresenting()) page.setState({ presenting: true })
   keepSaving(run)
+  watchProgress()
   addEventListener('popstate', () => void follow(run))
   if (!isFresh) return openFirst(run, here, hash)
   // After a crash of the browser there may be work all the same. To make a new database would delay each first visit.
@@ -44,6 +51,15 @@ function keepSaving(run: Run): void {
   })
 }
 
+function watchProgress(): void {
+  addEventListener('storage', syncProgress)
+  addEventListener('pageshow', syncProgress)
+  progress.subscribe(({ hasUnsaved }, before) => {
+    if (hasUnsaved && !before.hasUnsaved)
+      say('Your progress could not be saved because this browser’s storage is full or turned off.')
+  })
+}
+
 /** What was tried beside this scenario before a reload, or else the other scenario that its link holds. */
 async function openOther(): Promise<void> {
   const isHere = placeIn(location.hash).kind === 'cluster'
@@ -54,7 +70,6 @@ async function openOther(): Promise<void> {
 async function openFirst(run: Run, here: string | null, hash: string): Promise<void> {
   try {
     if (here !== null && (await openPlace(run, here))) return await openOther()
-    await takeOver(lasting, shelf)
     await openLinkOrWork(run, isLink(hash) ? hash : null)
   } catch {
     say('The page could not open what was here before. Look for it under Scenarios.', 'bad')
@@ -79,34 +94,62 @@ async function follow(run: Run): Promise<void> {
 async function openPlace(run: Run, id: string): Promise<boolean> {
   const here = recall(id)
   // The browser may have crashed since, or another tab gone on with the same work.
-  const kept = here?.edited === false ? null : await shelf.find(id)
-  const latest = here === null || (kept !== null && isBehind(here, kept)) ? kept : here
+  const lookup = here?.edited === false ? Promise.resolve(null) : shelf.find(id)
+  const newer = lookup.then((kept) => (here === null || isBehind(here, kept) ? kept : null))
+  const kept = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
+    void newer.then((late) => late !== null && offerSaved(run, late))
+    return null
+  })
+  const latest = kept ?? here
   // The viewer may have gone on meanwhile.
   return idHere() !== id || (latest !== null && openKept(run, latest))
 }
 
 /** A link goes before the work in progress, unless that is what became of this very link. */
 async function openLinkOrWork(run: Run, link: string | null): Promise<void> {
-  const work = await workInProgress()
-  const isSame = link !== null && work?.link === link
-  if (link !== null && !isSame && (await openLink(run, link))) return
+  const initialId = idOf(run)
+  const lookup = takeOver(lasting, shelf).then(() => shelf.inProgress())
+  const work = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
+  const showsLink =
+    link !== null && work?.link !== link && (await openLink(run, link, () => location.hash === link))
+  const shownId = showsLink ? idOf(run) : initialId
+  const onFound = (found: Work | null) => {
+    if (found === null || found.id === idOf(run) || (showsLink && found.link !== link)) return
+    // Never replace something that the user has edited or opened in the meantime.
+    const hasNavigated = idOf(run) !== shownId || (isLink(location.hash) && location.hash !== link)
+    if (hasNavigated || run.state.getState().edited) offerSaved(run, found)
+    else resume(run, found, link)
+  }
+  if (work !== undefined) return onFound(work)
+  const isExpected = location.hash === '' && lasting.get(IN_PROGRESS) !== null
+  if (isExpected)
+    void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => page.getState().notice ?? say(NOT_LOADED))
+  void lookup.then(onFound)
+}
+
+const NOT_LOADED = 'Your saved work has not loaded yet because this browser’s storage is not responding.'
+
+function offerSaved(run: Run, { id, name }: Work): void {
+  say(`Your saved work ‘${titleOf(name)}’ is now available.`, 'plain', {
+    label: 'Open',
+    run: () => void openEarlier(run, id),
+  })
+}
+
+function resume(run: Run, work: Work, link: string | null): void {
   const { notice } = page.getState()
-  // The viewer may have begun something new meanwhile.
-  if (work === null || run.state.getState().edited || !openKept(run, work)) return
-  page.setState({ notice })
-  if (isSame) {
+  const left = leftAt()
+  const hasMoved = left?.id === work.id && left.savedAt > work.savedAt
+  // The position is stored separately. If it is damaged, the work itself can still be opened.
+  const isOpen = (hasMoved && openKept(run, { ...work, view: left.view })) || openKept(run, work)
+  if (!isOpen) return
+  if (notice?.text !== NOT_LOADED) page.setState({ notice })
+  if (link !== null && work.link === link) {
     say('You changed this scenario after you opened the link.', 'plain', {
       label: 'Open the link as it was',
       run: () => void openLink(run, link),
     })
   }
-}
-
-async function workInProgress(): Promise<Work | null> {
-  const work = await shelf.inProgress()
-  if (work === null) return null
-  const left = leftAt()
-  return left?.id === work.id && left.savedAt > work.savedAt ? { ...work, view: left.view } : work
 }
 
 /** Where the viewer was when the page was closed: nothing else is written as fast then. */

@@ -1,4 +1,4 @@
-import { IDBFactory } from 'fake-indexeddb'
+import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '../../base/ids.ts'
 import { fresh } from '../../scenario/fresh.ts'
@@ -35,7 +35,6 @@ const place = {
   replaceState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
   pushState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
 }
-vi.stubGlobal('indexedDB', new IDBFactory())
 vi.stubGlobal('history', place)
 vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
 vi.stubGlobal('document', { addEventListener: () => undefined })

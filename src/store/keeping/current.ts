@@ -9,7 +9,9 @@ import { readJournal } from './journal.ts'
 import { viewNow } from './moment.ts'
 import { titleOf } from './names.ts'
 import { IN_PROGRESS } from './opens-fresh.ts'
-import { type Contents, compactFile, journalOf, type Saved, shelf, type Work } from './shelf.ts'
+import type { Contents, Saved } from './repository.ts'
+import { createSaveWatcher } from './save-warning.ts'
+import { compactFile, journalOf, shelf, type Work } from './shelf.ts'
 import { lasting } from './storage.ts'
 import { forget, newPlace, remember, takePlace, type Visited } from './tab.ts'
 
@@ -22,8 +24,8 @@ interface Kept {
   /** The scenario before any edit: the first line of its journal. */
   opened: string
   savedAt: number
-  /** It was said that the browser does not keep it. */
-  complained: boolean
+  /** The journal at the last save; `null` before the first. */
+  savedJournal: string | null
 }
 
 const keptOf = perRun(
@@ -33,7 +35,7 @@ const keptOf = perRun(
     link: null,
     opened: compactFile(run.state.getState().scenario),
     savedAt: 0,
-    complained: false,
+    savedJournal: null,
   }),
 )
 
@@ -54,8 +56,8 @@ function replace(
   as: Pick<Kept, 'id' | 'link' | 'opened'>,
 ): Promise<void> {
   page.setState({ notice: null })
-  save(run, true)
-  Object.assign(keptOf(run), as, { otherId: newId() })
+  save(run, as.id !== idOf(run))
+  Object.assign(keptOf(run), as, { otherId: newId(), savedJournal: null })
   newPlace(as.id, edits === null ? as.link : null)
   return run.open(scenario, edits)
 }
@@ -96,7 +98,9 @@ export function save(run: Run, left = false): void {
   if (!edited) return
   if (left) lasting.remove(IN_PROGRESS)
   else lasting.set(IN_PROGRESS, JSON.stringify({ id, savedAt: work.savedAt, view: work.view }))
-  void shelf.save(work, kept.otherId).then((saved) => onSaved(run, work, saved))
+  const hasEdits = left || work.journal !== kept.savedJournal
+  kept.savedJournal = work.journal
+  void watchSave(id, shelf.save(work, kept.otherId, { hasEdits })).then((saved) => onSaved(run, work, saved))
 }
 
 function onSaved(run: Run, work: Work, { id, problem }: Saved): void {
@@ -106,9 +110,7 @@ function onSaved(run: Run, work: Work, { id, problem }: Saved): void {
     takePlace(id, null)
     say('Another tab has changed this work too. Both are kept under Scenarios.')
   }
-  if (problem !== null && !kept.complained) sayUnsaved(id, problem)
-  else if (work.left) sayKept(run, { ...work, id })
-  kept.complained = problem !== null
+  if (problem === null && work.left) sayKept(run, { ...work, id })
 }
 
 function sayKept(run: Run, { id, name }: Work): void {
@@ -116,20 +118,7 @@ function sayKept(run: Run, { id, name }: Work): void {
   say(`Your work ‘${titleOf(name)}’ is kept under Scenarios.`, 'plain', { label: 'Back to it', run: goBack })
 }
 
-/** Said while nothing is lost yet. */
-function sayUnsaved(id: string, problem: 'full' | 'forbidden'): void {
-  addEventListener('beforeunload', warnOfLoss)
-  const why = problem === 'full' ? 'This browser’s storage is full.' : 'This browser does not keep your work.'
-  say(`${why} Save it to a file before you leave.`, 'bad', {
-    label: 'Save to file',
-    run: () => void saveWorkAsFile(id),
-  })
-}
-
-/** The browser asks whether the page may go. */
-function warnOfLoss(event: Event): void {
-  if (shelf.hasUnsaved) event.preventDefault()
-}
+const watchSave = createSaveWatcher(shelf, saveWorkAsFile)
 
 async function saveWorkAsFile(id: string): Promise<void> {
   const work = await shelf.find(id)
@@ -137,10 +126,16 @@ async function saveWorkAsFile(id: string): Promise<void> {
   if (read?.ok === true) saveAsFile(read.edits.scenario)
 }
 
-/** All that is kept but what is open. */
-export async function earlierWorks(run: Run): Promise<Contents> {
-  const { works, unreadable } = await shelf.all()
-  return { works: works.filter(({ id }) => id !== idOf(run)), unreadable }
+/** All saved scenarios except the open one. If storage is slow, the list is partial and `onLate` gets the full one. */
+export async function earlierWorks(
+  run: Run,
+  onLate?: (contents: Contents<Work>) => void,
+): Promise<Contents<Work>> {
+  const withoutOpen = (all: Contents<Work>) => ({
+    ...all,
+    works: all.works.filter(({ id }) => id !== idOf(run)),
+  })
+  return withoutOpen(await shelf.all((all) => onLate?.(withoutOpen(all))))
 }
 
 export async function openEarlier(run: Run, id: string): Promise<boolean> {
@@ -153,4 +148,5 @@ export async function forgetWork(id: string): Promise<void> {
   await shelf.remove(id)
 }
 
-export const putBack = (work: Work): void => void shelf.save(work, newId())
+/** Undoes `forgetWork`. */
+export const putBack = ({ id }: Work): void => void watchSave(id, shelf.restore(id))

@@ -1,58 +1,89 @@
-/** Some browsers never answer where they let nothing be kept. */
-const PATIENCE_MS = 3000
+import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 
 const STORE = 'works'
 export const BY_TIME = 'savedAt'
 
-/** A browser's IndexedDB, with one store of works in it. Opened when first used. */
+type Mode = 'readonly' | 'readwrite'
+type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE], typeof STORE, M>
+
+/**
+ * An IndexedDB database with one object store, opened on first use.
+ *
+ * WebKit freezes a page's unfinished transactions when it enters the back/forward cache, and their locks then block every
+ * other page of the origin. So transactions are aborted at that point, and run again if the page is restored.
+ */
 export class Database {
-  private readonly factory: () => IDBFactory
   private readonly name: string
-  private opened: Promise<IDBDatabase> | null = null
+  private connection: Promise<IDBPDatabase> | null = null
+  private readonly running = new Set<Abortable>()
+  /** Set while the page is in the back/forward cache; resolves when it is restored. */
+  private suspension: Promise<unknown> | null = null
 
-  constructor(factory: () => IDBFactory, name = 'whitewater') {
-    this.factory = factory
+  constructor(name: string) {
     this.name = name
+    globalThis.addEventListener?.('pagehide', ({ persisted }) => persisted && this.suspend())
   }
 
-  /** Does all that `ask` asks for in one go, or nothing of it. Resolves, once it is on the disk, to the answer. */
-  async transact<T>(mode: IDBTransactionMode, ask: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
+  /**
+   * Runs `body` in one transaction and resolves to its result after the commit. `body` may run more than once, and must
+   * await only requests to `store`. Rejects if storage is absent, forbidden or full. If storage hangs, so does this: use
+   * `withTimeout` wherever the user is waiting.
+   */
+  async transact<M extends Mode, T>(mode: M, body: (store: ObjectStore<M>) => Promise<T>): Promise<T> {
+    await this.suspension
     const database = await this.open()
-    return new Promise((resolve, reject) => {
-      const transaction = database.transaction(STORE, mode, { durability: 'strict' })
-      const request = ask(transaction.objectStore(STORE))
-      transaction.oncomplete = () => resolve(request.result)
-      transaction.onabort = () => reject(transaction.error)
-    })
+    if (this.suspension !== null) return this.transact(mode, body)
+    const transaction = database.transaction(STORE, mode, { durability: 'strict' })
+    this.running.add(transaction)
+    try {
+      const run = async () => body(transaction.store)
+      const [result] = await Promise.all([run(), transaction.done])
+      return result
+    } catch (error) {
+      const wasSuspended = !this.running.has(transaction)
+      if (wasSuspended) return this.transact(mode, body)
+      abort(transaction)
+      throw transaction.error ?? error
+    } finally {
+      this.running.delete(transaction)
+    }
   }
 
-  private async open(): Promise<IDBDatabase> {
-    const forget = () => {
-      this.opened = null
-    }
-    this.opened ??= openDatabase(this.factory, this.name, forget)
-    this.opened.catch(forget)
-    return this.opened
+  private open(): Promise<IDBPDatabase> {
+    this.connection ??= openDB(this.name, 1, {
+      upgrade: (database) =>
+        database.createObjectStore(STORE, { keyPath: 'id' }).createIndex(BY_TIME, BY_TIME),
+      // Another tab is waiting to upgrade or delete the database.
+      blocking: () => this.close(),
+      terminated: () => this.close(),
+    }).catch((error: unknown) => {
+      this.connection = null
+      throw error
+    })
+    return this.connection
+  }
+
+  private close(): void {
+    this.connection?.then((database) => database.close()).catch(() => undefined)
+    this.connection = null
+  }
+
+  private suspend(): void {
+    const restored = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }))
+    this.suspension = restored.then(() => {
+      this.suspension = null
+    })
+    this.running.forEach(abort)
+    this.running.clear()
   }
 }
 
-/** `onGone` is told when it has to be opened again. */
-function openDatabase(factory: () => IDBFactory, name: string, onGone: () => void): Promise<IDBDatabase> {
-  return new Promise((resolve, reject) => {
-    const request = factory().open(name, 1)
-    request.onupgradeneeded = () =>
-      request.result.createObjectStore(STORE, { keyPath: 'id' }).createIndex(BY_TIME, BY_TIME)
-    request.onerror = () => reject(request.error)
-    request.onsuccess = () => {
-      const database = request.result
-      database.onclose = onGone
-      // A newer version of the program, in another tab, waits for this.
-      database.onversionchange = () => {
-        database.close()
-        onGone()
-      }
-      resolve(database)
-    }
-    setTimeout(() => reject(new Error('the browser does not answer')), PATIENCE_MS)
-  })
+type Abortable = Pick<IDBTransaction, 'abort'>
+
+function abort(transaction: Abortable): void {
+  try {
+    transaction.abort()
+  } catch {
+    // It has already finished or begun to commit, which needs nothing more from this page.
+  }
 }

@@ -4,7 +4,8 @@ import { say } from '../page/page.ts'
 import type { Run } from '../run/run.ts'
 import { presentScenario, settledScenario } from './moment.ts'
 import { fileName } from './names.ts'
-import { compactFile, type Unreadable } from './shelf.ts'
+import type { Unreadable } from './repository.ts'
+import { compactFile } from './shelf.ts'
 
 /** Saves at once, without waiting for anything: the page may have failed. */
 export function rescue(run: Run): void {

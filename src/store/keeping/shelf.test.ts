@@ -1,5 +1,6 @@
+import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { fromFile } from '../../scenario/file.ts'
 import { fresh } from '../../scenario/fresh.ts'
 import { Database } from './database.ts'
@@ -11,7 +12,8 @@ let time = 0
 
 beforeEach(() => {
   factory = new IDBFactory()
-  shelf = new Shelf(() => factory)
+  vi.stubGlobal('indexedDB', factory)
+  shelf = new Shelf()
 })
 
 const work = (id: string, journal = 'a'): Work => ({
@@ -30,12 +32,11 @@ const save = (one: Work) => shelf.save(one, `${one.id}, other`)
 const names = async () => (await shelf.all()).works.map(({ id, journal }) => `${id}: ${journal}`)
 
 /** Puts something there that another program has written. */
-const write = (entry: object) =>
-  new Database(() => factory).transact('readwrite', (store) => store.put(entry))
+const write = (entry: object) => new Database('whitewater').transact('readwrite', (store) => store.put(entry))
 
 test('all works are kept, however many, and the latest is first', async () => {
   for (let i = 1; i <= 200; i++) await save(work(`${i}`))
-  const { works } = await new Shelf(() => factory).all()
+  const { works } = await new Shelf().all()
   expect(works.map(({ id }) => Number(id))).toEqual(Array.from({ length: 200 }, (_, i) => 200 - i))
 })
 
@@ -82,7 +83,8 @@ describe('what the browser does not take', () => {
     ['full', 'QuotaExceededError'],
     ['forbidden', 'SecurityError'],
   ] as const)('is told as %s, and stays here until the page is closed', async ([problem, name]) => {
-    const forbidden = new Shelf(() => {
+    const forbidden = new Shelf()
+    vi.spyOn(factory, 'open').mockImplementation(() => {
       throw new DOMException('no', name)
     })
     expect(await forbidden.save(work('a'), 'b')).toEqual({ id: 'a', problem })
@@ -94,9 +96,9 @@ describe('what the browser does not take', () => {
 
   test('leaves what it had taken before as it was', async () => {
     await save(work('a', 'open'))
-    const unclonable = { ...work('a', 'open\ncrash'), view: () => undefined } as unknown as Work
+    const unclonable = { ...work('a', 'open\ncrash'), extra: () => undefined } as unknown as Work
     expect((await save(unclonable)).problem).toBe('forbidden')
-    expect((await new Shelf(() => factory).find('a'))?.journal).toBe('open')
+    expect((await new Shelf().find('a'))?.journal).toBe('open')
     expect(await save(work('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
     expect(shelf.hasUnsaved).toBe(false)
   })
@@ -135,4 +137,39 @@ describe('what cannot be read', () => {
 
 test('a journal without a step is a file like any other', () => {
   expect(fromFile(compactFile(fresh))).toEqual({ ok: true, scenario: fresh })
+})
+
+test('undoing a deletion restores the edits that another tab had made', async () => {
+  await save(work('a', 'open'))
+  await new Shelf().save(work('a', 'open\ncrash'), 'copy')
+  await shelf.remove('a')
+  expect(await names()).toEqual([])
+  await shelf.restore('a')
+  expect(await names()).toEqual(['a: open\ncrash'])
+})
+
+test('a repeated write does not overwrite later edits to its conflict copy', async () => {
+  await save(work('a', 'open\ncrash'))
+  await save(work('a', 'open\nheal'))
+  await save(work('a, other', 'open\nheal\nundo'))
+  await save(work('a', 'open\nheal'))
+  expect(await names()).toEqual(['a, other: open\nheal\nundo', 'a: open\ncrash'])
+})
+
+test('a page in the back/forward cache holds no transaction, and finishes its writes when restored', async () => {
+  const events = new EventTarget()
+  vi.stubGlobal('addEventListener', events.addEventListener.bind(events))
+  const cached = new Database('whitewater')
+  const leave = vi
+    .fn()
+    .mockImplementationOnce(() =>
+      events.dispatchEvent(Object.assign(new Event('pagehide'), { persisted: true })),
+    )
+  const interrupted = cached.transact('readwrite', (store) => store.put(work('a')).then(leave))
+  await vi.waitFor(() => expect(leave).toHaveBeenCalled())
+  const deferred = cached.transact('readwrite', (store) => store.put(work('b')))
+  expect(await names()).toEqual([])
+  events.dispatchEvent(new Event('pageshow'))
+  await Promise.all([interrupted, deferred])
+  expect((await names()).sort()).toEqual(['a: a', 'b: a'])
 })

@@ -4,6 +4,7 @@ export interface Store {
   /** False if it will be forgotten when the page is closed. */
   set(key: string, value: string): boolean
   remove(key: string): void
+  keys(): string[]
 }
 
 /**
@@ -14,6 +15,7 @@ export function lastingStore(storage: () => Pick<Storage, 'getItem' | 'setItem' 
   const unsaved = new Map<string, string>()
   return {
     get: (key) => unsaved.get(key) ?? attempt(() => storage().getItem(key), null),
+    keys: () => [...new Set([...unsaved.keys(), ...attempt(() => Object.keys(storage()), [])])],
     set(key, value) {
       const saved = attempt(() => {
         storage().setItem(key, value)

@@ -9,6 +9,11 @@ export async function findLecture(of: string): Promise<Lecture | string> {
     return read.ok ? read.lecture : read.sentence
   }
   await readLectures()
-  const kept = lectures.getState().all?.find(({ id }) => id === of)
-  return kept?.lecture ?? 'It was made in another browser. Ask for a link or a file.'
+  const { all, unreadable, isPartial } = lectures.getState()
+  const kept = all?.find(({ id }) => id === of)
+  if (kept !== undefined) return kept.lecture
+  if (isPartial) return 'This browser’s storage is not responding. Reload the page to try again.'
+  if (unreadable.some(({ id }) => id === of))
+    return 'It is damaged, or was saved by a newer version of Whitewater.'
+  return 'It was made in another browser. Ask for a link or a file.'
 }

@@ -1,6 +1,10 @@
 import type { Lecture } from '../../scenario/lecture.ts'
 import { fromLectureFile, toLectureFile } from '../../scenario/lecture-file.ts'
-import { Database } from '../keeping/database.ts'
+import { Repository } from '../keeping/repository.ts'
+import { type LecturePatch, readPatches } from './history.ts'
+
+/** For each page load that edited a lecture, a number that grows with each of its edits. */
+type VersionVector = Readonly<Record<string, number>>
 
 /** A lecture that somebody made in this browser. */
 export interface KeptLecture {
@@ -8,48 +12,62 @@ export interface KeptLecture {
   /** When it was last changed, in ms since 1970. */
   readonly savedAt: number
   readonly lecture: Lecture
+  readonly version: VersionVector
+  /** Stacks, with the next step last. */
+  readonly undo: readonly LecturePatch[]
+  readonly redo: readonly LecturePatch[]
 }
 
-/** The lectures that this browser keeps, each as its file. They have a database of their own, beside the works. */
-export class LectureShelf {
-  private readonly database: Database
-
-  constructor(factory: () => IDBFactory) {
-    this.database = new Database(factory, 'whitewater-lectures')
-  }
-
-  /** All that can be read; the latest is first. What cannot be read stays where it is. */
-  async all(): Promise<readonly KeptLecture[]> {
-    const found: unknown[] = await this.database
-      .transact('readonly', (store) => store.getAll())
-      .catch(() => [])
-    return found
-      .map(asKept)
-      .filter((one) => one !== null)
-      .sort((a, b) => b.savedAt - a.savedAt)
-  }
-
-  /** False if the browser does not keep it. */
-  save({ id, savedAt, lecture }: KeptLecture): Promise<boolean> {
-    const entry = { id, savedAt, file: toLectureFile(lecture) }
-    return this.database
-      .transact('readwrite', (store) => store.put(entry))
-      .then(
-        () => true,
-        () => false,
-      )
-  }
-
-  remove(id: string): Promise<void> {
-    return this.database.transact('readwrite', (store) => store.delete(id)).catch(() => undefined)
-  }
+/** A lecture as it is stored. Earlier versions of the program wrote none of the optional fields. */
+export interface LectureRecord {
+  readonly id: string
+  readonly savedAt: number
+  readonly file: string
+  readonly version?: VersionVector
+  readonly undo?: unknown
+  readonly redo?: unknown
 }
 
-function asKept(entry: unknown): KeptLecture | null {
-  const { id, savedAt, file } = (entry ?? {}) as Record<string, unknown>
-  if (typeof id !== 'string' || typeof savedAt !== 'number' || typeof file !== 'string') return null
+/** Serializes a lecture for storage. */
+export const toRecord = ({ lecture, ...rest }: KeptLecture): LectureRecord => ({
+  ...rest,
+  file: toLectureFile(lecture),
+})
+
+/** Parses a stored lecture; `null` if its file is unreadable. */
+export function fromRecord(record: LectureRecord): KeptLecture | null {
+  const { id, savedAt, file, undo, redo } = record
   const read = fromLectureFile(file)
-  return read.ok ? { id, savedAt, lecture: read.lecture } : null
+  if (!read.ok) return null
+  return {
+    id,
+    savedAt,
+    lecture: read.lecture,
+    version: versionOf(record),
+    undo: readPatches(undo),
+    redo: readPatches(redo),
+  }
 }
 
-export const lectureShelf = new LectureShelf(() => indexedDB)
+/** Whether `version` has seen every edit that `other` has. */
+export const includesVersion = (version: VersionVector, other: VersionVector): boolean =>
+  Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
+
+const versionOf = ({ version, savedAt }: LectureRecord): VersionVector => version ?? { unversioned: savedAt }
+
+function isLectureRecord(value: unknown): value is LectureRecord {
+  const { id, savedAt, file, version } = (value ?? {}) as Record<string, unknown>
+  return (
+    typeof id === 'string' &&
+    Number.isFinite(savedAt) &&
+    Object.values(version ?? {}).every(Number.isFinite) &&
+    typeof file === 'string' &&
+    fromLectureFile(file).ok
+  )
+}
+
+/** The lectures saved in this browser. */
+export const lectureShelf = new Repository('whitewater-lectures', {
+  isValid: isLectureRecord,
+  supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
+})

@@ -1,6 +1,7 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { type Lecture, MOST_PARTS } from '../../scenario/lecture.ts'
+import { toLectureFile } from '../../scenario/lecture-file.ts'
 import { page } from '../page/page.ts'
 import { lectureShelf } from './kept-lectures.ts'
 import {
@@ -12,6 +13,8 @@ import {
   movePart,
   readLectures,
   removeLecture,
+  restoreLecture,
+  stepHistory,
 } from './lectures.ts'
 
 const part = (id: string) => ({ kind: 'lesson', id, notes: '' }) as const
@@ -25,14 +28,18 @@ const idsIn = (id: string) =>
 const undo = () => page.getState().notice?.action?.run()
 /** As after a reload: only what the browser keeps is known. */
 async function reload(): Promise<void> {
-  await vi.waitFor(async () =>
-    expect(await lectureShelf.all()).toEqual(expect.arrayContaining([...(lectures.getState().all ?? [])])),
-  )
+  await readLectures()
+  expect(lectureShelf.hasUnsaved).toBe(false)
   lectures.setState({ all: null })
   await readLectures()
 }
 
-beforeEach(() => lectures.setState({ all: [] }))
+vi.stubGlobal('location', { hash: '' })
+
+beforeEach(async () => {
+  for (const { id } of (await lectureShelf.all()).works) await lectureShelf.remove(id)
+  lectures.setState({ all: [] })
+})
 
 test('every change outlives a reload', async () => {
   const id = addLecture(lecture)
@@ -54,7 +61,7 @@ test('what is taken out or deleted can be put back', async () => {
   const whole = kept(id)
   if (whole !== undefined) removeLecture(whole)
   expect(kept(id)).toBeUndefined()
-  undo()
+  if (whole !== undefined) await restoreLecture(whole)
   await reload()
   expect(idsIn(id)).toBe('a,b,c')
 })
@@ -74,13 +81,91 @@ test('the first part does not move up, nor the last one down', () => {
   expect(idsIn(id)).toBe('a,b,c')
 })
 
-test('a change in another tab is taken over, unless this one is newer', async () => {
+async function renameInOtherTab(id: string): Promise<void> {
+  await readLectures()
+  vi.resetModules()
+  const other = await import('./lectures.ts')
+  await other.readLectures()
+  other.changeLecture(id, { name: 'Theirs' })
+  await other.readLectures()
+}
+
+const names = () =>
+  lectures
+    .getState()
+    .all?.map((one) => one.lecture.name)
+    .sort()
+
+test('tabs that take turns edit the same lecture', async () => {
   const id = addLecture(lecture)
-  const mine = kept(id)?.savedAt ?? 0
-  await lectureShelf.save({ id, savedAt: mine + 1000, lecture: { ...lecture, name: 'Theirs' } })
+  await renameInOtherTab(id)
   await readLectures()
-  expect(kept(id)?.lecture.name).toBe('Theirs')
+  expect(names()).toEqual(['Theirs'])
   changeLecture(id, { name: 'Mine' })
-  await readLectures()
-  expect(kept(id)?.lecture.name).toBe('Mine')
+  await reload()
+  expect(names()).toEqual(['Mine'])
+})
+
+test('typing in a stale tab makes exactly one copy', async () => {
+  const id = addLecture(lecture)
+  await renameInOtherTab(id)
+  for (const name of ['M', 'Mi', 'Mine']) changeLecture(id, { name }, 'name')
+  await reload()
+  expect(names()).toEqual(['Mine', 'Theirs'])
+  expect(kept(id)?.lecture.name).toBe('Theirs')
+})
+
+test('an unversioned lecture can be edited, and an unversioned write is not overwritten', async () => {
+  const record = { id: 'old', savedAt: 1, file: toLectureFile(lecture) }
+  await lectureShelf.putAside(record)
+  await reload()
+  changeLecture('old', { name: 'Mine' })
+  await reload()
+  expect(names()).toEqual(['Mine'])
+  const later = { ...record, savedAt: 2 }
+  await lectureShelf.putAside(later)
+  changeLecture('old', { about: 'More' })
+  await reload()
+  expect(names()).toEqual(['Mine', 'Week 5'])
+})
+
+test('every kind of change can be undone and redone across reloads', async () => {
+  const id = addLecture(lecture)
+  const states = [kept(id)?.lecture]
+  for (const edit of [
+    () => changePart(id, 1, { ...part('b'), notes: 'Notes' }),
+    () => movePart(id, 1, -1),
+    () => changePart(id, 0, null),
+    () => changePart(id, 1, null),
+    () => addPart(id, part('a')),
+    () => changeLecture(id, { name: 'Week 6' }),
+  ]) {
+    edit()
+    states.push(kept(id)?.lecture)
+  }
+  for (const direction of ['undo', 'redo'] as const) {
+    for (const state of states.reverse().slice(1)) {
+      await reload()
+      stepHistory(id, direction)
+      expect(kept(id)?.lecture).toEqual(state)
+    }
+  }
+})
+
+test('putting a part back cannot make the lecture too long to be read', async () => {
+  const id = addLecture({ ...lecture, parts: Array(MOST_PARTS).fill(part('a')) })
+  changePart(id, 0, null)
+  addPart(id, part('b'))
+  undo()
+  await reload()
+  expect(kept(id)?.lecture.parts).toHaveLength(MOST_PARTS)
+})
+
+test('a damaged lecture is reported and never overwritten', async () => {
+  const id = addLecture(lecture)
+  const damaged = { id, savedAt: 1, file: '{' }
+  await lectureShelf.putAside(damaged)
+  changeLecture(id, { name: 'Mine' })
+  await reload()
+  expect([names(), lectures.getState().unreadable]).toEqual([['Mine'], [damaged]])
 })

@@ -5,7 +5,7 @@ import { copyText } from '../keeping/share.ts'
 import { fullAddress } from '../lesson/place.ts'
 import { say } from '../page/page.ts'
 import { talkAddress } from './address.ts'
-import { saveLecture } from './lecture-files.ts'
+import { saveLecture } from './save-lecture.ts'
 
 /** A link that holds the whole lecture, but not the speaker's notes. */
 export async function copyLecture(lecture: Lecture): Promise<void> {

@@ -11,7 +11,11 @@ export interface Progress {
 
 const KEY = 'whitewater.course'
 
-export const progress = createStore<Progress>()(() => kept())
+/** `hasUnsaved` is set when storage rejected a completed lesson, challenge or puzzle. */
+export const progress = createStore<Progress & { readonly hasUnsaved: boolean }>()(() => ({
+  ...kept(),
+  hasUnsaved: false,
+}))
 
 function kept(): Progress {
   try {
@@ -26,14 +30,25 @@ function kept(): Progress {
   }
 }
 
-function keep(change: Partial<Progress>): void {
+/** Merges in what other tabs have saved. Progress only grows, so the union of both is always right. */
+export function syncProgress(): void {
+  const stored = kept()
+  const { done, isWelcomed } = progress.getState()
+  const added = stored.done.filter((id) => !done.includes(id))
+  if (added.length > 0) progress.setState({ done: [...done, ...added] })
+  if (stored.isWelcomed && !isWelcomed) progress.setState({ isWelcomed: true })
+}
+
+function keep(change: Partial<Progress>): boolean {
   progress.setState(change)
-  lasting.set(KEY, JSON.stringify(progress.getState()))
+  syncProgress()
+  const { done, isWelcomed } = progress.getState()
+  return lasting.set(KEY, JSON.stringify({ done, isWelcomed }))
 }
 
 export function finish(id: string): void {
   const { done } = progress.getState()
-  if (!done.includes(id)) keep({ done: [...done, id] })
+  if (!done.includes(id)) progress.setState({ hasUnsaved: !keep({ done: [...done, id] }) })
 }
 
-export const dismissWelcome = (): void => keep({ isWelcomed: true })
+export const dismissWelcome = (): void => void keep({ isWelcomed: true })

@@ -51,9 +51,9 @@ function forget(): void {
 
 /** Shows again what was tried here before a reload. False if nothing was. */
 export function recallWhatIf(): boolean {
-  const text = tab.get(BESIDE)
-  if (text === null) return false
-  const { place, journal, view, begun, title }: Remembered = JSON.parse(text)
+  const remembered = readRemembered()
+  if (remembered === null) return false
+  const { place, journal, view, begun, title } = remembered
   const read = readJournal(journal, view)
   if (place !== placeNow() || !read.ok) return false
   const [opened = ''] = journal.split('\n', 1)
@@ -61,4 +61,13 @@ export function recallWhatIf(): boolean {
     whatIf: { ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } },
   })
   return true
+}
+
+function readRemembered(): Remembered | null {
+  try {
+    const found = JSON.parse(tab.get(BESIDE) ?? 'null')
+    return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null
+  } catch {
+    return null
+  }
 }

@@ -3,23 +3,24 @@ import { useEffect, useState } from 'react'
 import { earlierWorks, forgetWork, openEarlier, putBack } from '../../store/keeping/current.ts'
 import { saveUnreadable } from '../../store/keeping/files.ts'
 import { titleOf } from '../../store/keeping/names.ts'
-import type { Contents, Unreadable, Work } from '../../store/keeping/shelf.ts'
+import type { Contents, Unreadable } from '../../store/keeping/repository.ts'
+import type { Work } from '../../store/keeping/shelf.ts'
 import { Button } from '../kit/Button.tsx'
 import { count } from '../kit/format.ts'
 import { useRun } from '../run-context.ts'
 import { closeDialog } from './DialogFrame.tsx'
 
-const NOTHING: Contents = { works: [], unreadable: [] }
+const NOTHING: Contents<Work> = { works: [], unreadable: [], isPartial: false }
 /** So many are shown at first. */
 const LATEST = 5
 
 /** What the viewer changed before and then left for another scenario. */
 export function EarlierWork() {
   const run = useRun()
-  const [{ works, unreadable }, setContents] = useState(NOTHING)
+  const [{ works, unreadable, isPartial }, setContents] = useState(NOTHING)
   const [all, setAll] = useState(false)
-  useEffect(() => void earlierWorks(run).then(setContents), [run])
-  if (works.length + unreadable.length === 0) return null
+  useEffect(() => void earlierWorks(run, setContents).then(setContents), [run])
+  if (works.length + unreadable.length === 0 && !isPartial) return null
   return (
     <section className="own-part earlier-work" aria-label="Your earlier work">
       <h3>Your earlier work</h3>
@@ -34,6 +35,11 @@ export function EarlierWork() {
         </Button>
       )}
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
+      {isPartial && (
+        <p className="earlier-unreadable">
+          This browser’s storage is not responding. Saved work will appear when it does.
+        </p>
+      )}
     </section>
   )
 }
@@ -57,7 +63,7 @@ function EarlierRow({ work }: { work: Work }) {
     return (
       <li>
         <span className="earlier-gone">Deleted ‘{title}’</span>
-        <Button small onClick={keep}>
+        <Button small singleClick onClick={keep}>
           Undo
         </Button>
       </li>
@@ -71,7 +77,7 @@ function EarlierRow({ work }: { work: Work }) {
           {count(work.acts, 'intervention')}, {whenText(work.savedAt)}
         </span>
       </button>
-      <Button small look="quiet" label={`Delete ‘${title}’`} onClick={remove}>
+      <Button small look="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
         <Trash2 aria-hidden="true" />
       </Button>
     </li>

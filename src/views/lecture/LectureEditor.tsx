@@ -1,13 +1,15 @@
-import { Download, Printer } from 'lucide-react'
+import { Download, Printer, Redo2, Undo2 } from 'lucide-react'
 import { useEffect, useId } from 'react'
 import { useStore } from 'zustand'
 import { type Lecture, LONGEST_ABOUT } from '../../scenario/lecture.ts'
 import { LONGEST_NAME } from '../../scenario/scenario.ts'
 import { typedLines } from '../../store/keeping/names.ts'
 import { LECTURES_ADDRESS, talkAddress } from '../../store/lecture/address.ts'
-import { saveLecture } from '../../store/lecture/lecture-files.ts'
-import { changeLecture, lectures, readLectures } from '../../store/lecture/lectures.ts'
+import type { KeptLecture } from '../../store/lecture/kept-lectures.ts'
+import { changeLecture, lectures, stepHistory, watchLectures } from '../../store/lecture/lectures.ts'
+import { saveLecture } from '../../store/lecture/save-lecture.ts'
 import { handoutAddress, visit } from '../../store/lesson/place.ts'
+import { keyPressed } from '../../store/page/keys.ts'
 import { Button } from '../kit/Button.tsx'
 import { CourseFrame } from '../learn/CourseFrame.tsx'
 import { AddParts } from './AddParts.tsx'
@@ -15,21 +17,30 @@ import { GiveButton } from './GiveButton.tsx'
 import { PartRow } from './PartRow.tsx'
 import { sizeOf } from './programme.ts'
 import { ShareLecture } from './ShareLecture.tsx'
+import { StorageStatus } from './StorageStatus.tsx'
 import '../kit/field.css'
 import './lectures.css'
 
 /** One lecture: what it is called, its parts in order, and beside them all that can be added. */
 export function LectureEditor({ id }: { id: string }) {
-  const all = useStore(lectures, (state) => state.all)
-  const lecture = all?.find((kept) => kept.id === id)?.lecture
-  useEffect(() => void readLectures(), [])
+  const { all, isPartial, unreadable } = useStore(lectures)
+  const kept = all?.find((one) => one.id === id)
+  useEffect(watchLectures, [])
   if (all === null) return null
-  if (lecture === undefined) {
+  if (kept === undefined) {
+    const isAbsent = !isPartial && !unreadable.some((one) => one.id === id)
     return (
-      <CourseFrame part="Lectures" title="This lecture is not in this browser">
-        <p className="learn-about">
-          Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
-        </p>
+      <CourseFrame
+        part="Lectures"
+        title={isAbsent ? 'This lecture is not in this browser' : 'This lecture could not be loaded'}
+      >
+        {isAbsent ? (
+          <p className="learn-about">
+            Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
+          </p>
+        ) : (
+          <StorageStatus />
+        )}
         <div className="lectures-ways">
           <Button look="primary" onClick={() => visit(LECTURES_ADDRESS)}>
             Your lectures
@@ -38,6 +49,7 @@ export function LectureEditor({ id }: { id: string }) {
       </CourseFrame>
     )
   }
+  const { lecture } = kept
   return (
     <CourseFrame part="Lectures" title="Your lecture">
       <div className="lecture-editor">
@@ -45,6 +57,7 @@ export function LectureEditor({ id }: { id: string }) {
           <Names id={id} lecture={lecture} />
           <div className="lecture-bar">
             <p>{sizeOf(lecture)}</p>
+            <HistoryButtons kept={kept} />
             <Button onClick={() => saveLecture(lecture)}>
               <Download aria-hidden="true" /> Save to file
             </Button>
@@ -75,6 +88,30 @@ export function LectureEditor({ id }: { id: string }) {
   )
 }
 
+/** The shortcuts also apply in text fields, whose edits are part of the same history. */
+function HistoryButtons({ kept: { id, undo, redo } }: { kept: KeptLecture }) {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const name = keyPressed(event)
+      if (name !== 'undo' && name !== 'redo') return
+      event.preventDefault()
+      stepHistory(id, name)
+    }
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  }, [id])
+  return (
+    <>
+      <Button look="quiet" label="Undo" disabled={undo.length === 0} onClick={() => stepHistory(id, 'undo')}>
+        <Undo2 aria-hidden="true" />
+      </Button>
+      <Button look="quiet" label="Redo" disabled={redo.length === 0} onClick={() => stepHistory(id, 'redo')}>
+        <Redo2 aria-hidden="true" />
+      </Button>
+    </>
+  )
+}
+
 /** Every letter is kept at once. */
 function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture }) {
   const field = useId()
@@ -88,7 +125,7 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
         autoComplete="off"
         placeholder="Distributed systems, week 5"
         value={name}
-        onChange={({ currentTarget }) => changeLecture(id, { name: currentTarget.value })}
+        onChange={({ currentTarget }) => changeLecture(id, { name: currentTarget.value }, 'name')}
       />
       <label htmlFor={`${field} about`}>What is it about? Two sentences for those who open the link.</label>
       <textarea
@@ -98,7 +135,7 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
         maxLength={LONGEST_ABOUT}
         value={about}
         onChange={({ currentTarget }) =>
-          changeLecture(id, { about: typedLines(currentTarget.value, LONGEST_ABOUT) })
+          changeLecture(id, { about: typedLines(currentTarget.value, LONGEST_ABOUT) }, 'about')
         }
       />
     </div>

@@ -8,8 +8,9 @@ import {
   addLecture,
   lectures,
   lectureTitle,
-  readLectures,
   removeLecture,
+  restoreLecture,
+  watchLectures,
 } from '../../store/lecture/lectures.ts'
 import { visit } from '../../store/lesson/place.ts'
 import { Button } from '../kit/Button.tsx'
@@ -18,13 +19,16 @@ import { useRun } from '../run-context.ts'
 import { GiveButton } from './GiveButton.tsx'
 import { sizeOf } from './programme.ts'
 import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
+import { StorageStatus } from './StorageStatus.tsx'
 import './lectures.css'
 
 /** The lectures made in this browser, and the ways to a new one. */
 export function LecturesPage() {
   const run = useRun()
-  const all = useStore(lectures, (state) => state.all)
-  useEffect(() => void readLectures(), [])
+  const { all, deleted } = useStore(lectures)
+  useEffect(watchLectures, [])
+  // A deleted lecture keeps its row, so that no other Delete button moves under the pointer.
+  const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
   const begin = (lecture = EMPTY) => visit(lectureAddress(addLecture(lecture)))
   return (
     <CourseFrame part="Lectures" title="Give a lecture">
@@ -33,31 +37,48 @@ export function LecturesPage() {
         space bar. Each can be stopped, changed and tried live.
       </p>
       <div className="lectures-ways">
-        <Button look="primary" onClick={() => begin()}>
+        <Button look="primary" singleClick onClick={() => begin()}>
           <Plus aria-hidden="true" /> New lecture
         </Button>
-        <Button onClick={() => begin(RAFT_IN_45)}>Start from “Raft in 45 minutes”</Button>
+        <Button singleClick onClick={() => begin(RAFT_IN_45)}>
+          Start from “Raft in 45 minutes”
+        </Button>
         <Button look="quiet" onClick={() => chooseFile(run, () => undefined)}>
           <FolderOpen aria-hidden="true" /> Open file…
         </Button>
       </div>
-      {all !== null && all.length > 0 && (
+      {rows.length > 0 && (
         <section aria-label="Your lectures">
           <h2>Your lectures</h2>
           <ul className="lectures-list">
-            {all.map((kept) => (
-              <Row key={kept.id} kept={kept} />
+            {rows.map((kept) => (
+              <Row key={kept.id} kept={kept} isDeleted={deleted.includes(kept)} />
             ))}
           </ul>
         </section>
       )}
+      <StorageStatus />
     </CourseFrame>
   )
 }
 
-function Row({ kept }: { kept: KeptLecture }) {
+function Row({ kept, isDeleted }: { kept: KeptLecture; isDeleted: boolean }) {
   const { id, lecture } = kept
   const title = lectureTitle(lecture)
+  // Undo and Delete share a key, so that the keyboard focus stays on the button.
+  if (isDeleted) {
+    return (
+      <li>
+        <p className="lectures-deleted">
+          <b>{title}</b>
+          <span>Deleted</span>
+        </p>
+        <Button key="action" singleClick onClick={() => void restoreLecture(kept)}>
+          Undo
+        </Button>
+      </li>
+    )
+  }
   return (
     <li>
       <a href={lectureAddress(id)}>
@@ -65,7 +86,13 @@ function Row({ kept }: { kept: KeptLecture }) {
         <span>{sizeOf(lecture)}</span>
       </a>
       <GiveButton id={id} lecture={lecture} />
-      <Button look="quiet" label={`Delete ‘${title}’`} onClick={() => removeLecture(kept)}>
+      <Button
+        key="action"
+        singleClick
+        look="quiet"
+        label={`Delete ‘${title}’`}
+        onClick={() => removeLecture(kept)}
+      >
         <Trash2 aria-hidden="true" />
       </Button>
     </li>
