@@ -125,6 +125,10 @@ test('opens a link after an edit and a visit to another site', async () => {
   await driver.get(`${otherSite}other.html`)
   await driver.get(link)
   await expect.poll(() => read(SERVERS)).toEqual(servers)
+  // Startup survives a locked database, so check separately that the cached page has not left it locked.
+  await click('Scenarios')
+  await expectShown('.earlier-open')
+  await expect.poll(pageText).not.toContain('not responding')
 })
 
 test.for(COURSE)('simulates the lesson $id to its last step', async ({ id, scenes }) => {
