@@ -13,7 +13,11 @@ export type WorldFact =
       readonly server: ServerId
       readonly lastIndex: LogIndex
       readonly unwritten: number | null
+      /** The disk may not have the server's latest term, vote and log: a write was in progress, or the disk fails. */
+      readonly diskIncomplete?: true
     }
+  /** A write has finished, and `count` messages that were waiting for it leave. */
+  | { readonly kind: 'MessagesReleased'; readonly server: ServerId; readonly count: number }
   | { readonly kind: 'ServerRestarted'; readonly server: ServerId; readonly lastIndex: LogIndex }
   | { readonly kind: 'ServerPaused'; readonly server: ServerId }
   | { readonly kind: 'ServerResumed'; readonly server: ServerId; readonly waiting: number }
@@ -112,6 +116,20 @@ type ClientCommandFact =
       readonly stale: boolean
     }
 
+/** What the simulator knows about a server's fact and the server does not. Absent from recorded traces. */
+export interface FactAnnotations {
+  /** The messages to these servers have not left: they are waiting for the sender's disk. Never empty. */
+  readonly heldFor?: readonly ServerId[]
+  /** The leader's matchIndex for the follower, if it counts entries that the follower has lost. */
+  readonly staleMatchIndex?: LogIndex
+  /** These servers acknowledged the entry but no longer have it. Never empty. */
+  readonly lostBy?: readonly ServerId[]
+  /** Another leader has committed the entry. */
+  readonly alreadyCommitted?: true
+  /** The server may have forgotten an earlier vote in this term. */
+  readonly mayHaveVoted?: true
+}
+
 /** Everything that can be told of a run. */
-export type Fact = RaftFact | WorldFact
+export type Fact = (RaftFact & FactAnnotations) | WorldFact
 export type FactKind = Fact['kind']

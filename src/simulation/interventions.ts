@@ -142,7 +142,7 @@ function obstacleTo(act: OnServer, host: Host): WhyNothing | null {
 /** Outside Raft's assumptions (§5.1: persistent state is on stable storage): the server starts without some of it. */
 function restartWithout(world: World, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
-  if (host.up) crashServer(world, host)
+  if (host.up) crashServer(world, host, true)
   loseStorage(host, loses)
   host.up = true
   world.fact({ kind: 'StorageLost', server, what: loses })
@@ -150,14 +150,15 @@ function restartWithout(world: World, host: Host, loses: 'vote' | 'disk'): void 
   world.run(host, { kind: 'Restarted' })
 }
 
-function crashServer(world: World, host: Host): void {
+function crashServer(world: World, host: Host, diskFails = false): void {
+  const diskIncomplete = diskFails || host.writing.content !== null
   const waiting = host.inbox
   const had = lastIndex(host.server.log)
   crash(host)
   setWake(host, world.now)
   const kept = lastIndex(host.disk.log)
   const unwritten = Math.max(0, had - kept)
-  world.fact({ kind: 'ServerCrashed', server: host.id, lastIndex: kept, unwritten })
+  world.fact({ kind: 'ServerCrashed', server: host.id, lastIndex: kept, unwritten, ...(diskIncomplete && { diskIncomplete }) })
   for (const flight of waiting) world.lose(flight, 'ServerCrashed')
 }
 

@@ -22,6 +22,7 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'BatchSent',
   'ModeChanged',
   'WriteDone',
+  'MessagesReleased',
   'ChunkReceived',
   'SnapshotRefused',
   'SnapshotAcknowledged',

@@ -1,6 +1,7 @@
 import type { Micros } from '../base/ids.ts'
 import { drawBetween, Purpose } from '../base/random.ts'
 import type { Context, Effects } from '../raft/effects.ts'
+import { annotateFact } from './annotate-fact.ts'
 import { toLocal } from './clock.ts'
 import { persist } from './disk.ts'
 import type { Host } from './host.ts'
@@ -22,7 +23,7 @@ export class ServerContext implements Context {
       send: (message) => world.send(message),
       persist: (server) =>
         persist(world.hosts[server.id - 1] as Host, server, world.settings, world.now, world.event),
-      fact: (fact) => world.fact(fact),
+      fact: (fact) => world.trace?.fact(annotateFact(fact, world)),
     }
   }
 

@@ -379,6 +379,7 @@ export class World {
   private onDisk(host: Host): void {
     this.trace?.event(this.event, this.now, host.writing.cause, { kind: 'Disk', server: host.id })
     const { released, written } = endWrite(host, this.settings, this.now, this.event)
+    if (released.length > 0) this.fact({ kind: 'MessagesReleased', server: host.id, count: released.length })
     for (const message of released) this.transmit(message)
     if (written !== null) this.guarded(() => this.run(host, { kind: 'Written', ...written }))
   }

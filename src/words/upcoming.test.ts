@@ -64,7 +64,7 @@ const cases: readonly (readonly [Ahead, string])[] = [
   [{ kind: 'Snapshot', server: s2 }, 'S2 will take a snapshot: its log is long enough.'],
   [{ kind: 'QuorumCheck', server: s3 }, 'S3 will check whether a majority still answers.'],
   [{ kind: 'Batch', server: s3 }, 'S3 will send the commands it has collected.'],
-  [{ kind: 'TransferEnd', server: s3, to: s5 }, 'S3 will stay leader, unless S5 takes over.'],
+  [{ kind: 'TransferEnd', server: s3, to: s5 }, 'S3 will abandon the transfer, unless S5 takes over.'],
   [{ kind: 'CatchUpEnd', server: s3, learners: [s5] }, 'S3 will give up adding S5, unless S5 catches up.'],
   [{ kind: 'ClientCommand', client: clientId(12) }, 'C2 will send its next command.'],
   [{ kind: 'Act', act: { kind: 'Crash', server: s5 } }, 'Script: S5 crashes.'],

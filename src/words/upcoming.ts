@@ -45,7 +45,7 @@ export function foretell(ahead: Ahead): Sentence {
     case 'Batch':
       return due(ahead.server, strong('will send'), ' the commands it has collected')
     case 'TransferEnd':
-      return due(ahead.server, strong('will stay leader'), `, unless ${nameOf(ahead.to)} takes over`)
+      return due(ahead.server, strong('will abandon the transfer'), `, unless ${nameOf(ahead.to)} takes over`)
     case 'CatchUpEnd': {
       const { server, learners } = ahead
       const unless = `, unless ${names(learners)} ${learners.length === 1 ? 'catches' : 'catch'} up`

@@ -9,6 +9,8 @@ const FIRST: readonly Fact['kind'][] = [
   'SteppedDown',
   'TermAdopted',
   'Committed',
+  // It explains the crash and the restart in the same event.
+  'StorageLost',
 ]
 
 /**

@@ -11,7 +11,7 @@ type Of<Kind extends (ClientFact | ClientWorldFact)['kind']> = Extract<Fact, { k
 const AT_SERVERS: Tellers<ClientFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
     means(
-      [`${nameOf(server)} adds ${commandWords(command)} to its log.`, 'It can still be lost.'],
+      [`${nameOf(server)} adds ${commandWords(command)} to its log.`, 'It is not committed yet.'],
       strong(`appended ${commandWords(command)}`),
       ` as entry ${index} of term ${term}, for ${nameOf(client)}`,
     ),
@@ -95,9 +95,9 @@ const AT_CLIENTS: Tellers<ClientWorldFact['kind']> = {
     ),
   ClientGaveUp: ({ client, command, waited }) =>
     means(
-      [`${nameOf(client)} gives up ${commandWords(command)}.`, 'It may still be carried out.'],
+      [`${nameOf(client)} gives up ${commandWords(command)}.`, 'It does not know the outcome.'],
       strong(`gave up ${commandWords(command)}`),
-      `: no answer for ${ms(waited)}; it may still be carried out`,
+      `: no result after ${ms(waited)}; it cannot know whether the command takes effect`,
     ),
   ClientAnswered: tellAnswer,
   ClientReplyIgnored: ({ server }) => says(`ignored a late answer from ${nameOf(server)}`),

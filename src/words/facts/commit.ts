@@ -11,10 +11,16 @@ type Of<Kind extends CommitFact['kind']> = Extract<Fact, { kind: Kind }>
 export const COMMIT: Tellers<CommitFact['kind']> = {
   Committed: tellCommitted,
   CommitHeld: (fact) => {
-    const { index, entryTerm, term, storedBy } = fact
+    const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
+    if (alreadyCommitted)
+      return means(
+        [`Entry ${index} is committed.`, `${nameOf(server)} does not know that yet.`],
+        strong(`could not tell that entry ${index} is committed`),
+        `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
+      )
     return means(
       [
-        storedBy === 'Minority' ? `Entry ${index} is not committed yet.` : `A majority has entry ${index}.`,
+        storedBy === 'Minority' || lostBy !== undefined ? `Entry ${index} is not committed yet.` : `A majority has entry ${index}.`,
         'It is of an old term, so it must wait.',
       ],
       strong(`cannot commit entry ${index} yet`),
@@ -29,6 +35,12 @@ export const COMMIT: Tellers<CommitFact['kind']> = {
 function tellCommitted(fact: Of<'Committed'>): Telling {
   const { first, last, storedOn, earlier } = fact
   const committed = entries(first, last)
+  if (fact.lostBy !== undefined)
+    return means(
+      [`${nameOf(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
+      strong(`committed ${committed}`),
+      `: ${names(storedOn)} stored entry ${last}, but ${names(fact.lostBy)} lost it afterward`,
+    )
   const have = `${storedOn.length === 1 ? 'has' : 'have'} ${first === last ? 'it' : `entry ${last}`}`
   const isOwn = first + earlier <= last
   const own = isOwn ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
@@ -45,12 +57,13 @@ function tellCommitted(fact: Of<'Committed'>): Telling {
 function whetherSafe({ first, last, onMinority }: Of<'Committed'>, isOwn: boolean): string {
   const them = first === last ? 'it' : 'them'
   if (onMinority) return `But no majority has ${them}.`
-  return isOwn ? `Raft promises never to lose ${them}.` : `But a later leader can still erase ${them}.`
+  return isOwn ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
 }
 
 const areCommitted = (what: string): string => `${what} ${what.startsWith('entry') ? 'is' : 'are'} committed`
 
-function whoStores({ storedBy }: Of<'CommitHeld'>): string {
+function whoStores({ storedBy, lostBy }: Of<'CommitHeld'>): string {
+  if (lostBy !== undefined) return 'enough servers acknowledged it'
   switch (storedBy) {
     case undefined:
       return 'a majority has it'

@@ -5,7 +5,7 @@ import type { BreakableRule } from '../../raft/settings.ts'
 import type { Fact } from '../../simulation/facts.ts'
 import { messageText } from '../messages.ts'
 import { after, capital, inWords, names, of, strong } from '../sentence.ts'
-import { means, says, type Tellers, type Telling } from './telling.ts'
+import { heldReply, means, says, type Tellers, type Telling } from './telling.ts'
 
 type Of<Kind extends ElectionFact['kind']> = Extract<Fact, { kind: Kind }>
 
@@ -18,6 +18,7 @@ export const ELECTIONS: Tellers<ElectionFact['kind']> = {
       [`${nameOf(server)} starts ${again ? 'another' : 'an'} election.`, plain],
       strong(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${why}`,
+      fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
     )
   },
   LeaderHasNoElectionTimer: ({ server, term }) =>
@@ -26,8 +27,8 @@ export const ELECTIONS: Tellers<ElectionFact['kind']> = {
       strong('has no election timer'),
       `: it leads term ${term}`,
     ),
-  VoteRetried: ({ to, rule }) =>
-    says(`asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`),
+  VoteRetried: ({ to, rule, heldFor }) =>
+ heldFor !== undefined ? says(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`) :    says(`asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`),
   VoteGranted: tellGrant,
   VoteRefused: (fact) => {
     const [plain, why] = whyRefused(fact.why, fact)
@@ -35,6 +36,7 @@ export const ELECTIONS: Tellers<ElectionFact['kind']> = {
       [`${nameOf(fact.server)} does not vote for ${nameOf(fact.candidate)}.`, plain],
       strong(`refused ${of(fact.candidate)} vote request`),
       `: ${why}`,
+ heldReply(fact),
     )
   },
   VoteCounted: (fact) => says(`got ${of(fact.voter)} vote: ${tallied(fact)}`),
@@ -73,7 +75,7 @@ function tellLeader({ server, term, voters, servers }: Of<'BecameLeader'>): Tell
   return means(
     [
       leads,
-      servers === 1 ? 'It is the only server.' : `${count} of ${inWords(servers)} servers voted for it.`,
+      servers === 1 ? 'It is the only member.' : `${count} of ${inWords(servers)} servers voted for it.`,
     ],
     elected,
     ` with ${others.length === 0 ? 'its own vote' : `votes from ${names(others)}`}`,
@@ -93,7 +95,7 @@ function whyCandidate({ why, term, again, waited }: Of<'BecameCandidate'>): Reas
     case 'Forced':
       return ['It was made to time out.', 'it was made to time out']
     case 'PreVotes':
-      return ['A majority is ready to vote for it.', 'a majority would vote for it']
+      return ['It won the pre-vote.', 'a majority granted its pre-vote']
     case 'FewPreVotes':
       return ['It counts a minority as enough.', 'a minority would vote for it, and it counts that as enough']
     case 'Transfer':
@@ -103,10 +105,12 @@ function whyCandidate({ why, term, again, waited }: Of<'BecameCandidate'>): Reas
   }
 }
 
-function tellGrant({ server, candidate, term, again, broke = [] }: Of<'VoteGranted'>): Telling {
-  if (again) return says(`repeated its vote for ${nameOf(candidate)} in term ${term}`)
+function tellGrant(fact: Of<'VoteGranted'>): Telling {
+ const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
+  if (again) return says(`repeated its vote for ${nameOf(candidate)} in term ${term}`, heldReply(fact))
+  const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
-  const why = [...(isFirst ? ['it had not voted yet'] : []), ...whyTheLog(candidate, broke)]
+  const why = [...(isFirst ? [unused] : []), ...whyTheLog(candidate, broke)]
   return means(
     [
       `${nameOf(server)} votes for ${nameOf(candidate)}.`,
@@ -114,6 +118,7 @@ function tellGrant({ server, candidate, term, again, broke = [] }: Of<'VoteGrant
     ],
     strong(`voted for ${nameOf(candidate)} in term ${term}`),
     why.length === 0 ? '' : `: ${why.join(', and ')}`,
+ heldReply(fact),
   )
 }
 
@@ -130,7 +135,8 @@ export function whyRefused(
       return [`Term ${term} is over.`, `term ${term} is stale; the current term is ${why.mine}`]
     case 'HearsLeader': {
       if (why.leader === server) return ['It is the leader itself.', 'it is the leader itself']
-      const heard = `has just heard from ${why.leader === null ? 'a leader' : `leader ${nameOf(why.leader)}`}`
+      // With leases, a server that has just started has to assume it (Thesis §6.4.1).
+ const heard = why.leader === null ? 'may have just heard from a leader' : `has just heard from leader ${nameOf(why.leader)}`
       return [`It ${heard}.`, `it ${heard}`]
     }
     case 'AlreadyVoted': {

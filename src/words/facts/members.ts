@@ -14,7 +14,7 @@ export const MEMBERS: Tellers<MembershipFact['kind']> = {
   ConfigurationAdopted: tellNew,
   ConfigurationRolledBack: ({ server, index, configuration }) =>
     means(
-      [`${nameOf(server)} again ${counts(configuration)}.`, 'The change is gone.'],
+      [`${nameOf(server)} again ${counts(configuration)}.`, 'The change is gone from its log.'],
       strong(`again ${countsExactly(configuration, server)}`),
       `: entry ${index} is no longer in its log`,
     ),
@@ -36,8 +36,8 @@ export const MEMBERS: Tellers<MembershipFact['kind']> = {
   CatchUpStarted: ({ server, learners, upTo }) =>
     means(
       [
-        `${nameOf(server)} sends ${names(learners)} the log first.`,
-        `Then ${learners.length === 1 ? 'it gets' : 'they get'} a vote.`,
+        `${nameOf(server)} lets ${names(learners)} catch up first.`,
+        `Until then, ${learners.length === 1 ? 'it has' : 'they have'} no vote.`,
       ],
       strong(`helps ${names(learners)} catch up`),
       `: ${names(learners)} must have the log up to entry ${upTo} first`,
@@ -45,13 +45,13 @@ export const MEMBERS: Tellers<MembershipFact['kind']> = {
   CatchUpRoundDone: ({ learners, round, took, fast }) =>
     says(
       strong(`helped ${names(learners)} catch up`),
-      `: round ${round} took ${ms(took)}, ${fast ? 'fast enough to join' : 'so another one follows'}`,
+      `: round ${round} took ${ms(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
     ),
   CatchUpGivenUp: ({ server, learners, rounds }) =>
     means(
       [`${nameOf(server)} gives up adding ${names(learners)}.`, 'Catching up took too long.'],
       strong(`gave up adding ${names(learners)}`),
-      `: still behind after ${many(rounds, 'round')}`,
+      `: catching up was not confirmed in time, after ${many(rounds, 'round')}`,
     ),
 }
 
@@ -86,6 +86,6 @@ function countsExactly({ voters, next }: Configuration, server: ServerId): strin
 
 /** In plain words, and exactly. */
 const WHY_HELD: Readonly<Record<Of<'ChangeHeld'>['why'], readonly [string, string]>> = {
-  AnotherChange: ['Another one is not committed yet.', 'another one is not committed yet'],
+  AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],
   NoOwnEntry: ['It must commit an entry first.', 'it has not committed an entry of its own term yet'],
 }

@@ -11,11 +11,11 @@ export const MESSAGES: Tellers<MessageFact['kind']> = {
   MessageHeld: (fact) => says(strong('Waiting'), `: ${theMessage(fact)}, which is paused`),
   MessageDelayed: (fact) =>
     means(
-      [`${theMessage(fact)} will be late.`],
+      [`${theMessage(fact)} was delayed.`],
       strong('Delayed'),
       `: ${theMessage(fact)}, by ${ms(fact.by)}`,
     ),
-  MessageDuplicated: (fact) => says(strong('Duplicated'), `: ${theMessage(fact)} will arrive twice`),
+  MessageDuplicated: (fact) => says(strong('Duplicated'), `: ${theMessage(fact)}`),
   MessageHurried: (fact) => says(strong('Delivered at once'), `: ${theMessage(fact)}`),
 }
 
@@ -36,7 +36,7 @@ function tellLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): Telling {
     case 'ServerCrashed':
       return says(strong('Lost'), `: ${message}, because ${to} crashed before reading it`)
     case 'Dropped':
-      return means([`${message} will not arrive.`], strong('Dropped'), `: ${message}`)
+      return means([`${message} was dropped.`], strong('Dropped'), `: ${message}`)
     default:
       return unreachable(fact.why)
   }

@@ -8,10 +8,10 @@ import { says, type Tellers } from './telling.ts'
 export const PERFORMANCE: Tellers<PerformanceFact['kind']> = {
   BatchStarted: () => says(strong('waits for more commands'), ', to send them together'),
   BatchSent: ({ first, last }) =>
-    says(strong('sent the commands it had collected'), `: ${entries(first, last)}`),
+    says(strong('finished collecting a batch'), `: ${entries(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
     says(
-      `paused sending to ${nameOf(to)}: ${inFlight} ${inFlight === 1 ? 'message is' : 'messages are'} in flight`,
+      `paused sending to ${nameOf(to)}: ${inFlight} ${inFlight === 1 ? 'message is' : 'messages are'} unanswered`,
     ),
   ModeChanged: ({ follower, mode, why }) =>
     says(

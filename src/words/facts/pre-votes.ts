@@ -40,14 +40,14 @@ export const PRE_VOTES: Tellers<(PreVoteFact | StandingFact)['kind']> = {
 
 const WHY_NONE: Readonly<Record<Of<'NotStanding'>['why'], string>> = {
   NoConfiguration: 'it does not belong to a cluster yet',
-  NotAMember: 'it is no longer a member',
+  NotAMember: 'it is not a member of its latest configuration',
   Lends: 'its leader’s lease may depend on it not voting',
 }
 
 function whyAsking({ again, waited, forced }: Of<'PreVoteStarted'>): string {
   if (forced) return 'it was made to time out'
   return again
-    ? `no majority would vote for it${waited === null ? '' : ` within ${ms(waited)}`}`
+    ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${ms(waited)}`}`
     : `its election timer ran out${after(waited)}`
 }
 
@@ -55,7 +55,7 @@ function whySteppedDown(why: Of<'SteppedDown'>['why']): readonly [string, string
   switch (why.kind) {
     case 'NoQuorum': {
       const heard = why.heard.length === 0 ? 'no server' : `only ${names(why.heard)}`
-      return ['It hears from too few servers.', `${heard} answered within an election timeout`]
+      return ['It heard from too few servers.', `it heard from ${heard} within an election timeout`]
     }
     case 'Removed':
       return ['It is no longer a member.', 'the configuration without it is committed']

@@ -3,7 +3,7 @@ import { nameOf, type ServerId } from '../../base/ids.ts'
 import type { ReplicationFact } from '../../raft/replication-facts.ts'
 import type { Fact } from '../../simulation/facts.ts'
 import { entries, names, of, strong } from '../sentence.ts'
-import { means, says, type Tellers, type Telling } from './telling.ts'
+import { heldReply, means, says, type Tellers, type Telling } from './telling.ts'
 
 type Of<Kind extends ReplicationFact['kind']> = Extract<Fact, { kind: Kind }>
 
@@ -17,15 +17,11 @@ export const REPLICATION: Tellers<ReplicationFact['kind']> = {
     ),
   EntryAdded: ({ server, index, term, text }) =>
     means(
-      [`${nameOf(server)} adds ${text || 'an entry'} to its log.`, 'It can still be lost.'],
+      [`${nameOf(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
       strong(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
     ),
-  HeartbeatsSent: ({ to, behind }) =>
-    says(
-      `sent heartbeats to ${names(to)}`,
-      behind.length === 0 ? '' : `, with entries that ${names(behind)} may lack`,
-    ),
+  HeartbeatsSent: describeHeartbeats,
   EntriesSent: tellSent,
   AppendRefused: tellRefusal,
   HeartbeatAccepted: ({ leader, upTo }) =>
@@ -46,9 +42,9 @@ export const REPLICATION: Tellers<ReplicationFact['kind']> = {
     says(strong(`appended ${entries(first, last)}`), ` from leader ${nameOf(leader)}`),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
     says(`already had ${of(leader)} ${entries(first, last)}`, erasedRest ? '' : ', so nothing changed'),
-  MatchAdvanced: ({ follower, from, to }) =>
+  MatchAdvanced: ({ follower, from, to, lostBy }) =>
     says(
-      `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex `,
+      lostBy === undefined ? `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex ` : `got ${of(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
       strong(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
@@ -58,21 +54,38 @@ export const REPLICATION: Tellers<ReplicationFact['kind']> = {
       strong(`${fact.from} → ${fact.to}`),
       `, ${whyThere(fact)}`,
     ),
-  AppendReplyIgnored: ({ server, follower, success, why }) =>
-    why === 'NothingNew'
+  AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
+    if (staleMatchIndex !== undefined)
+      return says(`ignored ${of(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`)
+    return why === 'NothingNew'
       ? says(`heard from ${nameOf(follower)}: nothing new`)
       : says(
           `ignored ${of(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${whyIgnored(why, server)}`,
-        ),
+        )},
 }
 
-function tellSent({ to, first, last, why }: Of<'EntriesSent'>): Telling {
+function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): Telling {
+  if (heldFor === undefined)
+    return says(
+      `sent heartbeats to ${names(to)}`,
+      behind.length === 0 ? '' : `, with entries that ${names(behind)} may lack`,
+    )
+  const sent = to.filter((id) => !heldFor.includes(id))
+  return says(
+    `queued heartbeats for ${names(heldFor)}: they carry entries, so they are waiting for its disk`,
+    sent.length === 0 ? '' : `; it sent heartbeats to ${names(sent)}`,
+  )
+}
+
+function tellSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): Telling {
+  if (heldFor !== undefined)
+    return says(strong('queued'), ` ${entries(first, last)} for ${nameOf(to)}: the message is waiting for its disk`)
   const what = ` ${entries(first, last)} to ${nameOf(to)}`
   switch (why) {
     case 'NewCommand':
       return says(strong('sent'), ` new${what}`)
     case 'StillBehind':
-      return says(strong('sent'), `${what}, which is still behind`)
+      return says(strong('sent'), `${what}, whose matchIndex is still behind`)
     case 'AfterRefusal':
       return says(strong('sent'), `${what}, trying further back`)
     case 'AfterSnapshot':
@@ -84,33 +97,45 @@ function tellSent({ to, first, last, why }: Of<'EntriesSent'>): Telling {
   }
 }
 
-function tellRefusal({ server, leader, why }: Of<'AppendRefused'>): Telling {
+function tellRefusal(fact: Of<'AppendRefused'>): Telling {
+ const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [nameOf(server), nameOf(leader)]
+  if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
+    return means(
+      [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
+      strong(`refused ${of(leader)} AppendEntries`),
+      `: ${of(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
+      heldReply(fact),
+    )
   switch (why.kind) {
     case 'StaleTerm':
       return means(
         [`${mine} refuses ${of(leader)} message.`, `${of(leader)} term is over.`],
         strong(`refused ${of(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
+heldReply(fact),
       )
     case 'LogTooShort':
       return means(
-        [`${mine} lacks earlier entries.`, `${theirs} has to send those first.`],
+        [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
         strong('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
+heldReply(fact),
       )
     case 'TermDiffers':
       return means(
         [`${of(server)} log differs from ${of(leader)}.`, `${theirs} has to look further back.`],
         strong('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
+heldReply(fact),
       )
     default:
       return unreachable(why)
   }
 }
 
-function whyThere({ why, follower, conflictTerm }: Of<'NextBackedUp'>): string {
+function whyThere({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBackedUp'>): string {
+ if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
   switch (why) {
     case 'PastTerm':
       return `past all of ${of(follower)} entries of term ${conflictTerm}`
@@ -134,11 +159,11 @@ function whyIgnored(why: Exclude<Of<'AppendReplyIgnored'>['why'], 'NothingNew'>,
     case 'NotLeader':
       return `${nameOf(server)} no longer leads`
     case 'KnownToMatch':
-      return 'it is old, and the logs are known to agree there'
+      return 'according to matchIndex, the logs agree there'
     case 'AlreadyBackedUp':
-      return 'it is old, and nextIndex has moved since'
+      return 'it is not about the current nextIndex'
     case 'SnapshotUnderWay':
-      return 'a snapshot is in flight'
+      return 'a snapshot transfer has already begun'
     default:
       return unreachable(why)
   }

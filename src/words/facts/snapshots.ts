@@ -3,7 +3,7 @@ import { nameOf } from '../../base/ids.ts'
 import type { SnapshotFact } from '../../raft/snapshot-facts.ts'
 import type { Fact } from '../../simulation/facts.ts'
 import { entries, of, strong } from '../sentence.ts'
-import { means, says, type Tellers, type Telling } from './telling.ts'
+import { heldReply, means, says, type Tellers, type Telling } from './telling.ts'
 
 type Of<Kind extends SnapshotFact['kind']> = Extract<Fact, { kind: Kind }>
 
@@ -18,8 +18,7 @@ export const SNAPSHOTS: Tellers<SnapshotFact['kind']> = {
   SnapshotSent: tellSent,
   ChunkReceived: ({ leader, received, total }) =>
     says(`has ${received} of the ${total} bytes of ${of(leader)} snapshot`),
-  SnapshotRefused: ({ leader, why }) =>
-    says(strong(`refused ${of(leader)} snapshot`), `: ${whyRefused(why)}`),
+  SnapshotRefused: (fact) => says(strong(`refused ${of(fact.leader)} snapshot`), `: ${whyRefused(fact.why)}`, heldReply(fact)),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
     means(
       [`${nameOf(server)} ignores an old snapshot.`, 'It already has everything in it.'],
@@ -48,11 +47,11 @@ function tellSent({ server, to, lastIncludedIndex, offset, bytes, total, why }: 
   const sent = strong(`sent ${nameOf(to)} its snapshot up to entry ${lastIncludedIndex}`)
   switch (why) {
     case 'TooFarBehind': {
-      const lacks = `no longer has the entries that ${nameOf(to)} lacks`
+      const lacks = `no longer has the entry at ${of(to)} nextIndex`
       return means(
         [
           `${nameOf(server)} sends ${nameOf(to)} its snapshot.`,
-          `The entries that ${nameOf(to)} lacks are gone.`,
+          'Its log no longer goes back far enough.',
         ],
         sent,
         `${part}: it ${lacks}`,

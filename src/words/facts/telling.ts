@@ -1,4 +1,4 @@
-import type { Fact, FactKind } from '../../simulation/facts.ts'
+import type { Fact, FactAnnotations, FactKind } from '../../simulation/facts.ts'
 import { type Part, type Piece, partsOf } from '../sentence.ts'
 
 /** What is said of a fact. Who did it, where the paper says so and how much it weighs are the fact's own. */
@@ -13,6 +13,10 @@ export interface Telling {
 export type Tellers<Kind extends FactKind> = {
   readonly [K in Kind]: (fact: Extract<Fact, { kind: K }>) => Telling
 }
+
+/** The closing clause for a decision whose reply has not left yet; empty if it has. */
+export const heldReply = ({ heldFor }: FactAnnotations): string =>
+  heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
 /** What needs no plainer words. */
 export const says = (...pieces: readonly Piece[]): Telling => ({ meaning: [], parts: partsOf(pieces) })

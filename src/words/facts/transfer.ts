@@ -14,7 +14,7 @@ export const TRANSFER: Tellers<TransferFact['kind']> = {
       [`${nameOf(server)} hands leadership over to ${nameOf(to)}.`, 'Commands have to wait.'],
       strong(`started to hand leadership over to ${nameOf(to)}`),
       ', and takes no commands until then',
-      behind ? `; ${nameOf(to)} gets the rest of the log first` : '',
+      behind ? `; ${nameOf(to)} must acknowledge the rest of the log first` : '',
     ),
   TransferRefused: (fact) =>
     means(
@@ -24,22 +24,22 @@ export const TRANSFER: Tellers<TransferFact['kind']> = {
     ),
   TimeoutNowSent: ({ server, to }) =>
     means(
-      [`${nameOf(server)} tells ${nameOf(to)} to start an election.`, `${of(to)} log is complete.`],
+      [`${nameOf(server)} tells ${nameOf(to)} to start an election.`, `${nameOf(to)} acknowledged the whole log.`],
       strong(`told ${nameOf(to)} to start an election`),
-      ': its log is complete',
+      `: ${nameOf(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
     means(
-      [`${nameOf(server)} does not wait for a timeout.`, 'The leader wants it to lead.'],
+      [`${nameOf(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
       strong('did not wait for its election timer'),
       `: leader ${nameOf(leader)} told it to start an election`,
     ),
   TimeoutNowIgnored: ({ leader, why }) => says(`ignored ${of(leader)} TimeoutNow: ${WHY_IGNORED[why]}`),
   TransferAbandoned: ({ server, to }) =>
     means(
-      [`${nameOf(server)} stays leader.`, `${nameOf(to)} did not take over in time.`],
-      strong('stays leader'),
-      `, and takes commands again: ${nameOf(to)} did not take over within an election timeout`,
+      [`${nameOf(server)} stays leader.`, `It did not see ${nameOf(to)} take over in time.`],
+      strong('abandoned the transfer'),
+      `, and takes commands again: it did not see ${nameOf(to)} take over within an election timeout`,
     ),
 }
 

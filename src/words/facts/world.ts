@@ -18,6 +18,7 @@ type Of<Kind extends ServersAndLinks['kind']> = Extract<Fact, { kind: Kind }>
 /** What was done to the servers and the links from outside the protocol. */
 const DONE: Tellers<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: tellCrash,
+  MessagesReleased: ({ count }) => says(strong(`sent ${many(count, 'message')}`), ' that had been waiting for its disk'),
   ServerRestarted: ({ server, lastIndex }) =>
     means(
       [
@@ -55,7 +56,7 @@ const DONE: Tellers<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   Isolated: ({ server }) =>
     means(
       [`${nameOf(server)} is cut off.`, 'It cannot reach the other servers.'],
-      strong('is cut off'),
+      strong('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
@@ -113,17 +114,17 @@ const CHANGED: Tellers<SettingsFact['kind']> = {
 
 export const WORLD = { ...DONE, ...CHANGED }
 
-function tellCrash({ server, lastIndex, unwritten }: Of<'ServerCrashed'>): Telling {
+function tellCrash({ server, lastIndex, unwritten, diskIncomplete }: Of<'ServerCrashed'>): Telling {
   const kept = `: currentTerm, votedFor and ${logText(lastIndex)} stay on disk`
   const plain = `${nameOf(server)} has crashed.`
-  if (unwritten === null) return means([plain], strong('crashed'))
+  if (unwritten === null || (unwritten === 0 && diskIncomplete)) return means([plain], strong('crashed'))
   if (unwritten === 0) return means([plain, 'Its log, term and vote stay on disk.'], strong('crashed'), kept)
   const lost = `${unwritten === 1 ? 'one entry' : `${inWords(unwritten)} entries`} ${unwritten === 1 ? 'was' : 'were'} not on disk yet`
   return {
     ...means(
       [plain, `${capital(lost)} and ${unwritten === 1 ? 'is' : 'are'} lost.`],
       strong('crashed'),
-      `${kept}; ${lost}`,
+      `: ${lost}`,
     ),
     rule: 'D 10.2.1',
   }
