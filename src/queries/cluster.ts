@@ -69,7 +69,7 @@ export const currentLeader = <T extends ServerStatus>(servers: readonly T[]): T 
   runningLeaders(servers)[0] ?? null
 
 /** Positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equal (§5.4.1). */
-const compareLogs = (a: ServerLog, b: ServerLog): number =>
+export const compareLogs = (a: ServerLog, b: ServerLog): number =>
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**

@@ -53,7 +53,9 @@ function heldRecipients(fact: RaftFact, { writing, server }: Host, { settings }:
 function correctBelief(fact: RaftFact, { server, losses }: Host, world: World): FactAnnotations | null {
   switch (fact.kind) {
     case 'VoteGranted':
-      return losses > 0 || world.settings.forgetVote || world.settings.forgetTerm ? { mayHaveVoted: true } : null
+      return losses > 0 || world.settings.forgetVote || world.settings.forgetTerm
+        ? { mayHaveVoted: true }
+        : null
     case 'AppendRefused':
       return staleMatchIndex(world.hostOf(fact.leader)?.server, server)
     case 'AppendReplyIgnored':
@@ -78,14 +80,20 @@ function correctBelief(fact: RaftFact, { server, losses }: Host, world: World): 
 
 /** matchIndex never decreases within a term (Figure 2), so a leader does not resend entries that a follower has lost. */
 function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {
-  if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm) return null
+  if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm)
+    return null
   const peer = peerOf(leader, follower.id)
   // A snapshot replaces the follower's log whatever matchIndex says.
   if (peer === undefined || peer.mode === 'snapshot') return null
   return lacksEntry(follower, leader, peer.matchIndex) ? { staleMatchIndex: peer.matchIndex } : null
 }
 
-function lostCopies(leader: Server, counted: readonly ServerId[], index: LogIndex, world: World): FactAnnotations | null {
+function lostCopies(
+  leader: Server,
+  counted: readonly ServerId[],
+  index: LogIndex,
+  world: World,
+): FactAnnotations | null {
   const lostBy = counted.filter((id) => lacksEntry((world.hostOf(id) as Host).server, leader, index))
   return lostBy.length === 0 ? null : { lostBy }
 }

@@ -158,7 +158,13 @@ function crashServer(world: World, host: Host, diskFails = false): void {
   setWake(host, world.now)
   const kept = lastIndex(host.disk.log)
   const unwritten = Math.max(0, had - kept)
-  world.fact({ kind: 'ServerCrashed', server: host.id, lastIndex: kept, unwritten, ...(diskIncomplete && { diskIncomplete }) })
+  world.fact({
+    kind: 'ServerCrashed',
+    server: host.id,
+    lastIndex: kept,
+    unwritten,
+    ...(diskIncomplete && { diskIncomplete }),
+  })
   for (const flight of waiting) world.lose(flight, 'ServerCrashed')
 }
 

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand'
+import { shallow } from 'zustand/shallow'
 import type { FactRecord } from '../../simulation/columns.ts'
 import { createState } from '../../store/create-state.ts'
 import { pacedOf } from '../../store/run/paced.ts'
@@ -6,19 +7,33 @@ import { perRun } from '../../store/run/run.ts'
 import { interrupts } from '../../words/weightiest.ts'
 import { useRun } from '../run-context.ts'
 import { captionAt } from './caption-at.ts'
+import { type CaptionText, describeCaption } from './describe-caption.ts'
 
 /** How long a sentence stands while time runs, in real ms, unless a leader is elected or a rule is broken. */
 const STANDS_MS = 700
 
+/** The fact on screen, and its words for the current frame. Both are `null` before the first notable event. */
+interface Caption {
+  readonly record: FactRecord | null
+  readonly text: CaptionText | null
+}
+
 /** What is told of the run in one sentence: it keeps up with the clock, and yet it can be read. */
-export const useCaption = (): FactRecord | null => useStore(captionOf(useRun()), ({ record }) => record)
+export const useCaption = (): Caption => useStore(captionOf(useRun()))
 
 export const captionOf = perRun((run) => {
   const { brisk } = pacedOf(run)
-  const caption = createState<{ record: FactRecord | null }>({ record: null })
+  const caption = createState<Caption>({ record: null, text: null })
   /** What was looked at last, and when the sentence was told. */
   let [epoch, events, toldAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
+
+  const show = (record: FactRecord | null): void => {
+    const { frame } = brisk.getState()
+    const text = record && frame && describeCaption(record, frame)
+    const shown = caption.getState()
+    if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
+  }
 
   const follow = (): void => {
     clearTimeout(timer)
@@ -28,14 +43,14 @@ export const captionOf = perRun((run) => {
     epoch = frame?.epoch ?? -1
     events = frame?.events ?? 0
     const before = caption.getState().record
-    if (record === before) return
+    if (record === before) return show(before)
     const left = toldAt + STANDS_MS - performance.now()
     if (goesOn && left > 0 && before !== null && record !== null && !interrupts(record.fact, before.fact)) {
       timer = setTimeout(follow, Math.ceil(left))
-      return
+      return show(before)
     }
     toldAt = performance.now()
-    caption.setState({ record })
+    show(record)
   }
   follow()
   brisk.subscribe(follow)

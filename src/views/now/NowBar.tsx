@@ -6,11 +6,9 @@ import { dismissWelcome, progress } from '../../store/lesson/progress.ts'
 import { usePage } from '../../store/page/page.ts'
 import { goToEvents } from '../../store/playback/navigate.ts'
 import { standstill } from '../../words/standstill.ts'
-import { tell } from '../../words/tell.ts'
 import { useCaption } from '../caption/use-caption.ts'
 import { Button } from '../kit/Button.tsx'
 import { Section } from '../kit/Section.tsx'
-import { Telling } from '../kit/Telling.tsx'
 import { useBrisk, useRun, useRunState } from '../run-context.ts'
 import { ChallengeBar } from './ChallengeBar.tsx'
 import { useWayBack } from './use-way-back.ts'
@@ -39,12 +37,12 @@ export function NowBar() {
 /** The current sentence. */
 export function Now() {
   const run = useRun()
-  const record = useCaption()
+  const { record, text } = useCaption()
   const presenting = usePage((state) => state.presenting)
   const playing = useRunState((state) => state.playing)
   const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
-  if (record === null) {
+  if (record === null || text === null) {
     return (
       <div className="now-words">
         <p>
@@ -54,33 +52,22 @@ export function Now() {
       </div>
     )
   }
-  const sentence = tell(record.fact)
-  const [what, why] = sentence.meaning
+  const { headline, detail, event, rule } = text
   return (
     <>
       <div className="now-words">
         <p>
-          {what === undefined ? (
-            <>
-              {sentence.who} <Telling sentence={sentence} />
-            </>
-          ) : (
-            <>
-              <b>{what}</b> {halted ?? why}
-            </>
+          <b>{headline}</b> <span>{halted ?? detail}</span>
+        </p>
+        <p className="now-terms">
+          <span>{event}</span>
+          {rule !== null && (
+            <span>
+              {' · '}
+              <Section rule={rule} />
+            </span>
           )}
         </p>
-        {what !== undefined && (
-          <p className="now-terms">
-            {sentence.who} {sentence.parts.map(({ text }) => text).join('')}
-            {sentence.rule !== null && (
-              <>
-                {' · '}
-                <Section rule={sentence.rule} />
-              </>
-            )}
-          </p>
-        )}
       </div>
       {/* Before an audience nothing comes and goes beside a sentence that is being read. */}
       {record.cause >= 0 && !(presenting && playing) && (

@@ -20,7 +20,9 @@ export const COMMIT: Tellers<CommitFact['kind']> = {
       )
     return means(
       [
-        storedBy === 'Minority' || lostBy !== undefined ? `Entry ${index} is not committed yet.` : `A majority has entry ${index}.`,
+        storedBy === 'Minority' || lostBy !== undefined
+          ? `Entry ${index} is not committed yet.`
+          : `A majority has entry ${index}.`,
         'It is of an old term, so it must wait.',
       ],
       strong(`cannot commit entry ${index} yet`),

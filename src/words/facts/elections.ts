@@ -28,7 +28,9 @@ export const ELECTIONS: Tellers<ElectionFact['kind']> = {
       `: it leads term ${term}`,
     ),
   VoteRetried: ({ to, rule, heldFor }) =>
- heldFor !== undefined ? says(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`) :    says(`asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`),
+    heldFor !== undefined
+      ? says(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`)
+      : says(`asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`),
   VoteGranted: tellGrant,
   VoteRefused: (fact) => {
     const [plain, why] = whyRefused(fact.why, fact)
@@ -36,7 +38,7 @@ export const ELECTIONS: Tellers<ElectionFact['kind']> = {
       [`${nameOf(fact.server)} does not vote for ${nameOf(fact.candidate)}.`, plain],
       strong(`refused ${of(fact.candidate)} vote request`),
       `: ${why}`,
- heldReply(fact),
+      heldReply(fact),
     )
   },
   VoteCounted: (fact) => says(`got ${of(fact.voter)} vote: ${tallied(fact)}`),
@@ -106,7 +108,7 @@ function whyCandidate({ why, term, again, waited }: Of<'BecameCandidate'>): Reas
 }
 
 function tellGrant(fact: Of<'VoteGranted'>): Telling {
- const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
+  const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
   if (again) return says(`repeated its vote for ${nameOf(candidate)} in term ${term}`, heldReply(fact))
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
@@ -118,7 +120,7 @@ function tellGrant(fact: Of<'VoteGranted'>): Telling {
     ],
     strong(`voted for ${nameOf(candidate)} in term ${term}`),
     why.length === 0 ? '' : `: ${why.join(', and ')}`,
- heldReply(fact),
+    heldReply(fact),
   )
 }
 
@@ -136,7 +138,10 @@ export function whyRefused(
     case 'HearsLeader': {
       if (why.leader === server) return ['It is the leader itself.', 'it is the leader itself']
       // With leases, a server that has just started has to assume it (Thesis §6.4.1).
- const heard = why.leader === null ? 'may have just heard from a leader' : `has just heard from leader ${nameOf(why.leader)}`
+      const heard =
+        why.leader === null
+          ? 'may have just heard from a leader'
+          : `has just heard from leader ${nameOf(why.leader)}`
       return [`It ${heard}.`, `it ${heard}`]
     }
     case 'AlreadyVoted': {

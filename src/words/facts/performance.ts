@@ -7,8 +7,7 @@ import { says, type Tellers } from './telling.ts'
 /** D 10.2: what makes replication fast, and what waits for a disk. */
 export const PERFORMANCE: Tellers<PerformanceFact['kind']> = {
   BatchStarted: () => says(strong('waits for more commands'), ', to send them together'),
-  BatchSent: ({ first, last }) =>
-    says(strong('finished collecting a batch'), `: ${entries(first, last)}`),
+  BatchSent: ({ first, last }) => says(strong('finished collecting a batch'), `: ${entries(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
     says(
       `paused sending to ${nameOf(to)}: ${inFlight} ${inFlight === 1 ? 'message is' : 'messages are'} unanswered`,

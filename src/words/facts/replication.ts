@@ -44,7 +44,9 @@ export const REPLICATION: Tellers<ReplicationFact['kind']> = {
     says(`already had ${of(leader)} ${entries(first, last)}`, erasedRest ? '' : ', so nothing changed'),
   MatchAdvanced: ({ follower, from, to, lostBy }) =>
     says(
-      lostBy === undefined ? `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex ` : `got ${of(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
+      lostBy === undefined
+        ? `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex `
+        : `got ${of(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
       strong(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
@@ -56,12 +58,13 @@ export const REPLICATION: Tellers<ReplicationFact['kind']> = {
     ),
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
     if (staleMatchIndex !== undefined)
-      return says(`ignored ${of(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`)
+      return says(
+        `ignored ${of(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`,
+      )
     return why === 'NothingNew'
       ? says(`heard from ${nameOf(follower)}: nothing new`)
-      : says(
-          `ignored ${of(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${whyIgnored(why, server)}`,
-        )},
+      : says(`ignored ${of(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${whyIgnored(why, server)}`)
+  },
 }
 
 function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): Telling {
@@ -79,7 +82,10 @@ function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): Tell
 
 function tellSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): Telling {
   if (heldFor !== undefined)
-    return says(strong('queued'), ` ${entries(first, last)} for ${nameOf(to)}: the message is waiting for its disk`)
+    return says(
+      strong('queued'),
+      ` ${entries(first, last)} for ${nameOf(to)}: the message is waiting for its disk`,
+    )
   const what = ` ${entries(first, last)} to ${nameOf(to)}`
   switch (why) {
     case 'NewCommand':
@@ -98,7 +104,7 @@ function tellSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): Telling
 }
 
 function tellRefusal(fact: Of<'AppendRefused'>): Telling {
- const { server, leader, why, staleMatchIndex } = fact
+  const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [nameOf(server), nameOf(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return means(
@@ -113,21 +119,21 @@ function tellRefusal(fact: Of<'AppendRefused'>): Telling {
         [`${mine} refuses ${of(leader)} message.`, `${of(leader)} term is over.`],
         strong(`refused ${of(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
-heldReply(fact),
+        heldReply(fact),
       )
     case 'LogTooShort':
       return means(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
         strong('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
-heldReply(fact),
+        heldReply(fact),
       )
     case 'TermDiffers':
       return means(
         [`${of(server)} log differs from ${of(leader)}.`, `${theirs} has to look further back.`],
         strong('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
-heldReply(fact),
+        heldReply(fact),
       )
     default:
       return unreachable(why)
@@ -135,7 +141,7 @@ heldReply(fact),
 }
 
 function whyThere({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBackedUp'>): string {
- if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
+  if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
   switch (why) {
     case 'PastTerm':
       return `past all of ${of(follower)} entries of term ${conflictTerm}`

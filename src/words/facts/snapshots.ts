@@ -18,7 +18,8 @@ export const SNAPSHOTS: Tellers<SnapshotFact['kind']> = {
   SnapshotSent: tellSent,
   ChunkReceived: ({ leader, received, total }) =>
     says(`has ${received} of the ${total} bytes of ${of(leader)} snapshot`),
-  SnapshotRefused: (fact) => says(strong(`refused ${of(fact.leader)} snapshot`), `: ${whyRefused(fact.why)}`, heldReply(fact)),
+  SnapshotRefused: (fact) =>
+    says(strong(`refused ${of(fact.leader)} snapshot`), `: ${whyRefused(fact.why)}`, heldReply(fact)),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
     means(
       [`${nameOf(server)} ignores an old snapshot.`, 'It already has everything in it.'],
@@ -49,10 +50,7 @@ function tellSent({ server, to, lastIncludedIndex, offset, bytes, total, why }: 
     case 'TooFarBehind': {
       const lacks = `no longer has the entry at ${of(to)} nextIndex`
       return means(
-        [
-          `${nameOf(server)} sends ${nameOf(to)} its snapshot.`,
-          'Its log no longer goes back far enough.',
-        ],
+        [`${nameOf(server)} sends ${nameOf(to)} its snapshot.`, 'Its log no longer goes back far enough.'],
         sent,
         `${part}: it ${lacks}`,
       )

@@ -24,7 +24,10 @@ export const TRANSFER: Tellers<TransferFact['kind']> = {
     ),
   TimeoutNowSent: ({ server, to }) =>
     means(
-      [`${nameOf(server)} tells ${nameOf(to)} to start an election.`, `${nameOf(to)} acknowledged the whole log.`],
+      [
+        `${nameOf(server)} tells ${nameOf(to)} to start an election.`,
+        `${nameOf(to)} acknowledged the whole log.`,
+      ],
       strong(`told ${nameOf(to)} to start an election`),
       `: ${nameOf(to)} has acknowledged the whole log`,
     ),

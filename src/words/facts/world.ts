@@ -18,7 +18,8 @@ type Of<Kind extends ServersAndLinks['kind']> = Extract<Fact, { kind: Kind }>
 /** What was done to the servers and the links from outside the protocol. */
 const DONE: Tellers<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: tellCrash,
-  MessagesReleased: ({ count }) => says(strong(`sent ${many(count, 'message')}`), ' that had been waiting for its disk'),
+  MessagesReleased: ({ count }) =>
+    says(strong(`sent ${many(count, 'message')}`), ' that had been waiting for its disk'),
   ServerRestarted: ({ server, lastIndex }) =>
     means(
       [

@@ -13,7 +13,7 @@ export const replication = {
   HeartbeatsSent: [
     { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [] },
     { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [2] },
-{ ...s3, rule: '§5.2', to: [1, 2, 4], behind: [2], heldFor: [2] },
+    { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [2], heldFor: [2] },
   ],
   EntriesSent: [
     { ...toS5, why: 'NewCommand' },
@@ -21,7 +21,7 @@ export const replication = {
     { ...toS5, why: 'AfterRefusal' },
     { ...toS5, why: 'AfterSnapshot' },
     { ...toS5, why: 'Unanswered' },
-{ ...toS5, why: 'NewCommand', heldFor: [5] },
+    { ...toS5, why: 'NewCommand', heldFor: [5] },
   ],
   EntryAdded: [
     { server: 1, rule: '§5.3', index: 4, term: 2, text: 'x=3' },
@@ -31,8 +31,8 @@ export const replication = {
     { ...fromS3, rule: '§5.1', why: { kind: 'StaleTerm', mine: 4, theirs: 2 } },
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 } },
     { ...fromS3, why: { kind: 'TermDiffers', index: 6, mine: 2, theirs: 3 } },
-{ ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 }, heldFor: [3] },
-{ ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 0 }, staleMatchIndex: 6 },
+    { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 }, heldFor: [3] },
+    { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 0 }, staleMatchIndex: 6 },
   ],
   HeartbeatAccepted: [{ ...fromS3, upTo: 6 }],
   EntriesErased: [
@@ -41,20 +41,23 @@ export const replication = {
   ],
   EntriesAppended: [fromS3],
   EntriesKnown: [fromS3, { ...fromS3, erasedRest: true }],
-  MatchAdvanced: [{ ...s3, follower: 5, from: 4, to: 7 }, { ...s3, follower: 5, from: 4, to: 7, lostBy: [5] }],
+  MatchAdvanced: [
+    { ...s3, follower: 5, from: 4, to: 7 },
+    { ...s3, follower: 5, from: 4, to: 7, lostBy: [5] },
+  ],
   NextBackedUp: [
     { ...nextIndex, why: 'PastTerm' },
     { ...nextIndex, why: 'ToOwnTerm' },
     { ...nextIndex, why: 'LogEnds', conflictTerm: null },
     { ...nextIndex, why: 'OneByOne', to: 6 },
-{ ...nextIndex, why: 'LogEnds', staleMatchIndex: 4 },
+    { ...nextIndex, why: 'LogEnds', staleMatchIndex: 4 },
   ],
   AppendReplyIgnored: [
     { ...reply, success: true, why: 'OldTerm' },
     { ...reply, why: 'LaterTerm' },
     { ...reply, why: 'NotLeader' },
     { ...reply, why: 'KnownToMatch' },
-{ ...reply, why: 'KnownToMatch', staleMatchIndex: 6 },
+    { ...reply, why: 'KnownToMatch', staleMatchIndex: 6 },
     { ...reply, why: 'AlreadyBackedUp' },
     { ...reply, why: 'SnapshotUnderWay' },
     { ...reply, success: true, why: 'NothingNew' },
@@ -66,9 +69,15 @@ export const replication = {
     { ...commit, first: 5, earlier: 2 },
     { ...commit, first: 6, earlier: 2 },
     { ...commit, storedOn: [1, 3], onMinority: true },
-{ ...commit, lostBy: [2] },
+    { ...commit, lostBy: [2] },
   ],
-  CommitHeld: [held, { ...held, storedBy: 'Majorities' }, { ...held, storedBy: 'Minority' }, { ...held, alreadyCommitted: true }, { ...held, lostBy: [2] }],
+  CommitHeld: [
+    held,
+    { ...held, storedBy: 'Majorities' },
+    { ...held, storedBy: 'Minority' },
+    { ...held, alreadyCommitted: true },
+    { ...held, lostBy: [2] },
+  ],
   CommitLearned: [fromS3],
   Applied: [fromS3],
 } satisfies Partial<Samples>

@@ -22,7 +22,7 @@ export const world = {
 
   MessagesReleased: [{ server: 4, count: 2 }],
   ServerCrashed: [
-{ server: 4, lastIndex: 5, unwritten: 0, diskIncomplete: true },
+    { server: 4, lastIndex: 5, unwritten: 0, diskIncomplete: true },
     { server: 4, lastIndex: 5, unwritten: 0 },
     { server: 4, lastIndex: 5, unwritten: null },
     { server: 4, lastIndex: 1, unwritten: 1 },

@@ -1,0 +1,14 @@
+import { server } from './screen.ts'
+import { expect, test } from './visit.ts'
+
+test('a caption describes the moment on screen, not the moment of its event', async ({ page }) => {
+  await page.goto('/#/learn/when-is-a-command-safe/4')
+  await expect(server(page, 1, 'leader')).toBeVisible()
+  await page.getByRole('button', { name: 'Try it yourself' }).click()
+  const now = page.getByRole('region', { name: 'Now' })
+  await expect(now).toContainText('C1 knows that put x 5 is done.')
+  await now.getByRole('button', { name: 'Why?' }).click()
+  await expect(now).toContainText('Entry 1 is committed.')
+  await now.getByRole('button', { name: 'Why?' }).click()
+  await expect(now).toContainText('A majority has stored it now.')
+})

@@ -1,0 +1,2 @@
+// Registers the caption property test, which checks 100,000 moments here.
+import './caption-properties.test.ts'
