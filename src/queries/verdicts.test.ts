@@ -1,5 +1,6 @@
 // Checks what the status line, the chips and Ask say at random moments of random runs. The oracle uses nothing from the
 // queries: it records every commit as it happens, counts by brute force, and plays futures of its own.
+import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../base/ids.ts'
 import type { Configuration } from '../raft/configuration.ts'
@@ -350,7 +351,9 @@ class Run {
     } of this.world.hosts) {
       for (let index = Math.max(log.base, this.commitIndexes[id] ?? 0) + 1; index <= commitIndex; index++) {
         const entry = log.buffer[index - 1 - log.base] as Entry
-        if (!this.isCommitted(entry)) this.commits.set(index, [...(this.commits.get(index) ?? []), entry])
+        const known = this.commits.get(index) ?? []
+        // A server with a wiped disk can reuse an index and a term for another command.
+        if (!known.some((one) => isDeepStrictEqual(one, entry))) this.commits.set(index, [...known, entry])
       }
       this.commitIndexes[id] = commitIndex
     }

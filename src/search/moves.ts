@@ -1,5 +1,6 @@
 import { unreachable } from '../base/assert.ts'
 import { type Micros, MOST_SERVERS, millis, type ServerId, serverId } from '../base/ids.ts'
+import { hostLeads } from '../queries/world.ts'
 import { MANUAL_CLIENT } from '../simulation/clients.ts'
 import type { Flight } from '../simulation/flight.ts'
 import type { Host } from '../simulation/host.ts'
@@ -87,7 +88,7 @@ const onOne = (kind: OneServerKind, server: ServerId | null): readonly Intervent
 const anyHost = (): boolean => true
 const runs = ({ up, paused }: Host): boolean => up && !paused
 const canStand = (host: Host): boolean => runs(host) && host.server.role !== 'leader'
-const leads = (host: Host): boolean => runs(host) && host.server.role === 'leader'
+
 const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
@@ -103,7 +104,7 @@ function pick({ hosts }: World, draws: Draws, fits: (host: Host) => boolean): Se
 
 /** Mostly a leader, who has most to lose. There can be several, of whom all but one do not know yet. */
 function leaderOrOther(world: World, draws: Draws): ServerId | null {
-  const leader = draws.chance(60) ? pick(world, draws, leads) : null
+  const leader = draws.chance(60) ? pick(world, draws, hostLeads) : null
   return leader ?? pick(world, draws, runs)
 }
 
@@ -150,7 +151,7 @@ function onClients(kind: ClientsKind, world: World, draws: Draws): readonly Inte
   switch (kind) {
     case 'Command':
     case 'Get': {
-      const server = pick(world, draws, leads)
+      const server = pick(world, draws, hostLeads)
       if (server === null) return NOTHING
       const key = draws.of(KEYS)
       // Each value is written once, so that what is read tells where it comes from.
@@ -164,7 +165,7 @@ function onClients(kind: ClientsKind, world: World, draws: Draws): readonly Inte
       return operation === undefined ? NOTHING : [{ kind, client: MANUAL_CLIENT, serial: operation.serial }]
     }
     case 'Transfer': {
-      const server = pick(world, draws, leads)
+      const server = pick(world, draws, hostLeads)
       const to = pick(world, draws, ({ id }) => id !== server)
       return server === null || to === null ? NOTHING : [{ kind, server, to }]
     }

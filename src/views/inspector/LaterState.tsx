@@ -89,7 +89,7 @@ export function MembersState({ frame, server }: { frame: Frame; server: ServerFr
       <h3>
         Members{' '}
         <small>
-          {index === 0 ? source : `set by entry ${index}, ${committed ? 'committed' : 'not committed yet'}`}
+          {index === 0 ? source : `set by entry ${index}, ${committed ? 'committed' : 'not committed here'}`}
           {next !== null && '; decisions need majorities of both C-old and C-new'}
         </small>
       </h3>
