@@ -4,7 +4,7 @@ import { join } from 'node:path'
 /** The sessionStorage key under which the page's errors collect, one per line. WebKit's driver has no console log. */
 export const ERRORS_KEY = 'test.errors'
 
-/** APIs that Safari 16.4 lacks on an iPhone, according to MDN. */
+/** APIs that Safari 16.4 lacks on an iPhone. */
 const NEWER_APIS = {
   window: ['requestIdleCallback', 'cancelIdleCallback', 'scheduler', 'navigation', 'Iterator'],
   URL: ['canParse', 'parse'],

@@ -48,16 +48,17 @@ function Word({ about, children }: { about: Explained; children: string }) {
       const isInside = target instanceof Node && [button, card].some((it) => it.current?.contains(target))
       if (!isInside) setOpen(false)
     }
-    const closeOnEscape = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return
-      event.stopPropagation()
+    const closeOnKey = (event: KeyboardEvent) => {
+      // Space and Enter toggle the card through its button. Any other key may open something beneath it.
+      if (event.key === ' ' || event.key === 'Enter') return
+      if (event.key === 'Escape') event.stopPropagation()
       setOpen(false)
     }
     const listeners = new AbortController()
     const options = { capture: true, signal: listeners.signal }
     addEventListener('pointerdown', closeIfOutside, options)
     addEventListener('click', closeIfOutside, options)
-    addEventListener('keydown', closeOnEscape, options)
+    addEventListener('keydown', closeOnKey, options)
     return () => listeners.abort()
   }, [isOpen])
   return (
