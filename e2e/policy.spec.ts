@@ -52,7 +52,12 @@ test.describe('where the web server forbids all code and styles within the page'
       await drawn(page)
       await expect(leader(page)).toHaveCount(1)
       await expect(page.locator('.app')).toHaveCSS('display', 'grid')
-      expect(await page.evaluate('refusals')).toEqual(['style-src-elem', 'script-src-elem'])
+      // The styles, the old-browser check and the first picture's script.
+      expect(await page.evaluate('refusals')).toEqual([
+        'style-src-elem',
+        'script-src-elem',
+        'script-src-elem',
+      ])
     } finally {
       site.close()
     }
