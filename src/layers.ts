@@ -43,7 +43,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     packages: ['fast-check'],
   },
   queries: { deterministic: true, values: ['base', 'raft'], types: ['simulation'] },
-  compare: { deterministic: true, values: ['base', 'queries', 'simulation'], types: ['raft'] },
+  compare: { deterministic: true, values: ['base', 'queries', 'raft', 'simulation'], types: [] },
   scenario: {
     deterministic: true,
     values: ['base'],
@@ -91,6 +91,8 @@ const LAYERS: Readonly<Record<string, Layer>> = {
       'compare/leadership.ts',
       'compare/change.ts',
       'compare/lanes.ts',
+      'compare/course.ts',
+      'compare/lag.ts',
     ],
     packages: ['zustand', 'immer', 'idb'],
   },

@@ -1,4 +1,5 @@
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '../base/ids.ts'
+import { hostLeads } from '../queries/world.ts'
 import { entryAt, type Log } from '../raft/log.ts'
 import type { World } from '../simulation/world.ts'
 
@@ -24,11 +25,11 @@ export class Milestones {
 
   /** Call at the start and after every event, with the servers that may have changed. */
   observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
-    for (const { server, up, paused } of hosts) {
-      const { id, log, role, currentTerm, commitIndex } = server
+    for (const host of hosts) {
+      const { id, log, currentTerm, commitIndex } = host.server
       if (!servers.has(id)) continue
       this.record(`term ${id}`, now, String(currentTerm))
-      this.record(`leads ${id}`, now, up && !paused && role === 'leader' ? String(currentTerm) : 'no')
+      this.record(`leads ${id}`, now, hostLeads(host) ? String(currentTerm) : 'no')
       this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
       if (commitIndex === committed && committed <= log.length)
         this.recordEntries('committed', now, log, committed)
