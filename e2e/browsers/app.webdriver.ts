@@ -131,11 +131,17 @@ test('opens a link after an edit and a visit to another site', async () => {
   await expect.poll(pageText).not.toContain('not responding')
 })
 
-test.for(COURSE)('simulates the lesson $id to its last step', async ({ id, scenes }) => {
-  await open(`${site}#/learn/${id}/${scenes.flatMap(({ scenario }) => scenario.stops).length}`)
-  // Neither is shown until the worker has reached the step.
-  await expectShown(SERVERS)
-  await expect.poll(() => find('[aria-label="This stop"]').getText()).toMatch(/\w/)
+test.for(COURSE)('simulates every step of the lesson $id', async ({ id, scenes }) => {
+  const steps = scenes.flatMap(({ scenario }) => scenario.stops).length
+  await open(`${site}#/learn/${id}/${steps}`)
+  // A worker can die after its first answer, so one step is not enough. Going backward skips the questions.
+  for (let step = steps; step >= 1; step--) {
+    await expect.poll(() => driver.getCurrentUrl()).toMatch(new RegExp(`/${step === 1 ? id : step}$`))
+    await expectShown(SERVERS)
+    await expect.poll(() => find('[aria-label="This stop"]').getText()).toMatch(/\w/)
+    expect(await read('.failure')).toEqual([])
+    if (step > 1) await press(Key.ARROW_LEFT)
+  }
 })
 
 test('presents a lesson, and Escape closes the QR code before it leaves present mode', async () => {
