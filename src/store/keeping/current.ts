@@ -10,7 +10,7 @@ import { viewNow } from './moment.ts'
 import { titleOf } from './names.ts'
 import { IN_PROGRESS } from './opens-fresh.ts'
 import type { Contents, Saved } from './repository.ts'
-import { createSaveWatcher } from './save-warning.ts'
+import { createSaveWatcher, watchDeletion } from './save-warning.ts'
 import { compactFile, journalOf, shelf, type Work } from './shelf.ts'
 import { lasting } from './storage.ts'
 import { forget, newPlace, remember, takePlace, type Visited } from './tab.ts'
@@ -143,9 +143,10 @@ export async function openEarlier(run: Run, id: string): Promise<boolean> {
   return work !== null && openKept(run, work)
 }
 
-export async function forgetWork(id: string): Promise<void> {
+/** Deletes saved work. Resolves to false, after a warning, if storage rejects the deletion. */
+export function forgetWork(id: string): Promise<boolean> {
   forget(id)
-  await shelf.remove(id)
+  return watchDeletion(shelf.remove(id))
 }
 
 /** Undoes `forgetWork`. */

@@ -122,15 +122,28 @@ export class Repository<T extends StoredRecord> {
     return this.lookUp(read, () => true)
   }
 
-  /** Deletes a record. `restore` undoes this for as long as the page is open. */
-  async remove(id: string): Promise<void> {
+  /**
+   * Deletes a record. `restore` undoes this for as long as the page is open. Resolves to false, and keeps the record
+   * with its uncommitted edits, if the database rejects the deletion.
+   */
+  async remove(id: string): Promise<boolean> {
     const pending = this.pending().filter(({ record }) => record.id === id)
     for (const { key } of pending) this.log.remove(key)
-    const stored = this.database
-      .transact('readwrite', async (store) => (await Promise.all([store.get(id), store.delete(id)]))[0])
-      .catch(() => undefined)
-    this.removed.set(id, { pending, stored })
-    await stored
+    const deleting = this.database.transact('readwrite', async (store) => {
+      const stored: unknown = await store.get(id)
+      await store.delete(id)
+      return stored
+    })
+    this.removed.set(id, { pending, stored: deleting.catch(() => undefined) })
+    try {
+      await deleting
+      return true
+    } catch {
+      // Where the database is forbidden or full, the write-ahead log may have held the only copy.
+      if (pending.length > 0 && (await this.find(id)) === null) return true
+      await this.restore(id)
+      return false
+    }
   }
 
   /** Restores what `remove` actually deleted, which may be newer than what this tab had read. */

@@ -34,3 +34,13 @@ export function createSaveWatcher(
     return saved
   }
 }
+
+/** Passes on the result of `Repository.remove`, and warns if the deletion fails or hangs. */
+export async function watchDeletion(deleting: Promise<boolean>): Promise<boolean> {
+  await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
+    say('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),
+  )
+  const isDeleted = await deleting
+  if (!isDeleted) say('This browser could not delete your work, so it is still saved.', 'bad')
+  return isDeleted
+}

@@ -90,7 +90,7 @@ describe('what the browser does not take', () => {
     expect(await forbidden.save(work('a'), 'b')).toEqual({ id: 'a', problem })
     expect([forbidden.hasUnsaved, (await forbidden.find('a'))?.name]).toEqual([true, 'a'])
     expect((await forbidden.all()).works).toHaveLength(1)
-    await forbidden.remove('a')
+    expect(await forbidden.remove('a')).toBe(true)
     expect(forbidden.hasUnsaved).toBe(false)
   })
 

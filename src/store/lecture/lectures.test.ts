@@ -169,3 +169,15 @@ test('a damaged lecture is reported and never overwritten', async () => {
   await reload()
   expect([names(), lectures.getState().unreadable]).toEqual([['Mine'], [damaged]])
 })
+
+test('a failed deletion is reported, and the lecture returns to the list', async () => {
+  const id = addLecture(lecture)
+  await reload()
+  vi.spyOn(IDBObjectStore.prototype, 'delete').mockImplementationOnce(() => {
+    throw new DOMException('I/O error', 'UnknownError')
+  })
+  lectures.getState().all?.forEach(removeLecture)
+  expect(kept(id)).toBeUndefined()
+  await vi.waitFor(() => expect(idsIn(id)).toBe('a,b,c'))
+  expect(page.getState().notice?.text).toContain('could not delete')
+})

@@ -4,7 +4,7 @@ import { toLectureFile } from '../../scenario/lecture-file.ts'
 import { createState } from '../create-state.ts'
 import { newId } from '../keeping/chance.ts'
 import type { Contents, Unreadable } from '../keeping/repository.ts'
-import { createSaveWatcher } from '../keeping/save-warning.ts'
+import { createSaveWatcher, watchDeletion } from '../keeping/save-warning.ts'
 import { page, say } from '../page/page.ts'
 import { lectureAddress } from './address.ts'
 import { applyPatch, diffLectures } from './history.ts'
@@ -153,7 +153,9 @@ export function removeLecture({ id }: KeptLecture): void {
   if (one === undefined) return
   lectures.setState(({ all, deleted }) => ({ all: without(all, id), deleted: [...deleted, one] }))
   unconfirmed.delete(id)
-  void lectureShelf.remove(id)
+  void watchDeletion(lectureShelf.remove(id)).then((isDeleted) => {
+    if (!isDeleted) void restoreLecture(one)
+  })
 }
 
 /** Restores a deleted lecture, including any edits from other tabs that this one had not seen. */

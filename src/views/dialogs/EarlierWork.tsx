@@ -52,7 +52,9 @@ function EarlierRow({ work }: { work: Work }) {
     if (await openEarlier(run, work.id)) closeDialog()
   }
   const remove = () => {
-    void forgetWork(work.id)
+    void forgetWork(work.id).then((isDeleted) => {
+      if (!isDeleted) setGone(false)
+    })
     setGone(true)
   }
   const keep = () => {
