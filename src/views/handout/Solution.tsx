@@ -1,6 +1,6 @@
 import type { Question } from '../../scenario/stops.ts'
 import type { Candidacy } from '../../search/elections.ts'
-import { tellCandidacy } from '../../words/futures/candidacy.ts'
+import { tellCandidacy, winnersHeading } from '../../words/futures/candidacy.ts'
 import { serverName } from '../kit/format.ts'
 import { Marked } from '../lesson/Marked.tsx'
 import { Still } from './Still.tsx'
@@ -44,6 +44,7 @@ function rightIn(question: Question, candidacies: readonly Candidacy[]): string 
     case 'servers':
       return namesOf(question.right)
     case 'winners':
+      if (!candidacies.some(({ wins }) => wins)) return winnersHeading(candidacies)
       return namesOf(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
     case 'number':
       return `${question.right}`

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import type { Question } from '../../scenario/stops.ts'
 import { choose, rightServers } from '../../store/playback/questions.ts'
-import { tellCandidacy } from '../../words/futures/candidacy.ts'
+import { tellCandidacy, winnersHeading } from '../../words/futures/candidacy.ts'
 import { serverName } from '../kit/format.ts'
 import { useRun, useRunState } from '../run-context.ts'
 import { Marked } from './Marked.tsx'
@@ -120,10 +120,9 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
 function Candidacies() {
   const candidacies = useTour((tour) => tour.candidacies) ?? []
   const chosen = useTour((tour) => tour.chosen)
-  const winners = candidacies.filter(({ wins }) => wins).length
   return (
     <>
-      <h2>{countOf(winners)} can win</h2>
+      <h2>{winnersHeading(candidacies)}</h2>
       <p className="ask-how">
         <Marked text="Each server tried to become leader, in its own copy of this cluster." />
       </p>
@@ -147,8 +146,6 @@ function Candidacies() {
     </>
   )
 }
-
-const countOf = (n: number): string => ['None of them', 'One', 'Two', 'Three', 'Four', 'Five'][n] ?? String(n)
 
 function RightServers() {
   const right = useTour(rightServers) ?? []

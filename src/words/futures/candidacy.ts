@@ -50,3 +50,12 @@ const REFUSED: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> 
 }
 
 const listed = (ids: readonly ServerId[]): string => names([...ids].sort((a, b) => a - b))
+
+/** A heading that counts the winners: `Two can win`. It says that none can win only if that is proven. */
+export function winnersHeading(candidacies: readonly Pick<Candidacy, 'wins' | 'isRuledOut'>[]): string {
+  const winners = candidacies.filter(({ wins }) => wins).length
+  if (winners > 0) return `${['One', 'Two', 'Three', 'Four', 'Five'][winners - 1] ?? winners} can win`
+  return candidacies.every(({ isRuledOut }) => isRuledOut)
+    ? 'None of them can win'
+    : 'None of them won when they tried'
+}
