@@ -56,6 +56,18 @@ const cases: readonly (readonly [Ahead, string])[] = [
   ],
   [{ kind: 'Election', server: s2 }, 'S2 will time out, unless it hears from a leader.'],
   [{ kind: 'Heartbeat', server: s3, to: [s2, s5] }, 'S3 will send heartbeats to S2 and S5.'],
+  [
+    { kind: 'Heartbeat', server: s3, to: [s2], mayWaitForDisk: true },
+    'S3 will prepare heartbeats for S2, which may wait for its disk.',
+  ],
+  [
+    { kind: 'Retry', server: s3, peer: s5, mayWaitForDisk: true },
+    'S3 will prepare a retry for S5, which may wait for its disk.',
+  ],
+  [
+    { kind: 'Batch', server: s3, mayWaitForDisk: true },
+    'S3 will prepare a batch of commands, which may wait for its disk.',
+  ],
   [{ kind: 'Retry', server: s3, peer: s5 }, 'S3 will send again to S5: no answer yet.'],
   [wait('waiting'), 'C1 will stop waiting for S2.'],
   [wait('backing off'), 'C1 will try again: it was told to wait.'],

@@ -8,7 +8,7 @@ import { gistOf } from './messages.ts'
 import { names, of, type Part, type Piece, partsOf, type Sentence, strong } from './sentence.ts'
 
 /** Something that is due, as far as words need to know it. */
-export type Ahead =
+export type Ahead = { readonly mayWaitForDisk?: boolean } & (
   | { readonly kind: 'Arrival'; readonly flight: Flight }
   | { readonly kind: 'Loss'; readonly flight: Flight }
   | { readonly kind: 'Election'; readonly server: ServerId }
@@ -20,6 +20,7 @@ export type Ahead =
   | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: Operation }
   | { readonly kind: 'ClientCommand'; readonly client: ClientId }
   | { readonly kind: 'Act'; readonly act: Intervention }
+)
 
 /** What is due, as a sentence about who will do it: `S2 will time out …` */
 export function foretell(ahead: Ahead): Sentence {
@@ -33,8 +34,20 @@ export function foretell(ahead: Ahead): Sentence {
     case 'Election':
       return due(ahead.server, strong('will time out'), ', unless it hears from a leader')
     case 'Heartbeat':
+      if (ahead.mayWaitForDisk)
+        return due(
+          ahead.server,
+          strong('will prepare heartbeats'),
+          ` for ${names(ahead.to)}, which may wait for its disk`,
+        )
       return due(ahead.server, strong('will send heartbeats'), ` to ${names(ahead.to)}`)
     case 'Retry':
+      if (ahead.mayWaitForDisk)
+        return due(
+          ahead.server,
+          strong('will prepare a retry'),
+          ` for ${nameOf(ahead.peer)}, which may wait for its disk`,
+        )
       return due(ahead.server, strong('will send again'), ` to ${nameOf(ahead.peer)}: no answer yet`)
     case 'Written':
       return due(ahead.server, strong('will finish writing'), ' to disk')
@@ -43,6 +56,8 @@ export function foretell(ahead: Ahead): Sentence {
     case 'QuorumCheck':
       return due(ahead.server, strong('will check'), ' whether a majority still answers')
     case 'Batch':
+      if (ahead.mayWaitForDisk)
+        return due(ahead.server, strong('will prepare a batch'), ' of commands, which may wait for its disk')
       return due(ahead.server, strong('will send'), ' the commands it has collected')
     case 'TransferEnd':
       return due(ahead.server, strong('will abandon the transfer'), `, unless ${nameOf(ahead.to)} takes over`)

@@ -303,7 +303,12 @@ export interface ClientFrame {
 }
 
 /** What comes next, in order; what can be made to happen now names how. */
-export type Upcoming = { readonly at: Micros; readonly cause: number } & (
+export type Upcoming = {
+  readonly at: Micros
+  readonly cause: number
+  /** Set on a timer whose messages may be held until the sender's disk has finished writing. */
+  readonly mayWaitForDisk?: boolean
+} & (
   | { readonly kind: 'Arrival'; readonly flight: Flight }
   | { readonly kind: 'Loss'; readonly flight: Flight }
   | { readonly kind: 'Election'; readonly server: ServerId }

@@ -98,3 +98,18 @@ function flightOf(what: Happening): object {
   if (what.kind === 'Arrival' || what.kind === 'Loss') return what.flight.name
   throw new Error(`${what.kind} is not of a message`)
 }
+
+test.for([
+  [1000, true],
+  [1, false],
+] as const)('during a write of %i ms, heartbeats may wait for the disk: %s', ([latency, waits]) => {
+  const script = [
+    ...firstLeader,
+    at(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
+    at(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
+  ]
+  const world = new World(setupOf({ script }))
+  while (world.now < millis(300) && world.hosts[0]?.writing.content === null) world.advance()
+  const heartbeats = upcoming(world).filter(({ kind }) => kind === 'Heartbeat')
+  expect(heartbeats.map(({ mayWaitForDisk = false }) => mayWaitForDisk)).toEqual([waits])
+})

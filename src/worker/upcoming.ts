@@ -16,7 +16,11 @@ export function upcomingOf(world: World, flights: readonly Flight[]): Upcoming[]
     const { at, cause } = flight
     pending.push({ kind: flight.lost === null ? 'Arrival' : 'Loss', at, cause, flight })
   }
-  for (const host of world.hosts) if (host.up && !host.paused) pending.push(...timersOf(host, world.now))
+  for (const host of world.hosts) {
+    if (!host.up || host.paused) continue
+    for (const timer of timersOf(host, world.now))
+      pending.push(mayWaitForDisk(timer, host, world) ? { ...timer, mayWaitForDisk: true } : timer)
+  }
   for (const client of world.clients) {
     const { id } = client
     for (const operation of client.open) {
@@ -29,6 +33,18 @@ export function upcomingOf(world: World, flights: readonly Flight[]): Upcoming[]
   const item = world.setup.script[world.scriptDone]
   if (item !== undefined) pending.push({ kind: 'Act', at: item.at, cause: -1, index: world.scriptDone })
   return pending.sort((a, b) => a.at - b.at).slice(0, MOST)
+}
+
+/** Predicts `holdForDisk` from the writes requested so far. What a message carries is only decided when its timer fires. */
+function mayWaitForDisk(timer: Upcoming, { server, writing }: Host, { settings }: World): boolean {
+  if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
+  const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0
+  if (writing.content === null || writing.doneAt + queuedWrite <= timer.at) return false
+  if (server.role !== 'leader') return server.role === 'candidate'
+  if (settings.parallelWrite) return false
+  if (timer.kind === 'Batch') return true
+  const recipients = timer.kind === 'Retry' ? [timer.peer] : timer.to
+  return server.peers.some(({ id, matchIndex }) => recipients.includes(id) && matchIndex < server.log.length)
 }
 
 function timersOf(host: Host, now: Micros): Upcoming[] {

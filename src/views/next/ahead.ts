@@ -44,6 +44,7 @@ export function keyOf(next: Upcoming): string {
 /** Whether two are the same thing, due at the same time: one of the same name may have been changed meanwhile. */
 export function isSameAhead(a: Upcoming, b: Upcoming): boolean {
   if (a.kind !== b.kind || a.at !== b.at || keyOf(a) !== keyOf(b)) return false
+  if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
   if ('flight' in a && 'flight' in b) return isSameFlight(a.flight, b.flight)
   if (a.kind === 'CatchUpEnd' && b.kind === a.kind) return a.learners.join() === b.learners.join()
   if (a.kind === 'TransferEnd' && b.kind === a.kind) return a.to === b.to
