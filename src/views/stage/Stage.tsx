@@ -233,7 +233,16 @@ function flightUnder(run: Run, event: PointerEvent, layout: Layout) {
   const area = event.currentTarget.getBoundingClientRect()
   const reach = event.pointerType === 'mouse' ? 16 : 26
   const [x, y] = [event.clientX - area.left, event.clientY - area.top]
-  return flightAt(frame.flights, layout, run.player.now, x, y, reach * Math.max(0.8, layout.scale))
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
+  return flightAt(
+    frame.flights,
+    layout,
+    run.player.now,
+    x,
+    y,
+    reach * Math.max(0.8, layout.scale),
+    reducedMotion,
+  )
 }
 
 function linkUnder(event: PointerEvent, layout: Layout) {

@@ -82,7 +82,7 @@ const LONGEST_WAY = 1_000_000
 const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
   countWhile(messages, ({ sentAt }) => sentAt <= now) - 1
 
-/** The flight whose glyph is nearest to a point, within `reach` pixels. */
+/** The flight whose glyph is nearest to a point, within `reach` pixels. With reduced motion, glyphs move in steps. */
 export function flightAt(
   flights: readonly Flight[],
   layout: Layout,
@@ -90,9 +90,16 @@ export function flightAt(
   x: number,
   y: number,
   reach: number,
+  reducedMotion = false,
 ): Flight | null {
   const distanceOf = (flight: Flight) => {
-    const at = pointOnWay(layout, flight.message.from, flight.message.to, progress(flight, now))
+    const along = progress(flight, now)
+    const at = pointOnWay(
+      layout,
+      flight.message.from,
+      flight.message.to,
+      reducedMotion ? stepped(along) : along,
+    )
     return Math.hypot(at.x - x, at.y - y)
   }
   const near = flights.filter((flight) => distanceOf(flight) < reach)
