@@ -264,7 +264,7 @@ test('a far moment says how far the simulation has come, and rests where somebod
   await expect(server(page, 1, 'crashed')).toBeVisible()
   await page.keyboard.press('Control+z')
   await expect(server(page, 1, 'crashed')).toBeHidden()
-  expect(await timeOf(page)).toBeCloseTo(at)
+  await expect.poll(() => timeOf(page)).toBeCloseTo(at)
 })
 
 test('a broken promise stops the run, says which, and leads back', async ({ page }) => {
