@@ -15,7 +15,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await panel.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(panel).toContainText('One way: send a new command.')
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
-  await expect(panel).toContainText('Yes. S5 does not store it and can become leader.')
+  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
   await expect(panel).toContainText('2 futures tried')
   await isClean(page, 'the answers', '.panels')
 
@@ -25,7 +25,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
 
   await page.keyboard.press('Escape')
-  await expect(panel).toContainText('Yes. S5 does not store it and can become leader.')
+  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
   // A click on another entry asks about that one.
   await logs(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
@@ -41,7 +41,7 @@ test('before an audience the questions open over the stage', async ({ page }) =>
   const questions = dialog(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
-    /One way: heal the network\..* Two of five servers store it, and a quorum is three\./,
+    /One way: heal the network\..* Two of five servers have it on disk, and a quorum is three\./,
   )
   await questions.getByRole('button', { name: 'Watch it' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()

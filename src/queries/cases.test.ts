@@ -90,6 +90,6 @@ test('a wiped follower stays behind until the next election', () => {
 
 test('an entry that waits for the leader’s disk is neither stored nor sent', () => {
   expect(askCommit(open('slow-leader-disk', 426), 2)).toMatch(
-    /None of three servers stores it.*S1 are waiting for a disk write/,
+    /None of three servers has it on disk.*S1 are waiting for a disk write/,
   )
 })

@@ -30,7 +30,7 @@ test('only what is committed is said to be safe', () => {
   expect(text(lossWords({ ...loss, fate: 'committed', isPromised: false }))).toMatch(/^No such future/)
   const found = { future, leader: serverId(5), term: term(5) }
   expect(text(lossWords({ ...loss, found }))).toBe(
-    'Yes. S5 does not store it and can become leader. The others then replace it. §5.4.2',
+    'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
   )
 })
 
@@ -52,7 +52,7 @@ const commit: CommitAnswer = {
 
 test('what must happen is said first, and then why', () => {
   expect(text(commitWords(commit))).toBe(
-    'It is waiting for one more server to store it. Two of five servers store it, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
+    'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
     help: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
@@ -71,7 +71,7 @@ test('what must happen is said first, and then why', () => {
   expect(
     text(commitWords({ ...old, found: { help: [{ kind: 'Command' }], instead: [], future, after } })),
   ).toBe(
-    'One way: send a new command. It is then committed after 48.2 ms. Three of five servers store it: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
+    'One way: send a new command. It is then committed after 48.2 ms. Three of five servers have it on disk: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
   )
 })
 

@@ -35,7 +35,7 @@ export function lossWords(loss: LossAnswer): AnswerWords {
     )
   if (found !== null) {
     const leader = nameOf(found.leader)
-    const why = `${leader} does not store it and can become leader. The others then replace it.`
+    const why = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
     return fate === 'committed'
       ? says('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
       : says('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
@@ -71,7 +71,7 @@ export function commitWords(commit: CommitAnswer): AnswerWords {
     return isPromised
       ? says('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
       : REPLACED_UNDER_BROKEN_RULE
-  const count = `${capital(describeCount(stored, servers))} ${stored.count < 2 ? 'stores' : 'store'} it`
+  const count = `${capital(describeCount(stored, servers))} ${stored.count < 2 ? 'has' : 'have'} it on disk`
   const isOld =
     leader?.hasIt === true
       ? entry.term < leader.term
