@@ -1,18 +1,18 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { hostScript, supportedBrowsers } from './src/prerender/as-script.ts'
-import { linkPreview } from './src/prerender/link-preview.ts'
-import { markdown } from './src/prerender/markdown.ts'
-import { offline } from './src/prerender/offline.ts'
-import { prerender } from './src/prerender/plugin.ts'
-import { policy } from './src/prerender/policy.ts'
+import { hostScript, supportedBrowsers } from './src/tooling/vite/as-script.ts'
+import { linkPreview } from './src/tooling/vite/link-preview.ts'
+import { markdown } from './src/tooling/vite/markdown.ts'
+import { offline } from './src/tooling/vite/offline.ts'
+import { prerender } from './src/tooling/vite/plugin.ts'
+import { policy } from './src/tooling/vite/policy.ts'
 
 // `npm run test:long` sets this: it runs the long searches (*.long.ts) instead of the quick tests.
 const long = process.env['WHITEWATER_LONG'] === '1'
 
-const PAGE = '{store,views,app,prerender}'
+const PAGE = '{engine/client,services,ui,features,app,tooling}'
 const filesIn = (folders: string) =>
-  long ? [`src/${folders}/**/*.long.ts`] : [`src/${folders}/**/*.test.{ts,tsx}`, `src/${folders}.test.ts`]
+  long ? [`src/${folders}/**/*.long.ts`] : [`src/${folders}/**/*.test.{ts,tsx}`]
 
 export default defineConfig({
   base: './', // relative addresses, so the built page works from any folder

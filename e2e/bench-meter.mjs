@@ -34,7 +34,7 @@ export function startMeter() {
       flown = 0
       start = { time: meter.time, at: performance.now() }
     },
-    /** @returns {import('../src/bench/report.ts').Seen} */
+    /** @returns {import('../src/tooling/bench/report.ts').Seen} */
     seen() {
       /** @type {number[]} */
       const perSecond = []

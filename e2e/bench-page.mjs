@@ -6,11 +6,11 @@ import { launchOptions } from './launch.mjs'
 import { serve } from './serve.mjs'
 
 /**
- * @typedef {import('../src/bench/report.ts').Order} Order
- * @typedef {import('../src/bench/report.ts').Report} Report
- * @typedef {import('../src/bench/report.ts').Scene} Scene
- * @typedef {import('../src/bench/report.ts').Seen} Seen
- * @typedef {import('../src/bench/report.ts').Watched} Watched
+ * @typedef {import('../src/tooling/bench/report.ts').Order} Order
+ * @typedef {import('../src/tooling/bench/report.ts').Report} Report
+ * @typedef {import('../src/tooling/bench/report.ts').Scene} Scene
+ * @typedef {import('../src/tooling/bench/report.ts').Seen} Seen
+ * @typedef {import('../src/tooling/bench/report.ts').Watched} Watched
  */
 /** @typedef {{ usable: number, led: number, start: number }} Started */
 
@@ -112,7 +112,7 @@ async function watch(browser, url, { name, fragment, at, seconds }) {
  * @param {number} count
  */
 async function splitTimes(browser, url, { fragment }, count) {
-  /** @type {import('../src/bench/report.ts').Split[]} */
+  /** @type {import('../src/tooling/bench/report.ts').Split[]} */
   const times = []
   if (count === 0) return times
   const { context, page } = await open(browser)

@@ -9,11 +9,11 @@ const NEW_TAB_MS = 250
 /** Questions to a page while it starts would make it slower. */
 const STARTED_MS = 400
 
-/** @param {import('../src/bench/report.ts').StartOrder} order */
+/** @param {import('../src/tooling/bench/report.ts').StartOrder} order */
 async function measure({ folders, visits, throttling }) {
   const browser = launchBare()
   const sites = await Promise.all(folders.map((folder) => serve(folder)))
-  /** @type {import('../src/bench/report.ts').Start[][]} */
+  /** @type {import('../src/tooling/bench/report.ts').Start[][]} */
   const starts = sites.map(() => [])
   try {
     // The first round only warms up the browser.
@@ -30,7 +30,7 @@ async function measure({ folders, visits, throttling }) {
  * @param {import('./bare-browser.mjs').BareBrowser} browser
  * @param {string} url
  * @param {number} rate how many times slower the page's thread runs
- * @returns {Promise<import('../src/bench/report.ts').Start>}
+ * @returns {Promise<import('../src/tooling/bench/report.ts').Start>}
  */
 async function visit(browser, url, rate) {
   const tab = await browser.newTab()

@@ -8,7 +8,7 @@ import { serve } from './serve.mjs'
 const SAMPLE_MS = 200
 const NEXT_PAINT = 'new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))'
 
-/** @param {import('../src/bench/report.ts').StrainOrder} order */
+/** @param {import('../src/tooling/bench/report.ts').StrainOrder} order */
 async function measure({ dist, scenes }) {
   const browser = launchBare()
   const site = await serve(dist)
@@ -26,8 +26,8 @@ async function measure({ dist, scenes }) {
  * Waits for the scene's moment, at most for its seconds, and then plays.
  * @param {import('./bare-browser.mjs').BareBrowser} browser
  * @param {string} url
- * @param {import('../src/bench/report.ts').Scene} scene
- * @returns {Promise<import('../src/bench/report.ts').Strained>}
+ * @param {import('../src/tooling/bench/report.ts').Scene} scene
+ * @returns {Promise<import('../src/tooling/bench/report.ts').Strained>}
  */
 async function strain(browser, url, { name, fragment, at, seconds, playSeconds = 8, throttling = 1 }) {
   const tab = await browser.newTab()

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { millis } from '../src/base/ids.ts'
+import { millis } from '../src/core/base/ids.ts'
 import { isClean } from './is-clean.ts'
 import { scan } from './scan.ts'
 import { dialog, isPaused, libraryScenario, linkTo, open, server, storyBar, timeOf } from './screen.ts'

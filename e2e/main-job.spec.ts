@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { decodeLink } from '../src/scenario/link.ts'
+import { decodeLink } from '../src/core/scenario/link.ts'
 import {
   cluster,
   dialog,

@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from '@playwright/test'
-import { draw, Purpose } from '../src/base/random.ts'
-import { KEYS } from '../src/store/page/keys.ts'
+import { draw, Purpose } from '../src/core/base/random.ts'
+import { KEYS } from '../src/services/commands/keys.ts'
 
 interface Point {
   readonly x: number

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { millis } from '../src/base/ids.ts'
-import { fresh } from '../src/scenario/fresh.ts'
-import { LIBRARY } from '../src/scenario/library.ts'
+import { LIBRARY } from '../src/content/library/library.ts'
+import { millis } from '../src/core/base/ids.ts'
+import { fresh } from '../src/core/scenario/fresh.ts'
 import { isClean } from './is-clean.ts'
 import {
   cluster,

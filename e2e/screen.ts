@@ -1,10 +1,10 @@
 import { type Locator, type Page, test } from '@playwright/test'
-import { millis } from '../src/base/ids.ts'
-import { fresh } from '../src/scenario/fresh.ts'
-import { LIBRARY } from '../src/scenario/library.ts'
-import { encodeLink } from '../src/scenario/link.ts'
-import type { Scenario, View } from '../src/scenario/scenario.ts'
-import type { Settings } from '../src/simulation/settings.ts'
+import { LIBRARY } from '../src/content/library/library.ts'
+import { millis } from '../src/core/base/ids.ts'
+import { fresh } from '../src/core/scenario/fresh.ts'
+import { encodeLink } from '../src/core/scenario/link.ts'
+import type { Scenario, View } from '../src/core/scenario/scenario.ts'
+import type { Settings } from '../src/core/simulation/settings.ts'
 import { expect } from './visit.ts'
 
 /** The screen's parts, found as a viewer finds them. */

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { millis, serverId } from '../src/base/ids.ts'
-import { partition } from '../src/scenario/library/script.ts'
+import { millis, serverId } from '../src/core/base/ids.ts'
+import { partition } from '../src/core/scenario/script-builders.ts'
 import { plantFault, plantViolation } from './broken-worker.ts'
 import {
   clusterOf,

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import { millis, serverId } from '../src/base/ids.ts'
-import { decodeLink } from '../src/scenario/link.ts'
+import { millis, serverId } from '../src/core/base/ids.ts'
+import { decodeLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
   dialog,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { decodeLink } from '../src/scenario/link.ts'
-import type { Stop } from '../src/scenario/stops.ts'
+import { decodeLink } from '../src/core/scenario/link.ts'
+import type { Stop } from '../src/core/scenario/stops.ts'
 import {
   cluster,
   dialog,

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { decodeLink } from '../src/scenario/link.ts'
-import { actText } from '../src/words/acts.ts'
+import { actText } from '../src/content/narration/acts.ts'
+import { decodeLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
   dialog,

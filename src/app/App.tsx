@@ -1,28 +1,30 @@
 import { lazy } from 'react'
-import { page, usePage } from '../store/page/page.ts'
-import { Dialogs } from '../views/dialogs/Dialogs.tsx'
-import { Area } from '../views/failure/Area.tsx'
-import { Part } from '../views/failure/Part.tsx'
-import { Header } from '../views/header/Header.tsx'
-import { useKeys } from '../views/keyboard/use-keys.ts'
-import { useFocus } from '../views/kit/focus.ts'
-import { useTour } from '../views/lesson/use-tour.ts'
-import { NowBar } from '../views/now/NowBar.tsx'
-import { useRunState } from '../views/run-context.ts'
-import { Stage } from '../views/stage/Stage.tsx'
-import { Transport } from '../views/transport/Transport.tsx'
-import { useWhatIf } from '../views/what-if/use-what-if.tsx'
+import { useWhatIf } from '../features/what-if/use-what-if.tsx'
+import { page, usePage } from '../services/ui-state/page.ts'
+import { Transport } from '../ui/cluster/playback/Transport.tsx'
+import { Stage } from '../ui/cluster/stage/Stage.tsx'
+import { useFocus } from '../ui/components/focus.ts'
+import { Area } from '../ui/errors/Area.tsx'
+import { Part } from '../ui/errors/Part.tsx'
+import { useRunState } from '../ui/hooks/run-context.ts'
+import { useTour } from '../ui/hooks/use-tour.ts'
+import { useKeys } from '../ui/keyboard/use-keys.ts'
+import { NowBar } from './caption-bar/NowBar.tsx'
 import { Detail } from './Detail.tsx'
+import { Dialogs } from './Dialogs.tsx'
+import { Header } from './header/Header.tsx'
 import { useDocumentTitle } from './screen.ts'
 import './app.css'
 import './forced-colors.css'
 
 // Shown to an audience, where a scenario has a story, or once something is broken: they are loaded then.
-const OwnHall = lazy(() => import('../views/hall/OwnHall.tsx').then((it) => ({ default: it.OwnHall })))
-const StoryBar = lazy(() => import('../views/now/StoryBar.tsx').then((it) => ({ default: it.StoryBar })))
-const Ending = lazy(() => import('../views/failure/Ending.tsx').then((it) => ({ default: it.Ending })))
+const OwnHall = lazy(() =>
+  import('../features/presentation/OwnHall.tsx').then((it) => ({ default: it.OwnHall })),
+)
+const StoryBar = lazy(() => import('./caption-bar/StoryBar.tsx').then((it) => ({ default: it.StoryBar })))
+const Ending = lazy(() => import('./Ending.tsx').then((it) => ({ default: it.Ending })))
 const LikelyCurve = lazy(() =>
-  import('../views/likely/LikelyCurve.tsx').then((it) => ({ default: it.LikelyCurve })),
+  import('../features/likelihood/LikelyCurve.tsx').then((it) => ({ default: it.LikelyCurve })),
 )
 
 /** The viewer's own cluster, on their desk or before an audience. */

@@ -1,11 +1,11 @@
 import { memo, use, useEffect, useState } from 'react'
-import { Part } from '../views/failure/Part.tsx'
+import { Part } from '../ui/errors/Part.tsx'
 import type { DETAILS } from './details.tsx'
 // The first picture shows these parts before their code is there.
-import '../views/logs/Logs.css'
-import '../views/panels/panels.css'
-import '../views/story/story.css'
-import '../views/timeline/Timeline.css'
+import '../ui/cluster/logs/Logs.css'
+import '../ui/cluster/panels/panels.css'
+import '../ui/cluster/events/story.css'
+import '../ui/cluster/timeline/Timeline.css'
 
 type Details = typeof DETAILS
 

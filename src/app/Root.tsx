@@ -1,17 +1,23 @@
 import { lazy, Suspense, useEffect, useState } from 'react'
-import { type Place, placeIn } from '../store/lesson/place.ts'
+import { type Place, placeIn } from '../services/routing/routes.ts'
 import { App } from './App.tsx'
 import { useFullScreen } from './screen.ts'
 
 // Who looks at the cluster needs no lessons.
-const Learn = lazy(() => import('../views/learn/Learn.tsx').then((it) => ({ default: it.Learn })))
+const Learn = lazy(() => import('../features/course/Learn.tsx').then((it) => ({ default: it.Learn })))
 // The first page that people see after they scan a code. It needs little else.
-const JoinPage = lazy(() => import('../views/join/JoinPage.tsx').then((it) => ({ default: it.JoinPage })))
-const LogBoard = lazy(() => import('../views/board/LogBoard.tsx').then((it) => ({ default: it.LogBoard })))
-const TracePage = lazy(() => import('../views/trace/TracePage.tsx').then((it) => ({ default: it.TracePage })))
-const Lectures = lazy(() => import('../views/lecture/Lectures.tsx').then((it) => ({ default: it.Lectures })))
+const JoinPage = lazy(() => import('../features/join/JoinPage.tsx').then((it) => ({ default: it.JoinPage })))
+const LogBoard = lazy(() =>
+  import('../features/log-board/LogBoard.tsx').then((it) => ({ default: it.LogBoard })),
+)
+const TracePage = lazy(() =>
+  import('../features/trace/TracePage.tsx').then((it) => ({ default: it.TracePage })),
+)
+const Lectures = lazy(() =>
+  import('../features/lecture/Lectures.tsx').then((it) => ({ default: it.Lectures })),
+)
 const HandoutPage = lazy(() =>
-  import('../views/handout/HandoutPage.tsx').then((it) => ({ default: it.HandoutPage })),
+  import('../features/handout/HandoutPage.tsx').then((it) => ({ default: it.HandoutPage })),
 )
 
 /** The viewer’s cluster, the course or a lecture, as the address has it. */

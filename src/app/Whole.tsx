@@ -1,10 +1,10 @@
 import { StrictMode, useLayoutEffect } from 'react'
-import { page } from '../store/page/page.ts'
-import { messageOf } from '../store/run/faults.ts'
-import type { Run } from '../store/run/run.ts'
-import { Failure } from '../views/failure/Failure.tsx'
-import { Guard } from '../views/failure/Guard.tsx'
-import { RunContext } from '../views/run-context.ts'
+import { messageOf } from '../engine/client/run/faults.ts'
+import type { Run } from '../engine/client/run/run.ts'
+import { page } from '../services/ui-state/page.ts'
+import { Failure } from '../ui/errors/Failure.tsx'
+import { Guard } from '../ui/errors/Guard.tsx'
+import { RunContext } from '../ui/hooks/run-context.ts'
 import { Root } from './Root.tsx'
 
 interface Props {

@@ -1,6 +1,6 @@
-import { Area } from '../views/failure/Area.tsx'
-import { Aside } from '../views/panels/Aside.tsx'
-import { Timeline } from '../views/timeline/Timeline.tsx'
+import { Aside } from '../ui/cluster/panels/Aside.tsx'
+import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
+import { Area } from '../ui/errors/Area.tsx'
 
 /** What stands beside and below the cluster, by the class of its place. It is loaded in one go (Detail.tsx). */
 export const DETAILS = {

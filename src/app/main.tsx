@@ -1,14 +1,14 @@
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
-import { begin } from '../store/keeping/begin.ts'
-import { sayMissing } from '../store/page/page.ts'
-import { report } from '../store/report.ts'
-import type { Port } from '../store/run/engine.ts'
-import { tellFaults } from '../store/run/faults.ts'
-import { firstFrame } from '../store/run/first-frame.ts'
-import { Run } from '../store/run/run.ts'
-import { type BackgroundWorker, background } from '../store/searching/background.ts'
-import { paintElsewhere } from '../views/painter/painter.ts'
+import type { Port } from '../engine/client/run/engine.ts'
+import { tellFaults } from '../engine/client/run/faults.ts'
+import { firstFrame } from '../engine/client/run/first-frame.ts'
+import { report } from '../engine/client/run/report.ts'
+import { Run } from '../engine/client/run/run.ts'
+import { type BackgroundWorker, background } from '../engine/client/workers/background.ts'
+import { sayMissing } from '../services/ui-state/page.ts'
+import { paintElsewhere } from '../ui/canvas/painter.ts'
+import { begin } from './begin.ts'
 import { loadDetails } from './Detail.tsx'
 import { workOffline } from './offline.ts'
 import { supportPageTranslation } from './translation.ts'
@@ -58,7 +58,7 @@ function firstAnswerShown(run: Run): Promise<void> {
 /** Shows what the address names in a frame of another page. */
 export async function embed(): Promise<void> {
   const root = document.getElementById('root')
-  const { EmbedPage } = await import('../views/embed/EmbedPage.tsx')
+  const { EmbedPage } = await import('../features/embed/EmbedPage.tsx')
   if (root === null) return
   supportPageTranslation()
   provideWorkers()
@@ -105,7 +105,7 @@ function answeringAfter(isDrawn: Promise<void>, worker: Port): Port {
   return port
 }
 
-/** Resolves once React has drawn the page, or taken over the first picture (src/prerender) just as it is. */
+/** Resolves once React has drawn the page, or taken over the first picture (src/tooling/vite) just as it is. */
 function show(run: Run, root: HTMLElement): Promise<void> {
   const isDrawn = root.firstElementChild !== null
   if (isDrawn) run.state.setState({ frame: firstFrame(run.state.getState().scenario) })

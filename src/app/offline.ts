@@ -1,6 +1,6 @@
-import { placeIn } from '../store/lesson/place.ts'
-import { page, say } from '../store/page/page.ts'
-import { reloadPage } from '../store/page/reload.ts'
+import { placeIn } from '../services/routing/routes.ts'
+import { page, say } from '../services/ui-state/page.ts'
+import { reloadPage } from '../services/ui-state/reload.ts'
 
 /** The first visit needs the network and the processor for other things. */
 const LATER_MS = 4000

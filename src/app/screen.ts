@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { titleOf } from '../store/keeping/names.ts'
-import { usePage } from '../store/page/page.ts'
-import { useRunState } from '../views/run-context.ts'
+import { titleOf } from '../services/persistence/names.ts'
+import { usePage } from '../services/ui-state/page.ts'
+import { useRunState } from '../ui/hooks/run-context.ts'
 
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
 const FULLSCREEN_EXIT_MS = 1000

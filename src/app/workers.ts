@@ -1,26 +1,28 @@
-import type { Port } from '../store/run/engine.ts'
-import type { BackgroundWorker, TraceWorker } from '../store/searching/background.ts'
-import type { PainterPort } from '../views/painter/painter.ts'
-import type { PainterMessage } from '../views/painter/painting.ts'
-import inter from './fonts/inter.woff2?url'
-import { portTo } from './worker-port.ts'
+import type { Port } from '../engine/client/run/engine.ts'
+import type { BackgroundWorker, TraceWorker } from '../engine/client/workers/background.ts'
+import { portTo } from '../engine/client/workers/worker-port.ts'
+import type { PainterPort } from '../ui/canvas/painter.ts'
+import type { PainterMessage } from '../ui/canvas/painting.ts'
+import inter from '../ui/fonts/inter.woff2?url'
 
 // How each kind of worker is made.
 
 export const engine = (): Port =>
-  portTo(() => new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' }))
+  portTo(() => new Worker(new URL('../engine/worker/worker.ts', import.meta.url), { type: 'module' }))
 
 export const futures = (): BackgroundWorker =>
-  new Worker(new URL('../worker/futures-worker.ts', import.meta.url), { type: 'module' })
+  new Worker(new URL('../engine/worker/futures-worker.ts', import.meta.url), { type: 'module' })
 
 export const searcher = (): BackgroundWorker =>
-  new Worker(new URL('../worker/searcher.ts', import.meta.url), { type: 'module' })
+  new Worker(new URL('../features/counterexample/worker/searcher.ts', import.meta.url), { type: 'module' })
 
 export const board = (): BackgroundWorker =>
-  new Worker(new URL('../worker/board-worker.ts', import.meta.url), { type: 'module' })
+  new Worker(new URL('../features/log-board/worker/board-worker.ts', import.meta.url), { type: 'module' })
 
 export function trace(): TraceWorker {
-  const worker = new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' })
+  const worker = new Worker(new URL('../features/trace/worker/trace-worker.ts', import.meta.url), {
+    type: 'module',
+  })
   const { port1, port2 } = new MessageChannel()
   const terminate = () => worker.terminate()
   return {
@@ -32,7 +34,7 @@ export function trace(): TraceWorker {
 }
 
 export function painter(): PainterPort {
-  const worker = new Worker(new URL('../views/painter/painter-worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('./painter-worker.ts', import.meta.url), {
     type: 'module',
   })
   worker.postMessage({

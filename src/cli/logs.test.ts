@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeLink } from '../scenario/link.ts'
-import { runTo } from '../simulation/position.ts'
-import { World } from '../simulation/world.ts'
+import { decodeLink } from '../core/scenario/link.ts'
+import { runTo } from '../core/simulation/position.ts'
+import { World } from '../core/simulation/world.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 

@@ -1,10 +1,10 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { nameOf } from '../base/ids.ts'
-import { answerBoard, type BoardAnswer } from '../board/answer.ts'
-import type { Board } from '../board/board.ts'
-import { parseBoard } from '../board/parse.ts'
-import { encodeLink } from '../scenario/link.ts'
-import { tellAnswer, tellCandidate } from '../words/board.ts'
+import { answerBoard, type BoardAnswer } from '../analysis/log-board/answer.ts'
+import type { Board } from '../analysis/log-board/board.ts'
+import { parseBoard } from '../analysis/log-board/parse.ts'
+import { tellAnswer, tellCandidate } from '../content/narration/board.ts'
+import { nameOf } from '../core/base/ids.ts'
+import { encodeLink } from '../core/scenario/link.ts'
 import { Mistake, print, runTool } from './tool.ts'
 
 const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeLink } from '../scenario/link.ts'
+import { decodeLink } from '../core/scenario/link.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 

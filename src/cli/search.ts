@@ -1,13 +1,19 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { BREAKAGES, type Breakage, breakageNamed, settingsWith, shownBy } from '../search/breakages.ts'
-import { endingOf, FOUND_KINDS } from '../search/endings.ts'
-import type { Broken, FoundKind } from '../search/finding.ts'
-import { type FoundScenario, foundScenario, linkOf } from '../search/found-scenario.ts'
-import { Search } from '../search/search.ts'
-import { shrunk } from '../search/shrink.ts'
-import { defaultSettings, type Settings } from '../simulation/settings.ts'
-import { tellViolation } from '../words/safety/safety.ts'
-import { plain } from '../words/sentence.ts'
+import {
+  BREAKAGES,
+  type Breakage,
+  breakageNamed,
+  settingsWith,
+  shownBy,
+} from '../analysis/search/breakages.ts'
+import { endingOf, FOUND_KINDS } from '../analysis/search/endings.ts'
+import type { Broken, FoundKind } from '../analysis/search/finding.ts'
+import { type FoundScenario, foundScenario, linkOf } from '../analysis/search/found-scenario.ts'
+import { Search } from '../analysis/search/search.ts'
+import { shrunk } from '../analysis/search/shrink.ts'
+import { tellViolation } from '../content/narration/safety/safety.ts'
+import { plain } from '../content/narration/sentence.ts'
+import { defaultSettings, type Settings } from '../core/simulation/settings.ts'
 import { Mistake, print, runTool } from './tool.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { toFile } from '../scenario/file.ts'
-import { fresh } from '../scenario/fresh.ts'
-import { encodeLink } from '../scenario/link.ts'
+import { toFile } from '../core/scenario/file.ts'
+import { fresh } from '../core/scenario/fresh.ts'
+import { encodeLink } from '../core/scenario/link.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 let folder = ''

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { escapeControls } from '../base/visible.ts'
+import { escapeControls } from '../core/base/visible.ts'
 
 /** A mistake in how a tool is used, as a sentence for the person who made it. */
 export class Mistake extends Error {}

@@ -1,8 +1,8 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { escapeControls } from '../base/visible.ts'
-import { Reading, type Recording } from '../trace/reading/reading.ts'
-import { type ReportedProblem, reportOf, type ToldLine, type TraceReport } from '../trace/report.ts'
+import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
+import { type ReportedProblem, reportOf, type ToldLine, type TraceReport } from '../analysis/trace/report.ts'
+import { escapeControls } from '../core/base/visible.ts'
 import { Mistake, print, printError, runTool } from './tool.ts'
 
 const USAGE = `Usage: trace FILE... [--json]

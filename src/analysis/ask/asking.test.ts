@@ -1,0 +1,145 @@
+import { describe, expect, test } from 'vitest'
+import { LIBRARY } from '../../content/library/library.ts'
+import { lossWords } from '../../content/narration/futures/asking.ts'
+import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
+import { crash, at as line } from '../../core/scenario/script-builders.ts'
+import { runTo } from '../../core/simulation/position.ts'
+import type { Setup } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { fateOf } from '../queries/entry.ts'
+import { whatCommits } from './commit.ts'
+import { electionOf } from './election.ts'
+import { Moment, type Played } from './future.ts'
+import { canBeLost } from './loss.ts'
+import { canProgress } from './progress.ts'
+
+function scenarioOf(id: string): Setup {
+  const scenario = LIBRARY.find((one) => one.id === id)?.scenario
+  if (scenario === undefined) throw new Error(`the library has no ${id}`)
+  return scenario
+}
+
+function momentIn(setup: Setup, ms: number): Moment {
+  const world = new World(setup)
+  const at = millis(ms) as Micros
+  runTo(world, at, null)
+  return new Moment(setup, world.snapshot(), at)
+}
+
+const at = (id: string, ms: number) => momentIn(scenarioOf(id), ms)
+const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
+
+/** The future as the page plays it: a scenario from its start. */
+function played({ setup, state }: Moment, { script, until }: Played): World {
+  const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
+  runTo(world, until, null)
+  return world
+}
+
+describe('Can this entry still be lost?', () => {
+  test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
+    const moment = at('figure-8', 350)
+    const answer = canBeLost(moment, entry(2, 2))
+    expect(answer).toMatchObject({ fate: 'open', isPromised: true, holders: [1, 2, 3] })
+    expect(answer.found).toMatchObject({ leader: 5, term: 5 })
+    const future = answer.found?.future
+    expect(future !== undefined && fateOf(played(moment, future), entry(2, 2))).toBe('replaced')
+  })
+
+  test('once an entry of the leader’s own term is committed, both are safe', () => {
+    for (const name of [entry(2, 2), entry(3, 4)])
+      expect(canBeLost(at('figure-8', 420), name)).toMatchObject({ fate: 'committed', found: null, tried: 0 })
+  })
+
+  test('an entry of a leader in the minority can; later it is', () => {
+    expect(canBeLost(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({ leader: 3, term: 2 })
+    expect(canBeLost(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
+  })
+
+  test('what all servers have, but not on disk, may be lost in a crash', () => {
+    const { settings, ...rest } = scenarioOf('first-election')
+    const setup = { ...rest, settings: { ...settings, noOp: true, diskLatency: millis(20) } }
+    const world = new World(setup)
+    const isEverywhere = () => world.hosts.every(({ server }) => server.log.length === 1)
+    while (!isEverywhere() && world.now < millis(5000) && world.advance());
+    expect(isEverywhere()).toBe(true)
+    const moment = new Moment(setup, world.snapshot())
+    const answer = canBeLost(moment, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
+    expect(answer).toMatchObject({ fate: 'open', holders: [4], found: null })
+    expect(lossWords(answer).answer).toBe('No such future was found.')
+  })
+
+  test('what is committed is not promised to last where a rule is broken', () => {
+    const lost = canBeLost(at('disjoint-majorities', 1), entry(1, 1))
+    expect(lost.isPromised).toBe(false)
+  })
+})
+
+describe('What must happen before this is committed?', () => {
+  test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
+    const moment = at('figure-8', 350)
+    const { found, stored } = whatCommits(moment, entry(2, 2))
+    expect([stored.count, stored.needed]).toEqual([3, 3])
+    expect(found?.help).toEqual([{ kind: 'Command' }])
+    expect(found && fateOf(played(moment, found.future), entry(2, 2))).toBe('committed')
+  })
+
+  test('without a leader, one is elected first, and then the command is sent', () => {
+    const moment = at('figure-8', 0)
+    const { found } = whatCommits(moment, entry(1, 1))
+    expect(found && fateOf(played(moment, found.future), entry(1, 1))).toBe('committed')
+  })
+
+  test('for a leader in the minority, healing the network works', () => {
+    const answer = whatCommits(at('minority-leader', 300), entry(2, 1))
+    expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasIt: true } })
+    expect(answer.found?.help).toEqual([{ kind: 'Heal' }])
+  })
+})
+
+describe('Can the cluster still make progress?', () => {
+  test('with a leader and a majority it can, by itself', () => {
+    expect(canProgress(at('first-election', 900)).found?.help).toEqual([])
+  })
+
+  test('with two of five servers up it cannot: one more must restart', () => {
+    const usual = scenarioOf('first-election')
+    const setup = { ...usual, script: [1, 2, 3].map((server) => line(800, crash(server))) }
+    const moment = momentIn(setup, 1500)
+    const answer = canProgress(moment)
+    expect(answer).toMatchObject({
+      isRuledOut: true,
+      obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
+    })
+    expect(answer.found?.help).toEqual([{ kind: 'Restart', server: 1 }])
+    // Any of the three would do.
+    expect(answer.found?.instead).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
+  })
+})
+
+test('the election of a server can be watched, won or lost', () => {
+  const moment = at('figure-8-overwritten', 386)
+  const won = electionOf(moment, serverId(5))
+  expect(won.wins).toBe(true)
+  expect(played(moment, won.future).hosts[4]?.server.role).toBe('leader')
+  expect(electionOf(moment, serverId(4)).wins).toBe(false)
+})
+
+test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
+  'in %s each future shows what is said of it',
+  (id) => {
+    for (const ms of [60, 220, 410]) {
+      const { hosts } = at(id, ms).state
+      const lasts = hosts.flatMap(({ server: { log } }) =>
+        log.buffer.slice(0, log.length - log.base).slice(-1),
+      )
+      for (const name of lasts) {
+        const moment = at(id, ms)
+        const lost = canBeLost(moment, name).found
+        if (lost !== null) expect(fateOf(played(moment, lost.future), name)).toBe('replaced')
+        const committed = whatCommits(moment, name).found
+        if (committed !== null) expect(fateOf(played(moment, committed.future), name)).toBe('committed')
+      }
+    }
+  },
+)

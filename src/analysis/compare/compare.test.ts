@@ -1,0 +1,183 @@
+import { describe, expect, test } from 'vitest'
+import { LIBRARY } from '../../content/library/library.ts'
+import { logIndex, millis, serverId } from '../../core/base/ids.ts'
+import { votersOf } from '../../core/raft/configuration.ts'
+import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
+import { configuration } from '../../core/raft/server.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { movedTo, onlyIn } from './change.ts'
+import { differencesUntil } from './course.ts'
+import { stretchesApart } from './lanes.ts'
+import { leadershipWithin, ledAlikeUntil } from './leadership.ts'
+import { type ComparedMoment, differenceOf } from './moment.ts'
+
+const crash = (server: number, ms: number): ScriptItem => ({
+  at: millis(ms),
+  skip: 0,
+  act: { kind: 'Crash', server: serverId(server) },
+})
+const withScript = (...script: ScriptItem[]): Setup => ({ ...fresh, script })
+
+/** A run at a time, as far as it is compared. */
+function momentOf(setup: Setup, ms: number): ComparedMoment {
+  const world = new World(setup)
+  while (world.nextAt() <= millis(ms) && world.advance());
+  const { hosts, network } = world
+  return {
+    firstLogIndex: logIndex(1),
+    flights: network.flights.all(),
+    cuts: world.ids().flatMap((from) =>
+      world
+        .ids()
+        .filter((to) => network.isCut(from, to))
+        .map((to) => [from, to] as const),
+    ),
+    servers: hosts.map(({ server, up, clock, writing }) => ({
+      ...server,
+      clockRate: clock.rate,
+      diskLatency: writing.latency,
+      state: up ? 'up' : 'down',
+      members: { voters: votersOf(configuration(server)), next: null },
+      entries: entriesBetween(server.log, logIndex(1), lastIndex(server.log)),
+    })),
+  }
+}
+
+describe('one moment of two runs', () => {
+  test('is the same up to the change', () => {
+    expect(differenceOf(momentOf(fresh, 499), momentOf(withScript(crash(3, 500)), 499))).toEqual({
+      servers: [],
+      entries: [],
+      messages: [[], []],
+      links: [],
+    })
+  })
+
+  test('differs in the server that crashed, and in nothing that this did not cause', () => {
+    const [as, what] = [momentOf(fresh, 500), momentOf(withScript(crash(1, 500)), 500)]
+    expect(differenceOf(as, what).servers).toEqual([{ server: 1, in: ['state'] }])
+    expect(differenceOf(as, what).entries).toEqual([])
+  })
+
+  test('names the links that are cut on one side alone', () => {
+    const cut = (from: number, to: number): ScriptItem => ({
+      at: millis(500),
+      skip: 0,
+      act: { kind: 'Cut', from: serverId(from), to: serverId(to) },
+    })
+    const [as, what] = [momentOf(fresh, 500), momentOf(withScript(cut(4, 2), cut(2, 4), cut(1, 3)), 500)]
+    expect(differenceOf(as, what).links).toEqual([
+      [1, 3],
+      [2, 4],
+    ])
+    expect(differenceOf(what, what).links).toEqual([])
+  })
+
+  test('does not count how many messages went before one', () => {
+    const as = momentOf(fresh, 500)
+    const flights = as.flights.map((flight) => ({
+      ...flight,
+      serial: flight.serial + 7,
+      message: 'rpcId' in flight.message ? { ...flight.message, rpcId: 99 } : flight.message,
+    }))
+    expect(flights.some(({ message }) => 'rpcId' in message)).toBe(true)
+    expect(differenceOf(as, { ...as, flights }).messages).toEqual([[], []])
+  })
+
+  test('names the messages that only one side has', () => {
+    const act: Intervention = { kind: 'TimeOut', server: serverId(1) }
+    const { messages } = differenceOf(
+      momentOf(fresh, 500),
+      momentOf(withScript({ ...crash(1, 500), act }), 500),
+    )
+    expect(messages[0]).toEqual([])
+    expect(messages[1].map(({ from, to }) => [from, to])).toEqual([2, 3, 4, 5].map((to) => [1, to]))
+  })
+})
+
+describe('the course of two runs', () => {
+  test('parts at the change', () => {
+    const { times } = differencesUntil(fresh, withScript(crash(3, 500)), millis(2000))
+    expect(times[0]).toBe(millis(500))
+    expect(times.length).toBeGreaterThan(1)
+  })
+
+  test('never parts without one', () => {
+    for (const { scenario } of LIBRARY.slice(0, 6))
+      expect(differencesUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
+        { times: [], lags: [] },
+      )
+  })
+
+  test('parts nowhere before a change, whatever the scenario', () => {
+    for (const { scenario } of LIBRARY.filter((_, i) => i % 3 === 0)) {
+      const at = millis(400)
+      const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
+      const script = movedTo([...scenario.script, item], item, at)
+      const [first = at] = differencesUntil(scenario, { ...scenario, script }, millis(1000)).times
+      expect(first).toBeGreaterThanOrEqual(at)
+    }
+  })
+})
+
+describe('what was changed', () => {
+  const script = [crash(1, 100), crash(2, 300)]
+
+  test('is what one script has alone', () => {
+    const added = crash(3, 200)
+    const other = { script: [script[0] as ScriptItem, added, { ...(script[1] as ScriptItem), skip: 4 }] }
+    expect(onlyIn(other, { script })).toEqual([added])
+    expect(onlyIn({ script }, other)).toEqual([])
+  })
+
+  test('can be moved past other lines', () => {
+    const [first, second] = script as [ScriptItem, ScriptItem]
+    expect(movedTo(script, first, millis(400))).toEqual([second, { ...first, at: millis(400) }])
+    expect(movedTo(script, second, millis(50))).toEqual([{ ...second, at: millis(50) }, first])
+  })
+})
+
+test('a stretch without a leader is measured', () => {
+  const condition = (
+    ms: number,
+    server: number,
+    role: 'leader' | 'follower',
+    state: 'up' | 'down',
+    term = 1,
+  ) => ({
+    event: ms,
+    at: millis(ms),
+    server: serverId(server),
+    role,
+    term,
+    state,
+  })
+  const conditions = [
+    condition(0, 1, 'follower', 'up'),
+    condition(0, 2, 'follower', 'up'),
+    condition(100, 1, 'leader', 'up'),
+    condition(200, 1, 'leader', 'down'),
+    condition(350, 2, 'leader', 'up', 2),
+  ]
+  expect(leadershipWithin(conditions, millis(200), millis(500))).toEqual({
+    first: { server: 1, term: 1 },
+    last: { server: 2, term: 2 },
+    without: 150_000,
+  })
+  expect(leadershipWithin(conditions, millis(120), millis(300))).toMatchObject({
+    last: null,
+    without: 100_000,
+  })
+  expect(leadershipWithin(conditions, millis(400), millis(450))).toMatchObject({ without: 0 })
+  const calm = conditions.slice(0, 3)
+  expect(stretchesApart(conditions, calm, millis(500))).toEqual([
+    { server: 1, from: millis(200), to: millis(500) },
+    { server: 2, from: millis(350), to: millis(500) },
+  ])
+  expect(stretchesApart(calm, calm, millis(500))).toEqual([])
+  expect(ledAlikeUntil(conditions, calm, millis(500))).toBe(millis(200))
+  expect(ledAlikeUntil(calm, calm, millis(500))).toBe(millis(500))
+  expect(ledAlikeUntil(calm, conditions.slice(0, 2), millis(500))).toBe(millis(100))
+})

@@ -1,0 +1,66 @@
+import type { Micros } from '../../core/base/ids.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { weightOf } from '../../core/simulation/notable.ts'
+import type { Setup } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { findLags, type Lag, Milestones } from './lag.ts'
+
+/** Neither run is followed further than so many events. */
+const MOST_EVENTS = 100_000
+
+/** How two runs differ over time. */
+export interface RunDifferences {
+  /** When they first differ, followed by each time at which only one of them has a notable event. */
+  readonly times: readonly Micros[]
+  /** The differences that are only a matter of timing. */
+  readonly lags: readonly Lag[]
+}
+
+/** Plays two setups up to `until` and compares them. Randomness is keyed, so every difference comes from the setups. */
+export function differencesUntil(a: Setup, b: Setup, until: Micros): RunDifferences {
+  const [first, second] = [play(a, until), play(b, until)]
+  const [here, there] = [first.facts, second.facts]
+  const times = [...new Set([...here.keys(), ...there.keys()])].sort((x, y) => x - y)
+  const found: Micros[] = []
+  for (const at of times) {
+    const [some, others] = [here.get(at) ?? [], there.get(at) ?? []]
+    const apart = [...without(some, others), ...without(others, some)]
+    if (found.length === 0 ? apart.length > 0 : apart.some((fact) => weightOf(fact) === 'beat'))
+      found.push(at)
+  }
+  return { times: found, lags: findLags(first.milestones, second.milestones) }
+}
+
+/** What happens in a run, by the time. */
+function play(
+  setup: Setup,
+  until: Micros,
+): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
+  const world = new World(setup)
+  const facts = new Map<Micros, Fact[]>()
+  const active = new Set(world.hosts.map(({ id }) => id))
+  world.trace = {
+    event: () => undefined,
+    fact(fact) {
+      if ('server' in fact && fact.server !== null) active.add(fact.server)
+      const now = facts.get(world.now)
+      if (now === undefined) facts.set(world.now, [fact])
+      else now.push(fact)
+    },
+    sent: () => undefined,
+    ended: () => undefined,
+    redirected: () => undefined,
+  }
+  const milestones = new Milestones()
+  do {
+    milestones.observe(world, active)
+    active.clear()
+  } while (world.events < MOST_EVENTS && world.nextAt() <= until && world.advance())
+  return { facts, milestones }
+}
+
+/** The facts that are not among the others. */
+function without(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
+  const known = new Set(others.map((fact) => JSON.stringify(fact)))
+  return facts.filter((fact) => !known.has(JSON.stringify(fact)))
+}

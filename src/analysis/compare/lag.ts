@@ -1,0 +1,83 @@
+import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '../../core/base/ids.ts'
+import { entryAt, type Log } from '../../core/raft/log.ts'
+import type { World } from '../../core/simulation/world.ts'
+import { hostLeads } from '../queries/world.ts'
+
+/** A longer delay is reported as a different outcome. This is the default heartbeat interval. */
+const MAX_LAG = millis(50)
+
+/** A quantity by which the outcomes of two runs are compared. */
+export type Measure = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
+
+/** During `[from, to)`, one run shows a value of `measure` that the other reaches shortly afterward. */
+export interface Lag {
+  readonly measure: Measure
+  readonly from: Micros
+  readonly to: Micros
+  /** How much later the second run reaches the value, in µs; negative if it gets there first. */
+  readonly delay: number
+}
+
+/** Records when each measure of a run takes each of its values. */
+export class Milestones {
+  readonly changes = new Map<Measure, { readonly at: Micros; readonly value: string }[]>()
+  private readonly positions = new Map<Measure, { index: number; term: number }>()
+
+  /** Call at the start and after every event, with the servers that may have changed. */
+  observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
+    for (const host of hosts) {
+      const { id, log, currentTerm, commitIndex } = host.server
+      if (!servers.has(id)) continue
+      this.record(`term ${id}`, now, String(currentTerm))
+      this.record(`leads ${id}`, now, hostLeads(host) ? String(currentTerm) : 'no')
+      this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
+      if (commitIndex === committed && committed <= log.length)
+        this.recordEntries('committed', now, log, committed)
+    }
+  }
+
+  /** Entries that arrive together in one run may arrive one by one in the other, so each is a milestone. */
+  private recordEntries(measure: Measure, at: Micros, log: Log, last: LogIndex): void {
+    if (last <= log.base) return
+    const before = this.positions.get(measure) ?? { index: 0, term: 0 }
+    const position = { index: last, term: entryAt(log, last).term }
+    if (before.index === position.index && before.term === position.term) return
+    this.positions.set(measure, position)
+    for (let index = Math.min(Math.max(before.index, log.base) + 1, last); index <= last; index++) {
+      const { term, command } = entryAt(log, logIndex(index))
+      this.record(measure, at, JSON.stringify([index, term, command]))
+    }
+  }
+
+  private record(measure: Measure, at: Micros, value: string): void {
+    const changes = this.changes.get(measure)
+    if (changes === undefined) this.changes.set(measure, [{ at, value }])
+    else if (changes.at(-1)?.value !== value) changes.push({ at, value })
+  }
+}
+
+/** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
+export function findLags(first: Milestones, second: Milestones): Lag[] {
+  return [
+    ...leadsOver(first, second),
+    ...Array.from(leadsOver(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
+  ]
+}
+
+function* leadsOver(ahead: Milestones, behind: Milestones): Generator<Lag> {
+  for (const [measure, changes] of ahead.changes) {
+    const others = behind.changes.get(measure) ?? []
+    let start = 0
+    for (const [i, { at, value }] of changes.entries()) {
+      while (start < others.length && others[start]!.at <= at) start++
+      if (others[start - 1]?.value === value) continue
+      for (let j = start; j < others.length && others[j]!.at <= at + MAX_LAG; j++) {
+        const other = others[j]!
+        if (other.value !== value) continue
+        const to = Math.min(other.at, changes[i + 1]?.at ?? Infinity) as Micros
+        if (at < to) yield { measure, from: at, to, delay: other.at - at }
+        break
+      }
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest'
+import { tellCandidate, tellImpossible, tellPast, tellWay } from '../../content/narration/board.ts'
+import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
+import { validate } from '../../core/scenario/validate.ts'
+import { runTo } from '../../core/simulation/position.ts'
+import { World } from '../../core/simulation/world.ts'
+import { whoCanWin } from '../search/elections.ts'
+import { answerBoard, type BoardAnswer, type Possible } from './answer.ts'
+import type { Board } from './board.ts'
+import { parseBoard } from './parse.ts'
+import { boardOf, combinations, logsUpTo } from './testing/test-kit.ts'
+
+function answerTo(text: string): BoardAnswer {
+  const parsed = parseBoard(text)
+  if (!parsed.ok) throw new Error(parsed.sentence)
+  return answerBoard(parsed.board)
+}
+
+function possible(answer: BoardAnswer): Possible {
+  if (answer.kind !== 'possible') throw new Error(`the logs are ${answer.kind}`)
+  return answer
+}
+
+test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
+  const answer = possible(answerTo('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
+  expect(answer.candidates.map((one) => tellCandidate(one, 5))).toEqual([
+    'wins with S2, S3 and S4',
+    'wins with S3 and S4',
+    'wins with S2 and S4',
+    'loses: S1, S2 and S3 have newer logs',
+    'is down, so it cannot ask for votes',
+  ])
+  expect(answer.fates.map((log) => log.join(' '))).toEqual([
+    'maybe maybe no no',
+    'maybe maybe no',
+    'maybe maybe no',
+    'maybe maybe',
+    'maybe maybe no',
+  ])
+  expect(tellPast(answer.past)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(tellWay(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
+  expect(answer.run.script.length).toBeLessThanOrEqual(15)
+  expect(answer.run.stops.map(({ text }) => text)).toEqual([
+    '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
+    '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
+    '**S5 leads term 3.** It adds entry 3.',
+    '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
+  ])
+  const link = await decodeLink(await encodeLink(answer.run, null))
+  expect(link.ok && link.scenario).toEqual(answer.run)
+})
+
+test.each([
+  ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never go down along a log. §5.3'],
+  [
+    '1 2 term 1\n-\n-',
+    'S1 has an entry of term 2, but it is only in term 1. A server reaches a term before it takes entries of it. §5.1',
+  ],
+  [
+    '1 3\n2 3\n-',
+    'S1 and S2 both have an entry 2 of term 3. So their logs must be equal up to it, but they differ. Log Matching §5.3',
+  ],
+  [
+    '2\n1 2\n-',
+    'Term 2 begins at entry 1 on S1, but at entry 2 on S2. That takes two leaders, and a term has at most one. Election Safety §5.2',
+  ],
+  ['1\n2\n3', 'S3 cannot have won term 3. Its log was empty then, and S1 and S2 had newer logs. §5.4.1'],
+  [
+    '1 3\n1 1\n2',
+    'S1 cannot have won term 3. Its log ended at entry 1 then, and S2 and S3 had newer logs. §5.4.1',
+  ],
+  [
+    '1 term 2 vote S2\n1 term 2 vote S3\n1 term 2',
+    'S1 voted for S2 in term 2, but S2 did not vote for itself. A candidate does. §5.2',
+  ],
+  [
+    '1 1 2\n1\n- term 2 vote S2',
+    'S3 cannot have voted for S2 in term 2. Another candidate needed its vote. §5.4.1',
+  ],
+  [
+    '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',
+    'S1 cannot have voted for S2 in term 2. Its own log was newer, or another candidate needed its vote. §5.4.1',
+  ],
+  [
+    '2\n- term 2 vote S2\n- term 2 vote S3',
+    'S3 cannot have voted for itself in term 2. The leader of that term needed its vote. §5.2',
+  ],
+  [
+    '- term 1 vote none\n- term 0\n- term 0',
+    'S1 cannot be in term 1 without a vote. It must have voted. §5.2',
+  ],
+  ['1 term 2 vote S2\n1 term 1\n1', 'S1 voted for S2 in term 2, but S2 never reached that term. §5.2'],
+  ['1 term 1\n- term 0\n- term 0', 'S1 cannot have won term 1. S2 and S3 never reached that term. §5.2'],
+])('%j cannot occur: %s', (text, reason) => {
+  const answer = answerTo(text)
+  if (answer.kind !== 'impossible') throw new Error(`the logs are ${answer.kind}`)
+  expect(Object.values(tellImpossible(answer.why)).filter(Boolean).join(' ')).toBe(reason)
+})
+
+test('the cluster that begins with a board is valid, and agrees on who can win', () => {
+  const all = logsUpTo(2, 3)
+  let count = 0
+  for (const logs of combinations([all, all, all, ['', '12'], ['', '1']])) {
+    if (count++ % 60 > 0) continue
+    const board: Board = boardOf(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
+    const answer = answerBoard(board)
+    if (answer.kind !== 'possible') continue
+    const { start, run, candidates } = answer
+    expect(validate(start)).toEqual({ ok: true, scenario: start })
+    expect(validate(run)).toEqual({ ok: true, scenario: run })
+    const world = new World(start)
+    runTo(world, start.view.at, null)
+    const winners = whoCanWin(start, world.snapshot()).filter(({ wins }) => wins)
+    expect(
+      winners.map(({ server }) => server),
+      logs.join(),
+    ).toEqual(candidates.filter(({ wins }) => wins).map(({ server }) => server))
+  }
+})

@@ -1,0 +1,122 @@
+import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import type { Board, Cell } from './board.ts'
+import { findObstacle, findPast, MOST_PROVEN } from './past.ts'
+import type { Obstacle } from './reign.ts'
+import { canBeCandidate } from './votes.ts'
+
+/** Why no correct cluster can come to a board, and the two cells that show it. */
+export type Impossibility = { readonly cells: readonly [Cell, Cell] } & (
+  | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
+  /** The entry is of a later term than its server. Index 0 is the server itself. */
+  | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
+  /** Log Matching: the cells have the same index and term, but another entry before them. */
+  | { readonly kind: 'EntriesBefore'; readonly term: Term }
+  /** Election Safety: the first entries of a term are at different places, so it had two leaders. */
+  | { readonly kind: 'TwoLeaders'; readonly term: Term }
+  /** The first server voted for the second, which was no candidate: it voted for another, or never reached the term. */
+  | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
+  /** The server cannot have voted so, with the votes of the servers before it. */
+  | {
+      readonly kind: 'WrongVote'
+      readonly term: Term
+      readonly votedFor: ServerId | 'nobody'
+      /** Whether it had entries by which it can have refused. */
+      readonly hasEntries: boolean
+    }
+  /** The leader that the first cell must have had could not be elected. The second shows one reason. */
+  | ({ readonly kind: 'NoMajority' } & Obstacle)
+)
+
+/** For a board without a past. `null` if there may be one all the same, as the cluster is too large. */
+export function whyImpossible(board: Board): Impossibility | null {
+  return inOneLog(board) ?? betweenLogs(board) ?? inCandidates(board) ?? inElections(board) ?? inVotes(board)
+}
+
+function inOneLog(board: Board): Impossibility | null {
+  for (const [s, { log, currentTerm }] of board.entries()) {
+    const server = serverId(s + 1)
+    for (const [i, term] of log.entries()) {
+      const cell = { server, index: i + 1 }
+      const before = log[i - 1]
+      if (before !== undefined && before > term)
+        return { kind: 'TermsFall', cells: [{ server, index: i }, cell], terms: [before, term] }
+      if (currentTerm !== null && term > currentTerm)
+        return { kind: 'TermAhead', cells: [cell, { server, index: 0 }], term, currentTerm }
+    }
+  }
+  return null
+}
+
+/** A term had one leader, which added its entries one after the other. So they continue the same log everywhere. */
+function betweenLogs(board: Board): Impossibility | null {
+  for (const [s, { log }] of board.entries())
+    for (const [t, { log: other }] of board.slice(0, s).entries())
+      for (const [i, term] of log.entries()) {
+        const [mine, theirs] = [
+          { server: serverId(s + 1), index: i + 1 },
+          { server: serverId(t + 1), index: i + 1 },
+        ]
+        if (other[i] === term && other[i - 1] !== log[i - 1])
+          return { kind: 'EntriesBefore', cells: [theirs, mine], term }
+        const first = other.indexOf(term)
+        if (log[i - 1] !== term && first >= 0 && first !== i)
+          return { kind: 'TwoLeaders', cells: [{ ...theirs, index: first + 1 }, mine], term }
+      }
+  return null
+}
+
+function inCandidates(board: Board): Impossibility | null {
+  for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
+    if (term === null || votedFor === null || votedFor === 'nobody' || canBeCandidate(board, votedFor, term))
+      continue
+    const candidate = board[votedFor - 1]
+    const cells = [
+      { server: serverId(s + 1), index: 0 },
+      { server: votedFor, index: 0 },
+    ] as const
+    return {
+      kind: 'NoCandidate',
+      cells,
+      term,
+      votedFor: candidate?.currentTerm === term ? candidate.votedFor : null,
+    }
+  }
+  return null
+}
+
+function inElections(board: Board): Impossibility | null {
+  if (board.length > MOST_PROVEN) return null
+  const obstacle = findObstacle(board)
+  if (obstacle === null) return null
+  const { leader, from, newer, absent } = obstacle
+  const [first] = newer
+  const other =
+    first === undefined
+      ? { server: absent[0] ?? leader, index: 0 }
+      : { server: first.server, index: first.length }
+  return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
+}
+
+/** The logs can occur, so some vote is in the way. */
+function inVotes(board: Board): Impossibility | null {
+  if (board.length > MOST_PROVEN) return null
+  const before = (end: number) => board.map((one, s) => (s < end ? one : { ...one, votedFor: null }))
+  const s = board.findIndex((_, s) => findPast(before(s + 1)) === null)
+  const { log, currentTerm: term, votedFor } = board[s] as Board[number]
+  if (term === null || votedFor === null) return null
+  const mine = { server: serverId(s + 1), index: 0 }
+  const isOther = votedFor !== 'nobody' && votedFor !== mine.server
+  const theirs = isOther ? { server: votedFor, index: 0 } : traceOf(board, term, mine.server)
+  return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
+}
+
+/** What shows on another server that there was a candidate in a term: its first entry of the term, or the server itself. */
+function traceOf(board: Board, term: Term, except: ServerId): Cell | null {
+  const others = board
+    .map((one, s) => ({ ...one, server: serverId(s + 1) }))
+    .filter(({ server }) => server !== except)
+  const writer = others.find(({ log }) => log.includes(term))
+  if (writer !== undefined) return { server: writer.server, index: writer.log.indexOf(term) + 1 }
+  const rival = others.find(({ currentTerm }) => currentTerm === term) ?? others[0]
+  return rival === undefined ? null : { server: rival.server, index: 0 }
+}

@@ -1,0 +1,43 @@
+import type { ServerId, Term } from '../../core/base/ids.ts'
+
+/** One term with a leader, and what it did to the logs. */
+export interface Reign {
+  readonly term: Term
+  readonly leader: ServerId
+  /** How many entries it had when it was elected, and at the end of its term. */
+  readonly from: number
+  readonly to: number
+  /** The others that could vote for it. */
+  readonly voters: readonly ServerId[]
+  /** The followers that took entries from it, and how long their logs were then. */
+  readonly takers: readonly { readonly server: ServerId; readonly length: number }[]
+}
+
+/** The first term first. */
+export type Past = readonly Reign[]
+
+/** An entry, by a server that has it. */
+export interface Place {
+  readonly server: number
+  readonly length: number
+}
+
+/** What the past must be like. An entry is committed once a majority has stored it, or one after it, in that one's term. */
+export interface Wish {
+  /** It was committed in its own term, by a majority that stored just this. */
+  readonly committed?: Place
+  /** It was never committed. */
+  readonly uncommitted?: Place
+}
+
+/** A leader of this term could not be elected: it had too few votes, however one turns it. */
+export interface Obstacle {
+  readonly term: Term
+  readonly leader: ServerId
+  /** How many entries it had when it was elected. */
+  readonly from: number
+  /** Servers with newer logs, and how long these were then. */
+  readonly newer: readonly { readonly server: ServerId; readonly length: number }[]
+  /** Servers that never reached the term. */
+  readonly absent: readonly ServerId[]
+}

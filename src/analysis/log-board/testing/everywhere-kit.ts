@@ -1,0 +1,163 @@
+import { serverId, type Term } from '../../../core/base/ids.ts'
+import { addressOf } from '../address.ts'
+import type { Board } from '../board.ts'
+import { fatesOf } from '../committed.ts'
+import { findPast } from '../past.ts'
+import { fatesIn, isNewer, logsUpTo, partsTaken } from './test-kit.ts'
+
+interface One {
+  readonly log: string
+  readonly currentTerm: number
+  readonly votedFor: number | null
+  readonly role: 'follower' | 'candidate' | 'leader'
+  /** It has been a candidate, so that replies can reach it. */
+  readonly hasAsked: boolean
+}
+
+/** All that was sent in one term, and can still arrive. */
+interface Sent {
+  readonly leader: number | null
+  /** The leader's log, of which any part is on its way. */
+  readonly log: string
+  /** Of each server, the log with which it asked for votes, and who has voted for it. */
+  readonly asked: readonly (string | null)[]
+  readonly votes: readonly (readonly number[])[]
+  /** Of each server, how long its log was when it last stored an entry of this term in this term. */
+  readonly stored: readonly number[]
+}
+
+interface State {
+  readonly servers: readonly One[]
+  readonly sent: readonly Sent[]
+  readonly committed: string
+}
+
+/**
+ * Every state that servers can reach that move on one by one, with all messages that can come late, twice or never. It knows
+ * only the rules of Figure 2. `disagreements` in `test-kit.ts` goes term by term and leaves votes out; this is slower.
+ */
+function* everywhere(servers: number, mostEntries: number, lastTerm: number): Generator<State> {
+  const each = <T>(one: T) => Array.from({ length: servers }, () => one)
+  const begun: One = { log: '', currentTerm: 0, votedFor: null, role: 'follower', hasAsked: false }
+  const silent: Sent = { leader: null, log: '', asked: each(null), votes: each([]), stored: each(0) }
+  const start = { servers: each(begun), sent: Array(lastTerm + 1).fill(silent) as Sent[], committed: '' }
+  const known = new Set([JSON.stringify(start)])
+  const todo: State[] = [start]
+  for (let state = todo.pop(); state !== undefined; state = todo.pop()) {
+    yield state
+    for (const next of after(state, mostEntries, lastTerm)) {
+      // What all have left behind changes nothing any more.
+      const earliest = Math.min(...next.servers.map((one) => one.currentTerm))
+      const made = { ...next, sent: next.sent.map((one, term) => (term < earliest ? silent : one)) }
+      const key = JSON.stringify(made)
+      if (!known.has(key)) todo.push(made)
+      known.add(key)
+    }
+  }
+}
+
+function* after(state: State, mostEntries: number, lastTerm: number): Generator<State> {
+  const { servers } = state
+  for (const [i, one] of servers.entries()) {
+    const now = one.currentTerm
+    if (now < lastTerm) {
+      const asks = { ...one, currentTerm: now + 1, votedFor: i, role: 'candidate', hasAsked: true } as const
+      const next = withServer(state, i, asks)
+      const { asked, votes } = next.sent[now + 1] as Sent
+      yield withSent(next, now + 1, { asked: asked.with(i, one.log), votes: votes.with(i, [i]) })
+    }
+    for (const other of servers)
+      if (one.hasAsked && other.currentTerm > now) yield withServer(state, i, inTerm(one, other.currentTerm))
+    const { votes, stored } = state.sent[now] as Sent
+    if (one.role === 'candidate' && (votes[i] as readonly number[]).length * 2 > servers.length)
+      yield withSent(withServer(state, i, { ...one, role: 'leader' }), now, { leader: i, log: one.log })
+    if (one.role === 'leader' && one.log.length < mostEntries) {
+      const log = `${one.log}${now}`
+      const next = withServer(state, i, { ...one, log })
+      yield withSent(next, now, { log, stored: stored.with(i, log.length) })
+    }
+  }
+  for (const [term, { leader, log, asked, votes, stored }] of state.sent.entries())
+    for (const [i, server] of servers.entries()) {
+      if (server.currentTerm > term) continue
+      const one = inTerm(server, term)
+      for (const [candidate, its] of asked.entries()) {
+        if (its === null || candidate === i) continue
+        const isGranted = (one.votedFor ?? candidate) === candidate && !isNewer(one.log, its)
+        if (!isGranted) yield withServer(state, i, one)
+        else {
+          const all = [...new Set([...(votes[candidate] as readonly number[]), i])].sort()
+          yield withSent(withServer(state, i, { ...one, votedFor: candidate }), term, {
+            votes: votes.with(candidate, all),
+          })
+        }
+      }
+      if (leader === null || leader === i) continue
+      for (const part of [one.log, ...partsTaken(one.log, log)]) {
+        const next = withServer(state, i, { ...one, role: 'follower', log: part })
+        const length = part.endsWith(`${term}`) ? part.length : 0
+        yield withSent(next, term, { stored: stored.with(i, Math.max(length, stored[i] as number)) })
+      }
+    }
+}
+
+const inTerm = (one: One, term: number): One =>
+  one.currentTerm === term ? one : { ...one, currentTerm: term, votedFor: null, role: 'follower' }
+
+const withServer = (state: State, i: number, one: One): State => ({
+  ...state,
+  servers: state.servers.with(i, one),
+})
+
+function withSent(state: State, term: number, change: Partial<Sent>): State {
+  const sent = { ...(state.sent[term] as Sent), ...change }
+  const lengths = sent.stored.toSorted((a, b) => b - a)
+  // The leader has stored the most.
+  const common = sent.log.slice(0, lengths[Math.floor(lengths.length / 2)])
+  const committed = common.length > state.committed.length ? common : state.committed
+  return { ...state, sent: state.sent.with(term, sent), committed }
+}
+
+/** Compares the search with `everywhere` on every board of a size on which all terms and votes are given. */
+export function disagreementsWithVotes(servers: number, mostEntries: number, lastTerm: number): string[] {
+  const reached = new Map<string, Set<string>>()
+  for (const { servers: all, committed } of everywhere(servers, mostEntries, lastTerm)) {
+    const address = addressOf(all.map(shownOf))
+    reached.set(address, (reached.get(address) ?? new Set()).add(committed))
+  }
+  const shown = logsUpTo(mostEntries, lastTerm).flatMap((log) =>
+    Array.from({ length: lastTerm + 1 }, (_, currentTerm) => currentTerm)
+      .filter((currentTerm) => currentTerm >= Number(log.at(-1) ?? 0))
+      .flatMap((currentTerm) =>
+        [null, ...Array(currentTerm === 0 ? 0 : servers).keys()].map((votedFor) =>
+          shownOf({ log, currentTerm, votedFor }),
+        ),
+      ),
+  )
+  const wrong: string[] = []
+  for (let boards: Board[] = [[]], i = 0; i <= servers; i++) {
+    if (i < servers) boards = boards.flatMap((board) => shown.map((one) => [...board, one]))
+    else
+      for (const board of boards) {
+        const address = addressOf(board)
+        const expected = fatesIn(
+          board.map(({ log }) => log.join('')),
+          reached.get(address),
+        )
+        const found = findPast(board) === null ? null : fatesOf(board)
+        if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(address)
+      }
+  }
+  return wrong
+}
+
+const shownOf = ({
+  log,
+  currentTerm,
+  votedFor,
+}: Pick<One, 'log' | 'currentTerm' | 'votedFor'>): Board[number] => ({
+  log: Array.from(log, Number) as Term[],
+  currentTerm: currentTerm as Term,
+  votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
+  up: true,
+})

@@ -1,0 +1,100 @@
+import { term } from '../../../core/base/ids.ts'
+import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import { addressOf } from '../address.ts'
+import { type Board, isUpToDate, lastOf } from '../board.ts'
+import { fatesOf } from '../committed.ts'
+import { candidatesOf } from '../electable.ts'
+import { type Impossibility, whyImpossible } from '../impossible.ts'
+import { findPast } from '../past.ts'
+import { wander } from './wander-kit.ts'
+
+/** How many puzzles there are, and in which places the logs are impossible: now and then, and not in a row. */
+const PUZZLES = 20
+const IMPOSSIBLE = [3, 7, 10, 14, 17, 20]
+const SEEDS = 8000
+const [EASIEST, HARDEST] = [8, 23]
+
+interface Hardness {
+  /** Whether a correct cluster can come to the logs. */
+  readonly can: boolean
+  readonly points: number
+}
+
+/**
+ * Makes the puzzles of the log board, the easiest first. Clusters wander at random, some logs get another entry by chance,
+ * and `hardnessOf` says how much there is to see.
+ */
+export function makePuzzles(): string[] {
+  const found = new Map<string, Hardness>()
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const board = boardFor(seed)
+    const hardness = hardnessOf(board)
+    if (hardness !== null) found.set(addressOf(board), hardness)
+  }
+  const puzzles: string[] = []
+  for (let i = 0, least = 0; i < PUZZLES; i++) {
+    const wanted = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLES - 1)
+    const can = !IMPOSSIBLE.includes(i + 1)
+    const [next] = [...found]
+      .filter(([, one]) => one.can === can && one.points >= least)
+      .sort(([, a], [, b]) => Math.abs(a.points - wanted) - Math.abs(b.points - wanted))
+    if (next === undefined) break
+    puzzles.push(next[0])
+    found.delete(next[0])
+    least = next[1].points
+  }
+  return puzzles
+}
+
+function boardFor(seed: number): Board {
+  const pick = (what: number, most: number) => drawBetween(seed, Purpose.Search, 2, what, 0, most)
+  const { board } = wander(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
+  const latest = Math.max(0, ...board.flatMap(({ log }) => log))
+  const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
+  const isSpoiled = pick(5, 1) === 0
+  return board.map(({ log }, s) => {
+    // Some servers seem to have led a term of their own, or have an entry of somebody else's.
+    const others = [
+      [...log, latest + 1 + s],
+      [...log.slice(0, -1), board[pick(6, board.length - 1)]?.log.at(-1) ?? term(1)],
+    ]
+    const other = isSpoiled && log.length > 0 ? others[pick(10 + s, 4)] : undefined
+    return { log: (other ?? log).map((one) => term(one)), currentTerm: null, votedFor: null, up: s !== down }
+  })
+}
+
+const REASONS: Readonly<Record<Impossibility['kind'], number>> = {
+  TermsFall: 0,
+  TermAhead: 0,
+  EntriesBefore: 7,
+  TwoLeaders: 9,
+  NoMajority: 12,
+  NoCandidate: 0,
+  WrongVote: 0,
+}
+
+/** How much there is to see in some logs; `null` if they ask nothing. */
+export function hardnessOf(board: Board): Hardness | null {
+  const logs = new Set(board.map(({ log }) => `${log}`))
+  if (logs.size < 3 || board.some(({ log }) => log.length === 0)) return null
+  const size =
+    board.length +
+    Math.max(...board.map(({ log }) => log.length)) +
+    new Set(board.flatMap(({ log }) => log)).size
+  if (findPast(board) === null) {
+    const why = whyImpossible(board)
+    return why === null ? null : { can: false, points: size + REASONS[why.kind] }
+  }
+  const candidates = candidatesOf(board)
+  const winners = candidates.filter(({ wins }) => wins).length
+  if (winners === 0 || winners === candidates.filter(({ up }) => up).length) return null
+  // A short log that beats a longer one, and an entry on a majority that is not safe, lead astray.
+  const short = board.filter(({ log }) =>
+    board.some((other) => other.log.length > log.length && isUpToDate(lastOf(log), lastOf(other.log))),
+  )
+  const unsafe = fatesOf(board)
+    .flat()
+    .filter((fate) => fate === 'maybe')
+  const isDown = board.some(({ up }) => !up)
+  return { can: true, points: size + 2 * short.length + Math.min(4, unsafe.length) + (isDown ? 2 : 0) }
+}

@@ -1,0 +1,170 @@
+import { millis, serverId, type Term, term } from '../../../core/base/ids.ts'
+import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
+import { section5Defaults } from '../../../core/simulation/settings.ts'
+import { World } from '../../../core/simulation/world.ts'
+import type { Board } from '../board.ts'
+import { type Fate, fatesOf } from '../committed.ts'
+import { findPast } from '../past.ts'
+
+/** A log as the terms of its entries: `112`. Where no term is given, the server can be in any. */
+export const boardOf = (logs: readonly string[], currentTerms: readonly (number | null)[] = []): Board =>
+  logs.map((log, s) => ({
+    log: Array.from(log, (digit) => term(Number(digit))),
+    currentTerm: (currentTerms[s] ?? null) as Term | null,
+    votedFor: null,
+    up: true,
+  }))
+
+/** What a history has come to: the logs, and the longest log that was ever committed. */
+interface Reached {
+  readonly logs: readonly string[]
+  readonly committed: string
+}
+
+/** Compares the search with `explore` on every board of a size. `until` has the last term of each server, the earliest first. */
+export function disagreements(until: readonly number[], mostEntries: number, lastWritten: number): string[] {
+  const reached = new Map<string, Set<string>>()
+  for (const { logs, committed } of explore(until, mostEntries, lastWritten)) {
+    const key = inOrder(logs, until).join()
+    reached.set(key, (reached.get(key) ?? new Set()).add(committed))
+  }
+  const all = logsUpTo(mostEntries, lastWritten)
+  const wrong: string[] = []
+  for (const logs of combinations(
+    until.map((last) => all.filter((log) => Number(log.at(-1) ?? 0) <= last)),
+  )) {
+    const key = logs.join()
+    if (key !== inOrder(logs, until).join()) continue
+    const expected = fatesIn(logs, reached.get(key))
+    const board = boardOf(logs, until)
+    const found = findPast(board) === null ? null : fatesOf(board)
+    if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
+  }
+  return wrong
+}
+
+export function fatesIn(
+  logs: readonly string[],
+  committed: ReadonlySet<string> | undefined,
+): Fate[][] | null {
+  if (committed === undefined) return null
+  return logs.map((log) =>
+    Array.from(log, (_, i) => {
+      const times = [...committed].filter((one) => one.startsWith(log.slice(0, i + 1))).length
+      return times === 0 ? 'no' : times === committed.size ? 'yes' : 'maybe'
+    }),
+  )
+}
+
+/**
+ * Every state that a correct cluster can reach, found by trying everything, term after term: any leader with a majority,
+ * any number of entries, any part of its log to any follower. It shares no code with the search that it checks.
+ */
+function explore(until: readonly number[], mostEntries: number, lastWritten: number): Reached[] {
+  const start: Reached = { logs: until.map(() => ''), committed: '' }
+  const all = new Map([[keyOf(start, until), start]])
+  for (let now = 1; now <= Math.max(...until); now++)
+    for (const state of [...all.values()])
+      for (const next of after(state, now, until, now <= lastWritten ? mostEntries : 0))
+        all.set(keyOf(next, until), next)
+  return [...all.values()]
+}
+
+const keyOf = ({ logs, committed }: Reached, until: readonly number[]): string =>
+  `${inOrder(logs, until)} ${committed}`
+
+/** Servers with the same last term can trade places. */
+function inOrder(logs: readonly string[], until: readonly number[]): string[] {
+  return [...new Set(until)].flatMap((last) => logs.filter((_, s) => until[s] === last).sort())
+}
+
+function* after(
+  state: Reached,
+  now: number,
+  until: readonly number[],
+  mostEntries: number,
+): Generator<Reached> {
+  const { logs } = state
+  const isThere = until.map((last) => last >= now)
+  for (const [leader, base] of logs.entries()) {
+    const votes = logs.filter((log, s) => isThere[s] && !isNewer(log, base)).length
+    if (!isThere[leader] || votes * 2 <= logs.length) continue
+    for (let log = base; log === base || log.length <= mostEntries; log += now) {
+      const choices = logs.map((old, s) => {
+        if (s === leader) return [log]
+        return isThere[s] ? [old, ...partsTaken(old, log)] : [old]
+      })
+      for (const made of combinations(choices)) {
+        const committed = committedIn(made, log, now)
+        yield { logs: made, committed: committed || state.committed }
+      }
+    }
+  }
+}
+
+/** §5.4.1 */
+export function isNewer(a: string, b: string): boolean {
+  const [x, y] = [a.at(-1) ?? '0', b.at(-1) ?? '0']
+  return x > y || (x === y && a.length > b.length)
+}
+
+/** §5.3: what a follower's log can become. Entries that agree with it change nothing. */
+export const partsTaken = (old: string, log: string): string[] =>
+  Array.from(log, (_, i) => log.slice(0, i + 1)).filter((part) => !old.startsWith(part))
+
+/** §5.4.2: the longest part of the leader's log that ends in its own term and is on a majority. */
+function committedIn(logs: readonly string[], log: string, now: number): string {
+  for (let part = log; part.endsWith(`${now}`); part = part.slice(0, -1))
+    if (logs.filter((one) => one.startsWith(part)).length * 2 > logs.length) return part
+  return ''
+}
+
+export function* combinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
+  const [first, ...rest] = choices
+  if (first === undefined) return yield []
+  for (const one of first) for (const others of combinations(rest)) yield [one, ...others]
+}
+
+/** Every log with so many entries, of terms that never fall. */
+export function logsUpTo(mostEntries: number, lastTerm: number): string[] {
+  const all = ['']
+  for (const log of all)
+    for (let next = Number(log.at(-1) ?? 1); log.length < mostEntries && next <= lastTerm; next++)
+      all.push(`${log}${next}`)
+  return all
+}
+
+/** What is on the disks of a cluster. */
+export const boardIn = (world: World): Board =>
+  world.hosts.map(({ disk: { log, currentTerm, votedFor }, up }) => ({
+    log: log.buffer.slice(0, log.length).map((entry) => entry.term),
+    currentTerm,
+    votedFor: currentTerm === 0 ? null : (votedFor ?? 'nobody'),
+    up,
+  }))
+
+/** A cluster with crashes, partitions and elections at random, and a bad network. */
+export function troubled(seed: number): World {
+  const pick = (what: number, n: number, low: number, high: number) =>
+    drawBetween(seed, Purpose.Search, what, n, low, high)
+  const servers = pick(0, 0, 2, 5)
+  const script: ScriptItem[] = []
+  for (let i = 0; i < 60; i++) {
+    const server = serverId(pick(1, i, 1, servers))
+    const other = serverId(pick(2, i, 1, servers))
+    const acts: readonly Intervention[] = [
+      { kind: 'Crash', server },
+      { kind: 'Restart', server },
+      { kind: 'Restart', server: other },
+      { kind: 'TimeOut', server },
+      { kind: 'TimeOut', server: other },
+      { kind: 'Partition', groups: [[server, other]] },
+      { kind: 'Heal' },
+    ]
+    script.push({ at: millis(40 * i), skip: 0, act: acts[pick(3, i, 0, 6)] as Intervention })
+  }
+  const network = { loss: 100_000, reorder: 100_000, clientRate: 15 }
+  const settings = { ...section5Defaults, ...network, maxEntries: pick(4, 0, 1, 3) }
+  return new World({ seed, servers, settings, initial: null, script })
+}

@@ -1,0 +1,127 @@
+import { serverId, type Term, term } from '../../../core/base/ids.ts'
+import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import { addressOf } from '../address.ts'
+import { answerBoard } from '../answer.ts'
+import type { Board } from '../board.ts'
+import { sharedLength } from '../past.ts'
+
+interface Wandered {
+  readonly board: Board
+  /** The longest log that was ever committed. */
+  readonly committed: readonly Term[]
+}
+
+interface One {
+  log: Term[]
+  currentTerm: number
+  votedFor: number | null
+  isLeader: boolean
+}
+
+/** A request that was sent and can arrive at any later time, also more than once. */
+type Request =
+  | { readonly kind: 'vote'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
+  | { readonly kind: 'append'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
+
+/**
+ * Where a correct cluster comes to by chance, with any delays and losses. It knows only the rules of Figure 2, and shares
+ * nothing with the search that it checks. Most steps are elections, so that the logs differ much.
+ */
+export function wander(seed: number, servers: number, mostEntries: number, lastTerm: number): Wandered {
+  let draws = 0
+  const upTo = (most: number) => drawBetween(seed, Purpose.Search, 1, draws++, 0, most)
+  const all: One[] = Array.from({ length: servers }, () => ({
+    log: [],
+    currentTerm: 0,
+    votedFor: null,
+    isLeader: false,
+  }))
+  const sent: Request[] = []
+  const votes = new Map<string, Set<number>>()
+  const meet = (one: One, now: number) => {
+    if (now > one.currentTerm) Object.assign(one, { currentTerm: now, votedFor: null, isLeader: false })
+  }
+  // For each term, what each server has stored while it was in it.
+  const stored = new Map<number, (readonly Term[])[]>()
+  let committed: readonly Term[] = []
+  const store = (who: number) => {
+    const { log, currentTerm } = all[who] as One
+    if (log.at(-1) !== currentTerm) return
+    const parts = stored.get(currentTerm) ?? all.map(() => [])
+    parts[who] = log
+    stored.set(currentTerm, parts)
+    const common = parts.toSorted((a, b) => b.length - a.length)[Math.floor(servers / 2)] ?? []
+    if (common.length > committed.length) committed = common
+  }
+  const deliver = (request: Request, to: number) => {
+    const one = all[to] as One
+    const sender = all[request.from] as One
+    if (to === request.from) return
+    meet(one, request.term)
+    if (upTo(3) === 0) meet(sender, one.currentTerm)
+    if (one.currentTerm > request.term) return
+    if (request.kind === 'vote') {
+      if ((one.votedFor ?? request.from) !== request.from || isNewer(one.log, request.log)) return
+      one.votedFor = request.from
+      const key = `${request.from} ${request.term}`
+      const granted = (votes.get(key) ?? new Set([request.from])).add(to)
+      votes.set(key, granted)
+      if (sender.currentTerm === request.term && granted.size * 2 > servers) sender.isLeader = true
+    } else {
+      const part = request.log.slice(0, upTo(request.log.length))
+      if (part.some((entry, i) => one.log[i] !== entry)) one.log = part
+      store(to)
+    }
+  }
+  const steps = 10 + upTo(60)
+  for (let i = 0; i < steps; i++) {
+    const who = upTo(servers - 1)
+    const one = all[who] as One
+    const kind = upTo(9)
+    // It crashes and restarts.
+    if (kind === 9) one.isLeader = false
+    if (one.isLeader && kind < 5) {
+      if (one.log.length < mostEntries && upTo(1) === 0) one.log = [...one.log, term(one.currentTerm)]
+      store(who)
+      sent.push({ kind: 'append', from: who, term: one.currentTerm, log: one.log })
+    } else if (kind < 2 && !one.isLeader && one.currentTerm < lastTerm) {
+      Object.assign(one, { currentTerm: one.currentTerm + 1, votedFor: who, isLeader: servers === 1 })
+      sent.push({ kind: 'vote', from: who, term: one.currentTerm, log: one.log })
+    }
+    // Mostly the latest ones arrive.
+    const request = sent[sent.length - 1 - (upTo(2) > 0 ? upTo(2) : upTo(Math.max(0, sent.length - 1)))]
+    if (request !== undefined) deliver(request, upTo(servers - 1))
+  }
+  const board: Board = all.map(({ log, currentTerm, votedFor }) => ({
+    log,
+    currentTerm: currentTerm as Term,
+    votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
+    up: true,
+  }))
+  return { board, committed }
+}
+
+function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
+  const [x, y] = [a.at(-1) ?? 0, b.at(-1) ?? 0]
+  return x > y || (x === y && a.length > b.length)
+}
+
+/** What the board gets wrong about where clusters with these seeds wander to: none of it may be impossible. */
+export function mistakesAbout(seeds: readonly number[]): string[] {
+  return seeds.flatMap((seed) => {
+    const { board, committed } = wander(seed, serversFor(seed), 8, 6)
+    const answer = answerBoard(board)
+    const place = `seed ${seed}, ${addressOf(board)}`
+    if (answer.kind !== 'possible') return [`${place}: ${answer.kind}`]
+    return answer.fates.flatMap((fates, s) =>
+      fates.flatMap((fate, i) => {
+        const isCommitted = sharedLength(board[s]?.log ?? [], committed) > i
+        return fate === (isCommitted ? 'no' : 'yes') ? [`${place}: S${s + 1}, entry ${i + 1}: ${fate}`] : []
+      }),
+    )
+  })
+}
+
+const serversFor = (seed: number): number => 2 + (seed % 4)
+
+export const boardOf = (seed: number): Board => wander(seed, serversFor(seed), 8, 6).board

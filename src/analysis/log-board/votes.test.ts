@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { addressOf, readAddress } from './address.ts'
+import { answerBoard } from './answer.ts'
+import { disagreementsWithVotes } from './testing/everywhere-kit.ts'
+import { boardOf, mistakesAbout } from './testing/wander-kit.ts'
+
+const answerTo = (address: string) => {
+  const read = readAddress(address)
+  if (!read.ok) throw new Error(read.sentence)
+  return answerBoard(read.board).kind
+}
+
+test('wherever clusters wander, their logs, terms and votes can occur', () => {
+  expect(mistakesAbout(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
+})
+
+test.for([
+  [2, 2, 3],
+  [2, 3, 3],
+  [3, 1, 2],
+] as const)(
+  'with all terms and votes, the search agrees with one that tries everything: %i servers, %i entries, %i terms',
+  ([servers, entries, terms]) => {
+    expect(disagreementsWithVotes(servers, entries, terms)).toEqual([])
+  },
+)
+
+test('an entry that a majority has may have come to it in a later term, and so be not committed', () => {
+  const read = readAddress('0t1v2.12t3v3.12t3v3')
+  const answer = answerBoard(read.ok ? read.board : [])
+  expect(answer.kind === 'possible' && answer.fates[1]).toEqual(['yes', 'maybe'])
+})
+
+test.for([
+  [263, '4t6v2.6t6v2.6t6v3.0t6v3.0t6v3', 'S2 had S1’s entry when it lost, and then took the leader’s log'],
+  [13895, '4t5v1.2t4v1.0t5v3.0t6v4.4t5v0', 'S1 had S2’s vote for what it had before'],
+  [21355, '5t5v3.6t6v4.6t6v0.6t6v4.6t6v4', 'S3 won S1’s vote, and its log then came from S4'],
+  [23, '0t3v2.0t4v0.0t4v3.0t3v2.0t4v5', 'S2 heard of term 4 in reply to its own request'],
+  [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
+] as const)('seed %i, %s, can occur: %s', ([seed, address]) => {
+  expect(addressOf(boardOf(seed))).toBe(address)
+  expect(answerTo(address)).toBe('possible')
+})
+
+test.for([
+  ['2t4v0.2t5v5.3t3v1.2t5v5.2t5v5', 'S3 voted for a leader that has lost all of its term since'],
+  ['12t3v4.11t3v4.111111t3v3.123t3v4.1t2v1', 'only S1 can have led term 2, so it had entry 2 then'],
+  ['23t3v1.2t3v1.0t1v2.0t2v2.0t3v1', 'S2 led term 2 by two votes that are still there'],
+  ['222t6v1.3t6v0.0t4v0', 'S3 asked for votes in term 2, and the reply came in term 4'],
+  ['2t3v1.2t3v1.2t3v0', 'S3 asked in the very term in which it took S1’s log'],
+  ['11t5v0.112t4v1.11.0.0', 'S1 won S2’s vote by an entry that no log has any more'],
+  ['2t4v4.0t4v4.3t3v1.24t4v4.0t4v4', 'S1 refused S4, took its older log, and then voted for it after all'],
+  ['11t3v0.112t3v2', 'S1 led term 1, and the reply to it came from term 3 (seed 95064)'],
+  ['1t5.0', 'two servers can go on to any term'],
+  ['1t5', 'and so can a single one, which wins each time'],
+] as const)('%s can occur: %s', ([address]) => {
+  expect(answerTo(address)).toBe('possible')
+})
+
+test.for([
+  ['0t1v0.0t1v0.0t1v0', 'somebody was the first in term 1'],
+  ['1t1v1.1t1v2.1t1v3', 'nobody can have led term 1'],
+  ['1t2v2.0t2v2.1', 'S1 refuses a candidate without its entry'],
+  ['1t3v0', 'a single server votes for itself'],
+] as const)('%s cannot occur: %s', ([address]) => {
+  expect(answerTo(address)).toBe('impossible')
+})
+
+test('two cells show why a vote cannot be: the voter, and who needed its vote', () => {
+  const read = readAddress('2.0t2v2.0t2v3')
+  const answer = answerBoard(read.ok ? read.board : [])
+  expect(answer.kind === 'impossible' && answer.why.cells).toEqual([
+    { server: 3, index: 0 },
+    { server: 1, index: 1 },
+  ])
+})
+
+test('an entry can have been committed before a server had it that has it now (seed 120327)', () => {
+  expect(mistakesAbout([120327])).toEqual([])
+})

@@ -1,0 +1,100 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import {
+  type AnswerWords,
+  commitWords,
+  progressWords,
+  winnersWords,
+} from '../../content/narration/futures/asking.ts'
+import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
+import { standstill } from '../../content/narration/standstill.ts'
+import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
+import { fromFile } from '../../core/scenario/file.ts'
+import { at, crash } from '../../core/scenario/script-builders.ts'
+import { runTo } from '../../core/simulation/position.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { whatCommits } from '../ask/commit.ts'
+import { Moment } from '../ask/future.ts'
+import { canProgress } from '../ask/progress.ts'
+import { whoCanWin } from '../search/elections.ts'
+import { clusterConfiguration } from './cluster.ts'
+import { clusterOf } from './world.ts'
+
+function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
+  const file = fromFile(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), 'utf8'))
+  if (!file.ok) throw new Error(file.sentence)
+  const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
+  runTo(world, millis(ms), null)
+  return new Moment(world.setup, world.snapshot(), millis(ms))
+}
+
+const text = ({ answer, why }: AnswerWords) => [answer, ...why].join(' ')
+const askProgress = (moment: Moment) => text(progressWords(canProgress(moment)))
+const askCommit = (moment: Moment, index: number) =>
+  text(commitWords(whatCommits(moment, { index: logIndex(index), term: term(1) })))
+
+test('a deposed leader cannot win', () => {
+  const { setup, state } = open('deposed-leader', 1000)
+  const candidacies = whoCanWin(setup, state)
+  expect(winnersWords(candidacies)).toBe('S2 and S3 can win.')
+  expect(candidacies.map(tellCandidacy)[0]).toContain(
+    'cannot win: it reaches no majority and lacks a committed entry',
+  )
+})
+
+test('a deposed leader’s entry is still lost after the others have compacted its index', () => {
+  const put = at(200, {
+    kind: 'Command',
+    server: serverId(1),
+    command: { kind: 'Put', key: 'x', value: '1' },
+  })
+  const moment = open(
+    'deposed-leader',
+    3000,
+    put,
+    at(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
+  )
+  expect(moment.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
+  expect(askCommit(moment, 2)).toMatch(/^It can never be committed/)
+})
+
+test('the members are not read from a removed server', () => {
+  const cluster = clusterOf(open('rolling-replacement', 5000).state)
+  expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
+  expect(standstill(cluster)).toBeNull()
+  const outage = [crash(3), crash(4), crash(5), { kind: 'Restart', server: serverId(1) } as const]
+  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => at(5000, act)))
+  expect(standstill(clusterOf(state))).toBe(
+    'No leader possible: none of three members is up, and two are needed.',
+  )
+})
+
+test('a stall comes with its cause, and with remedies as examples', () => {
+  const answer = askProgress(open('hub-with-prevote', 3000))
+  expect(answer).toMatch(
+    /S3, cannot exchange messages with a majority\. S1 can, .*heal the network.*crash S3/,
+  )
+  expect(answer).not.toContain('must')
+})
+
+test('an entry can be committed without any running server knowing it', () => {
+  expect(askCommit(open('commit-unknown', 1000), 1)).toMatch(
+    /^It is committed, but no running server knows that/,
+  )
+})
+
+test('a wiped follower stays behind until the next election', () => {
+  expect(askProgress(open('wiped-follower', 2000))).toMatch(
+    /^Yes.*matchIndex still counts entries that S3 has lost/,
+  )
+  expect(askProgress(open('wiped-follower', 2000, at(1000, crash(2))))).toMatch(
+    /stalled.*matchIndex.*crash and restart S1/,
+  )
+})
+
+test('an entry that waits for the leader’s disk is neither stored nor sent', () => {
+  expect(askCommit(open('slow-leader-disk', 426), 2)).toMatch(
+    /None of three servers has it on disk.*S1 are waiting for a disk write/,
+  )
+})

@@ -1,0 +1,222 @@
+// The one definition of who leads, who the members are, what is committed, and who can be elected.
+// A `Frame` satisfies these types as it is; `clusterOf` in world.ts builds them from a simulation's state.
+import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
+import { type Configuration, hasQuorum, NO_CONFIGURATION, neededOf } from '../../core/raft/configuration.ts'
+import type { Message } from '../../core/raft/messages.ts'
+import type { Peer, Role } from '../../core/raft/server.ts'
+import type { Flight } from '../../core/simulation/flight.ts'
+import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
+
+/** A server's process and role. "Running" means `up`: neither crashed nor paused. */
+export interface ServerStatus {
+  readonly id: ServerId
+  readonly state: 'up' | 'down' | 'paused'
+  readonly role: Role
+  readonly currentTerm: Term
+}
+
+/** A server with the end of its log and the latest configuration in it (`index` is 0 for the initial one). */
+export interface ServerLog extends ServerStatus {
+  readonly lastIndex: LogIndex
+  readonly lastTerm: Term
+  readonly members: Configuration & { readonly index: LogIndex }
+}
+
+/** Everything that the queries read about one server. */
+export interface ServerSummary extends ServerLog {
+  readonly commitIndex: LogIndex
+  readonly leaderId: ServerId | null
+  readonly peers: readonly Pick<Peer, 'id' | 'vote' | 'matchIndex'>[]
+  /** How many outgoing messages wait for a disk write; `null` if the disk is idle. */
+  readonly writing: { readonly held: number } | null
+}
+
+/** A cluster at one moment. */
+export interface Cluster {
+  /** Ordered by id, starting at S1. Includes servers that are not members. */
+  readonly servers: readonly ServerSummary[]
+  /** The highest commitIndex that any server has ever had. */
+  readonly committed: LogIndex
+  /** Directed links that are cut, as `[from, to]`. */
+  readonly cuts: readonly (readonly [ServerId, ServerId])[]
+  readonly links: readonly {
+    readonly from: ServerId
+    readonly to: ServerId
+    readonly settings: LinkSettings
+  }[]
+  /** Messages in flight; incomplete if there are fewer than `flightCount`. */
+  readonly flights: readonly Flight[]
+  readonly flightCount: number
+  readonly settings: Settings
+}
+
+/** Whether a server is running and acts as leader. It may have been deposed without knowing it. */
+export const isRunningLeader = ({ role, state }: Pick<ServerStatus, 'role' | 'state'>): boolean =>
+  role === 'leader' && state === 'up'
+
+/** The servers in the leader role, including paused ones, highest term first. */
+export const leadersOf = <T extends ServerStatus>(servers: readonly T[]): T[] =>
+  servers
+    .filter(({ role, state }) => role === 'leader' && state !== 'down')
+    .sort((a, b) => b.currentTerm - a.currentTerm)
+
+/** The running servers in the leader role, highest term first. */
+export const runningLeaders = <T extends ServerStatus>(servers: readonly T[]): T[] =>
+  leadersOf(servers).filter(isRunningLeader)
+
+/** "The leader": the running leader with the highest term, or `null`. It need not reach a quorum. */
+export const currentLeader = <T extends ServerStatus>(servers: readonly T[]): T | null =>
+  runningLeaders(servers)[0] ?? null
+
+/** Positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equal (§5.4.1). */
+export const compareLogs = (a: ServerLog, b: ServerLog): number =>
+  a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
+
+/**
+ * The server whose configuration counts as the cluster's, or `null` if no server has one. Its log has every committed
+ * configuration (§5.4.3): it is the latest leader, unless a later term has produced entries, and otherwise the server
+ * with the most up-to-date log. Crashed servers count only if the best remaining log could not win an election.
+ */
+export function configurationSource<T extends ServerLog>(servers: readonly T[]): T | null {
+  const [leader] = leadersOf(servers)
+  if (leader !== undefined && servers.every(({ lastTerm }) => lastTerm <= leader.currentTerm)) return leader
+  const ranked = servers.filter(({ members }) => members.voters.length > 0).sort((a, b) => compareLogs(b, a))
+  const best = ranked.find(({ state }) => state !== 'down')
+  const isElectable =
+    best !== undefined &&
+    hasQuorum(best.members, (id) => servers.some((one) => one.id === id && compareLogs(best, one) >= 0))
+  return isElectable ? best : (ranked[0] ?? null)
+}
+
+/** The cluster's members (§6): the configuration of `configurationSource`. */
+export const clusterConfiguration = (servers: readonly ServerLog[]): Configuration =>
+  configurationSource(servers)?.members ?? NO_CONFIGURATION
+
+/** Whether an entry has been committed at `index`, and which running servers know that. A crash resets commitIndex. */
+export function commitStatus(
+  { servers, committed }: Pick<Cluster, 'servers' | 'committed'>,
+  index: LogIndex,
+): { readonly isCommitted: boolean; readonly knownBy: readonly ServerId[] } {
+  const knowing = servers.filter(({ state, commitIndex }) => state === 'up' && commitIndex >= index)
+  return { isCommitted: index <= committed, knownBy: knowing.map(({ id }) => id) }
+}
+
+/** A count within one set of voters. */
+export interface QuorumCount {
+  /** In joint consensus, which of the two sets was counted (§6); otherwise `only`. */
+  readonly set: 'only' | 'old' | 'new'
+  readonly size: number
+  readonly count: number
+  readonly needed: number
+}
+
+/** Counts the voters that satisfy `agrees`. In joint consensus, returns the set that is furthest from its quorum. */
+export function countQuorum(
+  { voters, next }: Configuration,
+  { countMinority }: Settings,
+  agrees: (id: ServerId) => boolean,
+): QuorumCount {
+  const countIn = (set: QuorumCount['set'], ids: readonly ServerId[]): QuorumCount => ({
+    set,
+    size: ids.length,
+    count: ids.filter(agrees).length,
+    needed: neededOf(ids, countMinority ? 1 : 0),
+  })
+  if (next === null) return countIn('only', voters)
+  const [before, after] = [countIn('old', voters), countIn('new', next)]
+  return before.count - before.needed <= after.count - after.needed ? before : after
+}
+
+/** Whether the count is enough to win an election or to commit. */
+export const isQuorum = ({ count, needed }: QuorumCount): boolean => count >= needed
+
+/** A link's loss rate is in parts per million. */
+const TOTAL_LOSS_PPM = 1_000_000
+
+const isRunning = ({ servers }: Cluster, id: ServerId): boolean => servers[id - 1]?.state === 'up'
+
+/** Whether both servers are running and a message sent now can get from one to the other. */
+export function canSend(cluster: Cluster, from: ServerId, to: ServerId): boolean {
+  if (!isRunning(cluster, from) || !isRunning(cluster, to)) return false
+  if (from === to) return true
+  const { loss } = (cluster.links.find((link) => link.from === from && link.to === to) ?? cluster).settings
+  return loss < TOTAL_LOSS_PPM && !cluster.cuts.some(([a, b]) => a === from && b === to)
+}
+
+const areConnected = (cluster: Cluster, a: ServerId, b: ServerId): boolean =>
+  canSend(cluster, a, b) && canSend(cluster, b, a)
+
+/** Whether a server can exchange messages, in both directions, with a quorum of its own configuration. */
+export const reachesQuorum = (cluster: Cluster, { id, members }: ServerLog): boolean =>
+  isQuorum(countQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
+
+/** The followers whose logs end before the leader's matchIndex for them, because they lost acknowledged entries. */
+export const followersWithLostEntries = (
+  { servers }: Pick<Cluster, 'servers'>,
+  leader: ServerSummary,
+): readonly ServerId[] =>
+  leader.peers.flatMap(({ id, matchIndex }) => {
+    const follower = servers[id - 1]
+    // A leader of a later term may truncate a log legitimately.
+    const hasLost =
+      follower !== undefined && follower.currentTerm <= leader.currentTerm && follower.lastIndex < matchIndex
+    return hasLost ? [id] : []
+  })
+
+/**
+ * Whether it is proven that `candidate` is not the next server to win an election, as long as nobody intervenes.
+ * `false` proves nothing: only playing the election shows that a server can win.
+ */
+export function isElectionRuledOut(cluster: Cluster, candidate: ServerSummary): boolean {
+  const { servers, settings, flights } = cluster
+  if (candidate.state !== 'up') return true
+  // A leader can change logs and members, and old votes or unlisted messages can come from anywhere.
+  if (servers.some(isRunningLeader) || settings.keepOldVotes || flights.length < cluster.flightCount)
+    return false
+  const arriving = flights.flatMap(({ message, lost }) => (lost === null ? [message] : []))
+  const logsMayChange = arriving.some(carriesEntries) || servers.some(hasHeldMessages)
+  const membersMayDiffer =
+    servers.some(({ members }) => members.index > 0) || arriving.some(carriesConfiguration)
+  if (logsMayChange && membersMayDiffer) return false
+  const ignoresLogs = logsMayChange || settings.voteWithoutComparing || settings.ignoreSnapshotBoundary
+  const mayVote = (id: ServerId): boolean => {
+    const voter = servers[id - 1]
+    if (voter === undefined) return false
+    if (areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogs(candidate, voter) >= 0))
+      return true
+    if (candidate.role !== 'candidate') return false
+    // A vote that is already under way counts, even if the voter has since crashed or been cut off.
+    const between = (kind: Message['kind'], from: ServerId, to: ServerId) =>
+      arriving.some((message) => message.kind === kind && message.from === from && message.to === to)
+    return (
+      candidate.peers.some((peer) => peer.id === id && peer.vote === 'granted') ||
+      between('RequestVoteReply', id, candidate.id) ||
+      (canSend(cluster, id, candidate.id) &&
+        (hasHeldMessages(voter) || between('RequestVote', candidate.id, id)))
+    )
+  }
+  return !isQuorum(countQuorum(candidate.members, settings, mayVote))
+}
+
+/** Whether a running server has messages that leave only when its disk write completes. */
+export const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
+  state === 'up' && writing !== null && writing.held > 0
+
+const carriesEntries = (message: Message): boolean =>
+  message.kind === 'InstallSnapshot' || (message.kind === 'AppendEntries' && message.entries.length > 0)
+
+const carriesConfiguration = (message: Message): boolean =>
+  message.kind === 'InstallSnapshot' ||
+  (message.kind === 'AppendEntries' &&
+    message.entries.some(({ command }) => command.kind === 'Configuration'))
+
+/** How many members are running, if that is less than a quorum; otherwise `null`. */
+export function quorumShortage(cluster: Cluster): QuorumCount | null {
+  const { servers, settings } = cluster
+  const running = countQuorum(clusterConfiguration(servers), settings, (id) => isRunning(cluster, id))
+  return running.size === 0 || isQuorum(running) ? null : running
+}
+
+/** Whether it is proven that no running server leads and that none will, as long as nobody intervenes. */
+export const isLeaderRuledOut = (cluster: Cluster): boolean =>
+  cluster.servers.every((server) => isElectionRuledOut(cluster, server))

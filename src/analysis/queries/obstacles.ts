@@ -1,0 +1,47 @@
+import type { ServerId } from '../../core/base/ids.ts'
+import {
+  type Cluster,
+  canSend,
+  currentLeader,
+  followersWithLostEntries,
+  hasHeldMessages,
+  type QuorumCount,
+  quorumShortage,
+  reachesQuorum,
+} from './cluster.ts'
+
+/** A fact about the present that delays or prevents commits. It makes no prediction. */
+export type Obstacle =
+  /** Too few members are running. `servers` includes those that are not members. */
+  | { readonly kind: 'TooFewRunning'; readonly running: QuorumCount; readonly servers: number }
+  /** Enough members are running, but no server can exchange messages with a quorum. */
+  | { readonly kind: 'NoConnectedQuorum' }
+  /** The leader reaches no quorum. `followers` do, but they still follow it and receive its messages. */
+  | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
+  /** The leader's matchIndex counts entries that the follower no longer has. */
+  | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }
+  /** These servers have messages that cannot leave before a disk write completes. */
+  | { readonly kind: 'WaitingForDisk'; readonly servers: readonly ServerId[] }
+
+/** Lists what stands in the way of commits, most serious first. Timing problems are not detected. */
+export function obstaclesOf(cluster: Cluster): readonly Obstacle[] {
+  const { servers } = cluster
+  const leader = currentLeader(servers)
+  const running = quorumShortage(cluster)
+  const connected = servers.filter((server) => reachesQuorum(cluster, server))
+  const obstacles: Obstacle[] = []
+  if (running !== null) obstacles.push({ kind: 'TooFewRunning', running, servers: servers.length })
+  else if (connected.length === 0) obstacles.push({ kind: 'NoConnectedQuorum' })
+  else if (leader !== null && !connected.includes(leader)) {
+    const followers = connected.filter(
+      ({ id, leaderId }) => leaderId === leader.id && canSend(cluster, leader.id, id),
+    )
+    obstacles.push({ kind: 'LeaderCutOff', leader: leader.id, followers: followers.map(({ id }) => id) })
+  }
+  if (leader !== null)
+    for (const follower of followersWithLostEntries(cluster, leader))
+      obstacles.push({ kind: 'LostEntries', leader: leader.id, follower })
+  const writing = servers.filter(hasHeldMessages).map(({ id }) => id)
+  if (writing.length > 0) obstacles.push({ kind: 'WaitingForDisk', servers: writing })
+  return obstacles
+}

@@ -1,0 +1,476 @@
+// Checks what the status line, the chips and Ask say at random moments of random runs. The oracle uses nothing from the
+// queries: it records every commit as it happens, counts by brute force, and plays futures of its own.
+import { isDeepStrictEqual } from 'node:util'
+import { expect, test } from 'vitest'
+import {
+  type AnswerWords,
+  commitWords,
+  lossWords,
+  progressWords,
+  winnersWords,
+} from '../../content/narration/futures/asking.ts'
+import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
+import { standstill } from '../../content/narration/standstill.ts'
+import { logIndex, millis, NEVER, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Configuration } from '../../core/raft/configuration.ts'
+import type { Entry, Log } from '../../core/raft/log.ts'
+import { type Host, setWake } from '../../core/simulation/host.ts'
+import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import { defaultSettings } from '../../core/simulation/settings.ts'
+import { World } from '../../core/simulation/world.ts'
+import { serverFrame } from '../../engine/worker/server-frame.ts'
+import { vitalsOf } from '../../ui/cluster/stage/Vitals.tsx'
+import { whatCommits } from '../ask/commit.ts'
+import { Moment, type Played } from '../ask/future.ts'
+import type { Helped } from '../ask/help.ts'
+import { canBeLost } from '../ask/loss.ts'
+import { canProgress } from '../ask/progress.ts'
+import { whoCanWin } from '../search/elections.ts'
+import { clusterOf } from './world.ts'
+
+const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
+const MOMENTS_PER_RUN = 20
+/** Each moment checks the status line, the chips, and one of these questions. */
+const QUESTIONS = [checkWinners, checkProgress, checkCommit, checkLoss]
+
+test(`verdicts agree with the oracle at ${RUNS * MOMENTS_PER_RUN} random moments`, () => {
+  const failures: string[] = []
+  const checked = new Set<string>()
+  for (let seed = 1, moments = 0; moments < RUNS * MOMENTS_PER_RUN; seed++)
+    moments += checkRun(seed, (claim, holds, said) => {
+      checked.add(claim)
+      if (!holds) failures.push(`${claim}: seed ${seed}, ${said}`)
+    })
+  expect(failures).toEqual([])
+  // The runs reach the verdicts that need a proof.
+  expect([...checked]).toEqual(
+    expect.arrayContaining([
+      'no leader',
+      'no winner',
+      'no progress',
+      'never committed',
+      'never lost',
+      'nobody knows',
+      'cannot win',
+    ]),
+  )
+})
+
+type Check = (claim: string, holds: boolean, said: string) => void
+
+/** Returns how many moments were checked: a run can halt early after a disk has lost data. */
+function checkRun(seed: number, report: Check): number {
+  const random = new Random(seed)
+  const run = new Run(randomSetup(seed, random), random)
+  run.play(random.below(500))
+  for (let i = 0; i < MOMENTS_PER_RUN; i++) {
+    run.act(randomAct(run, seed % 5 === 0))
+    run.play(random.below(random.pick([5, 40, 150, 500])))
+    if (run.world.halted !== null) return i
+    const check: Check = (claim, holds, said) => report(claim, holds, `moment ${i}: ${said}`)
+    const members = checkChipsAndStatus(run, check)
+    random.pick(QUESTIONS)(run, check, members)
+  }
+  return MOMENTS_PER_RUN
+}
+
+/** Returns the members as the Majority chip shows them. */
+function checkChipsAndStatus(run: Run, check: Check): VoterSets {
+  const { world, commits } = run
+  const { hosts } = world
+  const servers = hosts.map((host) => serverFrame(host, world, [], { first: logIndex(1), columns: 1 }))
+  const frame = { ...clusterOf(world), servers }
+  const [term = '', leaders = '', committed = '', majority = ''] = vitalsOf(frame).map(String)
+  check(
+    'term',
+    hosts.some(({ server }) => server.currentTerm === +term) &&
+      hosts.every(({ server }) => server.currentTerm <= +term),
+    term,
+  )
+  check('committed', +committed === Math.max(0, ...commits.keys()), committed)
+  const leading = hosts.filter(({ server }) => server.role === 'leader').map(({ id }) => id)
+  check('leaders', `${idsIn(leaders).sort()}` === `${leading}`, leaders)
+
+  const [first = ''] = majority.replace(/^S\d: /, '').split(/, S\d: /)
+  const members = first === '' ? [world.ids()] : first.split(' and ').map(idsIn)
+  if (run.isSafe) {
+    // The last committed configuration, or a later one in a log that has everything that is committed.
+    const initial = [world.ids().slice(0, world.setup.servers)]
+    const settled = configurationsIn([...commits.values()].flat()).at(-1) ?? initial
+    const complete = hosts.filter((host) => !run.lacksCommitted(host))
+    const pending = complete
+      .flatMap(({ server }) => entriesOf(server.log))
+      .filter(({ index }) => !commits.has(index))
+    check(
+      'members',
+      [settled, ...configurationsIn(pending)].some((sets) => sets.join('|') === members.join('|')),
+      majority,
+    )
+  }
+
+  const line = standstill(frame) ?? ''
+  check('standstill', (line === '') === isMajority(members, run.runs), line)
+  if (line.includes('every server is down'))
+    check(
+      'all down',
+      hosts.every(({ up }) => !up),
+      line,
+    )
+  else if (line !== '') check('running count', isCountRight(line, members, run.runs), line)
+  if (line.startsWith('No leader possible')) check('no leader', !electsAnybody(run), line)
+  return members
+}
+
+function checkWinners(run: Run, check: Check): void {
+  const { world } = run
+  const candidacies = whoCanWin(world.setup, world.snapshot())
+  const headline = winnersWords(candidacies)
+  if (headline.startsWith('No server can')) check('no winner', !electsAnybody(run), headline)
+  const replayed = run.random.pick(world.ids())
+  for (const candidacy of candidacies) {
+    const { server: id } = candidacy
+    const host = run.host(id)
+    const said = `S${id} ${tellCandidacy(candidacy)}`
+    check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(said), said)
+    check('not running', /is down|is paused/.test(said) === !run.runs(id), said)
+    if (/reaches no majority|cannot exchange/.test(said)) check('cut off', !run.reachesMajority(id), said)
+    if (said.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), said)
+    if (said.includes('cannot win')) check('cannot win', !winsUnopposed(run, id, 900), said)
+    if (said.includes('leader already'))
+      check('leads', leads(host) && !(run.isSafe && run.lacksCommitted(host)), said)
+    if (id !== replayed) continue
+    if (said.includes(' wins')) check('wins', winsUnopposed(run, id, 4000), said)
+    if (said.includes(' loses')) check('loses', !winsUnopposed(run, id, 140), said)
+  }
+}
+
+function checkProgress(run: Run, check: Check, members: VoterSets): void {
+  const answer = canProgress(run.moment())
+  const said = textOf(progressWords(answer))
+  const hasNew = ({ commits }: Run) =>
+    [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
+  if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), said)
+  if (said.startsWith('Not now')) {
+    const future = run.fork()
+    for (const server of run.world.ids())
+      future.act({ kind: 'Command', server, command: { kind: 'Put', key: 'new', value: '1' } })
+    future.play(700)
+    check('no progress', !hasNew(future), said)
+  }
+  checkExplanation(run, check, members, said, answer.found)
+}
+
+function checkCommit(run: Run, check: Check, members: VoterSets): void {
+  const entry = randomEntry(run)
+  if (entry === undefined) return checkProgress(run, check, members)
+  const answer = whatCommits(run.moment(), entry)
+  const said = textOf(commitWords(answer))
+  if (/^(Nothing|It is committed)/.test(said)) {
+    check('is committed', run.isCommitted(entry), said)
+    const isKnown = run.world.hosts.some(
+      ({ id, server }) => run.runs(id) && server.commitIndex >= entry.index,
+    )
+    check(
+      isKnown ? 'somebody knows' : 'nobody knows',
+      said.includes('no running server knows') !== isKnown,
+      said,
+    )
+  } else if (said.includes('Another entry')) {
+    check('is replaced', run.isReplaced(entry), said)
+    if (said.includes('never')) check('never committed', !attack(run).isCommitted(entry), said)
+  } else {
+    check('is open', !run.commits.has(entry.index), said)
+    const stores = (id: ServerId) => has(run.host(id).disk.log, entry) && has(run.host(id).server.log, entry)
+    check('stored count', isCountRight(said, members, stores), said)
+    check('on a majority', said.includes(': a majority') === isMajority(members, stores), said)
+    if (answer.found !== null)
+      check('gets committed', run.replay(answer.found.future).isCommitted(entry), said)
+    checkExplanation(run, check, members, said, answer.found)
+  }
+}
+
+function checkLoss(run: Run, check: Check): void {
+  const entry = randomEntry(run)
+  if (entry === undefined) return checkWinners(run, check)
+  const answer = canBeLost(run.moment(), entry)
+  const said = textOf(lossWords(answer))
+  if (said.includes('it is committed')) check('is committed', run.isCommitted(entry), said)
+  if (said.includes('Another entry')) check('is replaced', run.isReplaced(entry), said)
+  if (/^No[.,]/.test(said)) check('never lost', !attack(run).isReplaced(entry), said)
+  if (answer.found === null) return
+  check('gets lost', run.replay(answer.found.future).isReplaced(entry), said)
+  check(
+    'winner lacks it',
+    idsIn(said).every((id) => !has(run.host(id).server.log, entry)),
+    said,
+  )
+}
+
+/** The causes that an answer names are present, and its future takes only the steps that it names. */
+function checkExplanation(
+  run: Run,
+  check: Check,
+  members: VoterSets,
+  said: string,
+  found: Helped | null,
+): void {
+  const named = (pattern: RegExp) => idsIn(pattern.exec(said)?.[1] ?? '')
+  check('too few up', / up, and /.test(said) === !isMajority(members, run.runs), said)
+  if (said.includes('No server can exchange'))
+    check('all cut off', !run.world.ids().some(run.reachesMajority), said)
+  for (const id of named(/the leader, (S\d), cannot/))
+    check('leader cut off', leads(run.host(id)) && !run.reachesMajority(id), said)
+  for (const id of named(/majority\. ([^.]+) can, but/)) check('connected', run.reachesMajority(id), said)
+  for (const id of named(/that (S\d) has lost/)) check('lost entries', run.host(id).losses > 0, said)
+  for (const id of named(/Messages from (.+?) are waiting/))
+    check('disk', run.host(id).writing.held.length > 0, said)
+  const remedy = /One way[^.]+/.exec(said)?.[0] ?? ''
+  for (const { act } of found?.future.script ?? [])
+    if (act.kind !== 'Command')
+      check('remedy', remedy.includes(act.kind === 'TimeOut' ? 'election' : act.kind.toLowerCase()), said)
+}
+
+function electsAnybody(run: Run): boolean {
+  const future = run.fork()
+  future.world.reseed(run.random.below(1_000_000))
+  return future.play(700, () => future.world.hosts.some(leads))
+}
+
+/** Whether a server wins a new term within `ms` while no other election timer runs. */
+function winsUnopposed(run: Run, id: ServerId, ms: number): boolean {
+  const { role, currentTerm } = run.host(id).server
+  return (role === 'candidate' ? [true, false] : [true]).some((timesOut) => {
+    const future = run.fork()
+    const own = future.host(id)
+    if (timesOut) future.act({ kind: 'TimeOut', server: id })
+    return future.play(ms, () => {
+      for (const host of future.world.hosts) {
+        if (host === own || host.server.electionDue === NEVER) continue
+        host.server.electionDue = NEVER
+        setWake(host, future.world.now)
+      }
+      return leads(own) && (role !== 'leader' || own.server.currentTerm > currentTerm)
+    })
+  })
+}
+
+/** A future with a power cut, after which a random server gets a head start and a command. */
+function attack(run: Run): Run {
+  const future = run.fork()
+  const server = run.random.pick(run.world.ids())
+  future.act({ kind: 'Heal' })
+  for (const id of run.world.ids())
+    for (const kind of ['Crash', 'Restart'] as const) future.act({ kind, server: id })
+  future.act({ kind: 'TimeOut', server })
+  future.play(100)
+  future.act({ kind: 'Command', server, command: { kind: 'Put', key: 'y', value: '1' } })
+  future.play(400, () => future.commits.size > run.commits.size)
+  return future
+}
+
+/** A world, and every entry that any of its servers has committed. */
+class Run {
+  readonly world: World
+  readonly random: Random
+  /** By index. There is more than one entry at an index only after a disk has lost data. */
+  commits = new Map<number, readonly Entry[]>()
+  /** Whether no disk has lost data. */
+  isSafe = true
+  private readonly script: ScriptItem[]
+  private commitIndexes: number[] = []
+
+  constructor(setup: Setup, random: Random) {
+    this.script = [...setup.script]
+    this.world = new World({ ...setup, script: this.script })
+    this.random = random
+  }
+
+  host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
+  runs = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
+  moment = (): Moment => new Moment(this.world.setup, this.world.snapshot())
+  isCommitted = ({ index, term }: Entry): boolean =>
+    this.commits.get(index)?.some((one) => one.term === term) === true
+  isReplaced = ({ index, term }: Entry): boolean =>
+    this.commits.get(index)?.some((one) => one.term !== term) === true
+
+  lacksCommitted = ({ server: { log } }: Host): boolean =>
+    [...this.commits.values()]
+      .flat()
+      .some((entry) =>
+        entry.index === log.base ? entry.term !== log.baseTerm : entry.index > log.base && !has(log, entry),
+      )
+
+  reachesMajority = (id: ServerId): boolean => {
+    const { network } = this.world
+    const own = this.host(id)
+      .server.configurations.slice(-1)
+      .flatMap(({ configuration }) => setsOf(configuration))
+    return (
+      this.runs(id) &&
+      isMajority(own, (peer) => this.runs(peer) && !network.isCut(id, peer) && !network.isCut(peer, id))
+    )
+  }
+
+  fork(): Run {
+    const copy = new Run(this.world.setup, this.random)
+    copy.world.restore(this.world)
+    copy.commits = new Map(this.commits)
+    copy.commitIndexes = [...this.commitIndexes]
+    return copy
+  }
+
+  /** Plays the future that "Watch it" shows. */
+  replay({ script, until }: Played): Run {
+    const future = this.fork()
+    future.script.push(...script)
+    while (future.world.nextAt() <= until) future.step()
+    return future
+  }
+
+  act(act: Intervention): void {
+    this.isSafe &&= act.kind !== 'RestartWithout'
+    this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+    this.step()
+  }
+
+  /** Plays for `ms`, or until `isDone`, and returns whether that happened. */
+  play(ms: number, isDone = () => false): boolean {
+    const end = this.world.now + millis(ms)
+    while (!isDone()) {
+      if (this.world.nextAt() > end) return false
+      this.step()
+    }
+    return true
+  }
+
+  private step(): void {
+    this.world.advance()
+    for (const {
+      id,
+      server: { log, commitIndex },
+    } of this.world.hosts) {
+      for (let index = Math.max(log.base, this.commitIndexes[id] ?? 0) + 1; index <= commitIndex; index++) {
+        const entry = log.buffer[index - 1 - log.base] as Entry
+        const known = this.commits.get(index) ?? []
+        // A server with a wiped disk can reuse an index and a term for another command.
+        if (!known.some((one) => isDeepStrictEqual(one, entry))) this.commits.set(index, [...known, entry])
+      }
+      this.commitIndexes[id] = commitIndex
+    }
+  }
+}
+
+/** One set of voters, or two in joint consensus. */
+type VoterSets = readonly (readonly ServerId[])[]
+
+const setsOf = ({ voters, next }: Configuration): VoterSets => (next === null ? [voters] : [voters, next])
+const configurationsIn = (entries: readonly Entry[]) =>
+  entries.flatMap(({ command }) => (command.kind === 'Configuration' ? [setsOf(command.configuration)] : []))
+const isMajority = (sets: VoterSets, agrees: (id: ServerId) => boolean) =>
+  sets.every((set) => set.filter(agrees).length > set.length / 2)
+const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - base)
+const has = (log: Log, { index, term }: Entry) =>
+  entriesOf(log).some((one) => one.index === index && one.term === term)
+const leads = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
+const textOf = ({ answer, why }: AnswerWords) => [answer, ...why].join(' ')
+
+/** The servers in a text such as `S1–S3, S5`. */
+const idsIn = (text: string): ServerId[] =>
+  [...text.matchAll(/S(\d)(?:–S(\d))?/g)].flatMap(([, from = '', to = from]) =>
+    Array.from({ length: +to - +from + 1 }, (_, i) => serverId(+from + i)),
+  )
+
+const NUMBERS = 'none one two three four five six seven eight nine'.split(' ')
+
+/** Checks the first count in a text, such as `two of five servers`. */
+function isCountRight(text: string, members: VoterSets, agrees: (id: ServerId) => boolean): boolean {
+  const [, count, size, which] = /(\w+) of (\w+) (old|new|server|member)/.exec(text.toLowerCase()) ?? []
+  const set = members[which === 'new' ? 1 : 0] ?? []
+  return count === NUMBERS[set.filter(agrees).length] && size === NUMBERS[set.length]
+}
+
+/** A linear congruential generator, so that a failure can be repeated from its seed. */
+class Random {
+  private state: number
+
+  constructor(seed: number) {
+    this.state = Math.imul(seed, 0x9e3779b1)
+  }
+
+  below(limit: number): number {
+    this.state = (Math.imul(this.state, 1664525) + 1013904223) >>> 0
+    return Math.floor((this.state / 2 ** 32) * limit)
+  }
+
+  pick<const T>(choices: readonly T[]): T {
+    return choices[this.below(choices.length)] as T
+  }
+}
+
+function randomSetup(seed: number, random: Random): Setup {
+  const oneIn = (n: number) => random.below(n) === 0
+  const settings = {
+    ...defaultSettings,
+    noOp: oneIn(2),
+    preVote: oneIn(2),
+    checkQuorum: oneIn(3),
+    catchUp: oneIn(2),
+    sessions: oneIn(5),
+    parallelWrite: oneIn(3),
+    membership: random.pick(['single', 'joint']),
+    reads: random.pick(['log', 'log', 'log', 'readIndex', 'lease']),
+    snapshotAt: random.pick([0, 0, 2, 4]),
+    pipeline: random.pick([0, 0, 3]),
+    maxEntries: random.pick([1, 8, 8]),
+    batchDelay: millis(random.pick([0, 0, 0, 20])),
+    diskLatency: millis(random.pick([0, 0, 0, 15])),
+    loss: random.pick([0, 0, 0, 100_000]),
+    duplicate: random.pick([0, 0, 0, 100_000]),
+    clientPatience: millis(1000),
+  }
+  return { seed, servers: random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5]), settings, initial: null, script: [] }
+}
+
+function randomAct({ world, random }: Run, disksLoseData: boolean): Intervention {
+  const ids = world.ids()
+  const other = random.pick(ids)
+  const prefer = (fits: (host: Host) => boolean) =>
+    world.hosts.some(fits) ? random.pick(world.hosts.filter(fits)).id : other
+  const server = random.pick([prefer(leads), random.pick(ids)])
+  const newcomer = serverId(Math.min(6, ids.length + 1))
+  const put = {
+    kind: 'Command',
+    server: prefer(leads),
+    command: { kind: 'Put', key: 'x', value: '1' },
+  } as const
+  const restart = { kind: 'Restart', server: prefer(({ up }) => !up) } as const
+  const resume = { kind: 'Resume', server: prefer(({ paused }) => paused) } as const
+  const message = world.network.flights.peek()?.name
+  return random.pick<Intervention>([
+    ...[put, put, put, put, put, restart, restart, restart, resume, resume],
+    { kind: 'Heal' },
+    { kind: 'Heal' },
+    { kind: 'Crash', server },
+    { kind: 'Crash', server: other },
+    { kind: 'Pause', server },
+    { kind: 'TimeOut', server: other },
+    { kind: 'Isolate', server },
+    { kind: 'Partition', groups: [ids.filter(() => random.below(2) === 0)] },
+    { kind: 'Cut', from: server, to: other },
+    { kind: 'Cut', from: other, to: server },
+    { kind: 'Transfer', server, to: other },
+    { kind: 'SetDisk', server, latency: millis(random.pick([0, 10, 40, 250])) },
+    {
+      kind: 'ChangeMembers',
+      add: [newcomer],
+      remove: server === newcomer ? [] : random.pick([[], [server]]),
+    },
+    { kind: 'ChangeMembers', add: [], remove: [server] },
+    message === undefined ? put : { kind: 'Delay', message, by: millis(random.below(600)) },
+    disksLoseData ? { kind: 'RestartWithout', server, loses: random.pick(['disk', 'disk', 'vote']) } : put,
+  ])
+}
+
+/** One of the last entries of some log, where their fate is most often open. */
+const randomEntry = ({ world, random }: Run): Entry | undefined =>
+  random.pick(world.hosts.flatMap(({ server }) => entriesOf(server.log).slice(-2)))

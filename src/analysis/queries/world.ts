@@ -1,0 +1,79 @@
+// Adapts a simulation's state to the queries in cluster.ts.
+import type { ServerId } from '../../core/base/ids.ts'
+import type { ConfigurationAt } from '../../core/raft/configuration.ts'
+import { lastIndex, lastTerm } from '../../core/raft/log.ts'
+import type { Host } from '../../core/simulation/host.ts'
+import type { WorldState } from '../../core/simulation/world-state.ts'
+import {
+  type Cluster,
+  currentLeader,
+  isRunningLeader,
+  type ServerStatus,
+  type ServerSummary,
+} from './cluster.ts'
+
+/** The cluster of a `World` or of its snapshot. It shares state with a `World`, so use it before the next event. */
+export function clusterOf(world: WorldState): Cluster {
+  const { hosts, committed, settings, network } = world
+  const flights = network.flights.all()
+  const servers = hosts.map(summaryOf)
+  return {
+    servers,
+    committed,
+    settings,
+    flights,
+    flightCount: flights.length,
+    cuts: cutsOf(world),
+    links: linksOf(world),
+  }
+}
+
+/** The directed links that are cut. */
+export function cutsOf({ hosts, network }: WorldState): Cluster['cuts'] {
+  const cuts: (readonly [ServerId, ServerId])[] = []
+  for (const { id: from } of hosts)
+    for (const { id: to } of hosts) if (network.isCut(from, to)) cuts.push([from, to])
+  return cuts
+}
+
+/** The directed links that have settings of their own. */
+export function linksOf({ hosts, network }: WorldState): Cluster['links'] {
+  const links: Cluster['links'][number][] = []
+  for (const { id: from } of hosts)
+    for (const { id: to } of hosts) {
+      const settings = network.settingsOf(from, to)
+      if (settings !== null) links.push({ from, to, settings })
+    }
+  return links
+}
+
+/** `isRunningLeader` for a host. */
+export const hostLeads = (host: Host): boolean => isRunningLeader(statusOf(host))
+
+/** The host of `currentLeader`, or `null`. */
+export function leaderOf(hosts: readonly Host[]): Host | null {
+  const leader = currentLeader(hosts.map(statusOf))
+  return leader && (hosts[leader.id - 1] ?? null)
+}
+
+const statusOf = ({ id, up, paused, server }: Host): ServerStatus => ({
+  id,
+  state: up ? (paused ? 'paused' : 'up') : 'down',
+  role: server.role,
+  currentTerm: server.currentTerm,
+})
+
+function summaryOf(host: Host): ServerSummary {
+  const { log, configurations, commitIndex, leaderId, peers } = host.server
+  const { index, configuration } = configurations.at(-1) as ConfigurationAt
+  return {
+    ...statusOf(host),
+    lastIndex: lastIndex(log),
+    lastTerm: lastTerm(log),
+    members: { index, ...configuration },
+    commitIndex,
+    leaderId,
+    peers,
+    writing: host.writing.content === null ? null : { held: host.writing.held.length },
+  }
+}

@@ -1,0 +1,110 @@
+import { logIndex } from '../../../core/base/ids.ts'
+import type { TraceEvent } from '../event.ts'
+import type { Recording } from '../reading/reading.ts'
+import type { Pairs } from './pairs.ts'
+import type { Finding, Problem } from './problem.ts'
+import { idOf } from './recorded-cluster.ts'
+
+interface Applied {
+  readonly node: number
+  readonly command: string
+}
+
+/** An entry that was applied late or twice. */
+interface Suspicion {
+  readonly problem: Problem
+  /** Whether there was no time to start again since the entry before. */
+  readonly isSure: boolean
+}
+
+/** §5.3; Figure 2: servers apply committed entries, in the order of the log, and all of them the same ones. */
+export class AppliedJudge {
+  /** The last entry that each server has applied since it started. */
+  private readonly last: number[] = []
+  private readonly commands = new Map<number, Applied>()
+  private readonly suspected: (Suspicion | null)[] = []
+  private readonly knowsCommit: boolean
+  private readonly hasGaps: boolean
+  private readonly tellsRestarts: boolean
+  /** Servers that may have applied an entry twice, or have started again, once. */
+  private readonly doubtful = new Map<number, Problem>()
+  /** The kind of each server's last line. */
+  private readonly kinds: TraceEvent['kind'][] = []
+
+  constructor({ knowsCommit, hasGaps, events }: Recording, { lostLines }: Pairs) {
+    this.knowsCommit = knowsCommit
+    this.hasGaps = hasGaps || lostLines > 0
+    this.tellsRestarts = events.some(({ kind }) => kind === 'crash')
+  }
+
+  /** What this line shows to be a problem: in itself, and in an earlier line of the server. */
+  judge(event: TraceEvent, restarts: boolean): Problem[] {
+    const { kind, node, index, line } = event
+    const isAtOnce = this.kinds[node] === 'apply'
+    this.kinds[node] = kind
+    if (restarts) this.restart(node, 0)
+    if (kind !== 'apply' || index === null) return []
+    const earlier = this.judgeOrder(event, index, isAtOnce)
+    const what = this.judgeEntry(event, index)
+    const problems = earlier === null ? [] : [earlier]
+    return what === null ? problems : [...problems, { line, server: idOf(node), what }]
+  }
+
+  /** Whether a server applies an entry that it has applied before. */
+  isAgain(event: TraceEvent | undefined): boolean {
+    return event?.kind === 'apply' && event.index !== null && event.index <= (this.last[event.node] ?? 0)
+  }
+
+  /**
+   * An entry that comes late or twice is a problem if the next one goes on as before. If not, the server has started
+   * again, and that line is missing.
+   */
+  private judgeOrder({ node, line, after }: TraceEvent, at: number, isAtOnce: boolean): Problem | null {
+    const last = this.last[node] ?? 0
+    const suspected = this.suspected[node] ?? null
+    this.suspected[node] = null
+    if (at > last) {
+      this.last[node] = at
+      return suspected === null ? null : this.confirm(node, suspected)
+    }
+    // A restarted server begins behind its snapshot.
+    const isFirst = at === after.log.base + 1
+    if (suspected !== null || isFirst || this.hasGaps) this.restart(node, at)
+    else {
+      const what: Finding = { kind: 'AppliedOutOfOrder', index: logIndex(at), before: logIndex(last) }
+      const problem = { line, server: idOf(node), what }
+      this.suspected[node] = { problem, isSure: this.tellsRestarts || isAtOnce }
+    }
+    return null
+  }
+
+  /** In a trace that tells of no restart, one may hide where a line is missing. A mistake shows again. */
+  private confirm(node: number, { problem, isSure }: Suspicion): Problem | null {
+    if (isSure) return problem
+    const first = this.doubtful.get(node)
+    this.doubtful.set(node, problem)
+    return first ?? null
+  }
+
+  private restart(node: number, last: number): void {
+    this.last[node] = last
+    this.suspected[node] = null
+  }
+
+  private judgeEntry({ node, command, after }: TraceEvent, at: number): Finding | null {
+    const index = logIndex(at)
+    if (this.knowsCommit && at > after.commit)
+      return { kind: 'AppliedEarly', index, commitIndex: after.commit }
+    if (command === null) return null
+    const first = this.commands.get(at)
+    if (first === undefined) this.commands.set(at, { node, command })
+    if (first === undefined || first.command === command) return null
+    return {
+      kind: 'AppliedDifferently',
+      index,
+      mine: command,
+      other: idOf(first.node),
+      theirs: first.command,
+    }
+  }
+}

@@ -1,0 +1,64 @@
+import { logIndex, term } from '../../../core/base/ids.ts'
+import { lastTerm } from '../../../core/raft/log.ts'
+import type { State, TraceEvent } from '../event.ts'
+import type { RecordedPlace, Said } from '../recorded.ts'
+import type { Finding, Problem } from './problem.ts'
+import { hasPlace, idOf } from './recorded-cluster.ts'
+
+/** Figure 2, "Arguments": what candidates and leaders say about their own logs is true. */
+export class ClaimJudge {
+  /** What is a problem unless the server's next line shows more of its log: few programs write a line for each entry. */
+  private readonly suspected: ({ readonly problem: Problem; readonly message: Said } | null)[] = []
+
+  judge({ kind, node, peer, message, after, early, line }: TraceEvent): Problem | null {
+    const suspected = this.suspected[node] ?? null
+    this.suspected[node] = null
+    if (kind === 'send' && message !== null && peer >= 0 && !early && message.term === after.term) {
+      const what = claimIn(message, after, peer)
+      const problem = what === null ? null : { line, server: idOf(node), what }
+      if (message.kind === 'RequestVote') return problem
+      if (problem !== null) this.suspected[node] = { problem, message }
+    }
+    if (suspected === null || kind === 'start' || kind === 'crash') return null
+    const isStill = suspected.message.term === after.term && claimIn(suspected.message, after, 0) !== null
+    return isStill ? suspected.problem : null
+  }
+}
+
+/** What a message says about its sender's log that is not so. */
+function claimIn(message: Said, state: State, to: number): Finding | null {
+  if (message.kind === 'RequestVote' && state.role === 'candidate') return claimOfLog(message.last, state, to)
+  if (message.kind === 'AppendEntries' && state.role === 'leader') return claimOfEntries(message, state, to)
+  return null
+}
+
+function claimOfLog(last: RecordedPlace | null, { log }: State, to: number): Finding | null {
+  const isUnknown = log.length > 0 && log.length === log.base && log.baseTerm === 0
+  if (last === null || isUnknown) return null
+  const mine = { index: logIndex(log.length), term: lastTerm(log) }
+  if (last.index === mine.index && last.term === mine.term) return null
+  const claimed = { index: logIndex(last.index), term: term(last.term) }
+  return { kind: 'ClaimedOtherLog', to: idOf(to), claimed, mine }
+}
+
+function claimOfEntries(
+  { prev, entries, leaderCommit }: Said & { kind: 'AppendEntries' },
+  { log, commit: commitIndex }: State,
+  to: number,
+): Finding | null {
+  if (leaderCommit > commitIndex)
+    return { kind: 'AnnouncedTooMuch', to: idOf(to), leaderCommit: logIndex(leaderCommit), commitIndex }
+  if (prev === null) return null
+  const first = prev.index + 1
+  const places = [prev, ...entries.map((entry, i) => ({ index: first + i, term: entry.term }))]
+  const wrong = places.find((place) => !hasPlace(log, place.index, place.term))
+  if (wrong === undefined) return null
+  const mine = log.buffer[wrong.index - 1 - log.base]?.term ?? null
+  return {
+    kind: 'SentOtherEntry',
+    to: idOf(to),
+    index: logIndex(wrong.index),
+    mine,
+    theirs: term(wrong.term),
+  }
+}

@@ -1,0 +1,56 @@
+import { type LogIndex, logIndex } from '../../../core/base/ids.ts'
+import type { Said } from '../recorded.ts'
+import { factOf, reactionOf } from './as-the-core.ts'
+import { type Moment, serverWith } from './moment.ts'
+import type { Finding } from './problem.ts'
+import { idOf } from './recorded-cluster.ts'
+
+/**
+ * §5.4.2: a leader's commitIndex rose to an entry of an earlier term. The core is asked whether it would commit that
+ * entry if every server had it.
+ */
+export function judgeLeaderCommit(moment: Moment): Finding | null {
+  const { before, after } = moment.event
+  if (before.role !== 'leader' || after.role !== 'leader' || before.term !== after.term) return null
+  if (after.commit <= before.commit || after.commit > after.log.length) return null
+  if (isCommittedElsewhere(moment, after.commit)) return null
+  const server = serverWith(moment, { ...after, commit: before.commit })
+  server.role = 'leader'
+  server.durableIndex = after.commit
+  server.peers = server.peers.map((peer) => ({ ...peer, matchIndex: after.commit, nextIndex: after.commit }))
+  const reaction = reactionOf(server, {
+    kind: 'Written',
+    term: after.term,
+    upTo: after.commit,
+    logVersion: 0,
+  })
+  const fact = reaction === null ? undefined : factOf(reaction, 'CommitHeld')
+  return fact === undefined ? null : { kind: 'CommittedByCounting', fact }
+}
+
+/** Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". */
+export function judgeFollowerCommit(
+  moment: Moment,
+  request: Said & { kind: 'AppendEntries' },
+  allowed: LogIndex,
+): Finding | null {
+  const { event } = moment
+  const { before, after, peer } = event
+  // It learnt this elsewhere, in lines that the trace may not have.
+  if (after.term !== request.term || after.role === 'leader') return null
+  // A leader commits also when its own disk has written an entry, for which few programs have a line.
+  if (before.role === 'leader') return null
+  if (after.commit <= Math.max(before.commit, allowed) || isCommittedElsewhere(moment, after.commit))
+    return null
+  const { commit: commitIndex } = after
+  const leaderCommit = logIndex(request.leaderCommit)
+  return { kind: 'CommittedTooMuch', leader: idOf(peer), commitIndex, allowed, leaderCommit }
+}
+
+/** A server may know by other means what is committed. It is right if another one has committed the same entry. */
+function isCommittedElsewhere({ cluster, event }: Moment, index: LogIndex): boolean {
+  const { log } = event.after
+  if (index <= log.base) return true // a snapshot holds only what is committed
+  const term = log.buffer[index - 1 - log.base]?.term ?? -1
+  return cluster.isCommitted(index, term)
+}

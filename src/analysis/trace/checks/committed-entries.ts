@@ -1,0 +1,18 @@
+import { logIndex } from '../../../core/base/ids.ts'
+import type { TraceEvent } from '../event.ts'
+import type { Finding } from './problem.ts'
+
+/** §5.3, Figure 3: a server that runs never loses an entry that it has taken for committed. */
+export function judgeCommitted({ before, after }: TraceEvent): Finding | null {
+  const { commit: commitIndex } = before
+  if (before.log === after.log || commitIndex > before.log.length) return null
+  let lost = 0
+  for (let index: number = commitIndex; index > Math.max(before.log.base, after.log.base); index--) {
+    const mine = before.log.buffer[index - 1 - before.log.base]
+    const now = index > after.log.length ? undefined : after.log.buffer[index - 1 - after.log.base]
+    // By Log Matching, those before an entry that is the same are the same.
+    if (mine === now) break
+    lost = index
+  }
+  return lost === 0 ? null : { kind: 'CommittedErased', index: logIndex(lost), commitIndex }
+}

@@ -1,0 +1,160 @@
+import type { ServerId } from '../../../core/base/ids.ts'
+import type { Entry } from '../../../core/raft/log.ts'
+import type { TraceEvent } from '../event.ts'
+import type { Recording } from '../reading/reading.ts'
+import { type Members, membersIn } from './members.ts'
+import type { Moment } from './moment.ts'
+import type { Pairs } from './pairs.ts'
+import type { Finding } from './problem.ts'
+import { hasPlace, idOf, type RecordedCluster } from './recorded-cluster.ts'
+
+/** §5.2, §5.3: elections and commits need a majority. */
+export class MajorityJudge {
+  private readonly members: Members
+  /** Who has voted for whom, by term and candidate. */
+  private readonly votes = new Map<string, Set<ServerId>>()
+  /** The events of each server. */
+  private readonly lines: TraceEvent[][] = []
+  /** For each leader, in which line its log reached which length. */
+  private readonly grown: { readonly last: number; readonly line: number }[][] = []
+  /** The line in which a leader last heard from a server that their logs agree: at `leader * servers + server`. */
+  private readonly heard: number[] = []
+  private readonly isUndisputed: boolean
+  private readonly isComplete: boolean
+  private readonly names: readonly string[]
+  private readonly servers: number
+  private readonly canJudgeCommits: boolean
+
+  constructor(recording: Recording, { isUndisputed, isComplete }: Pairs) {
+    this.members = membersIn(recording)
+    this.names = recording.names
+    this.servers = recording.names.length
+    this.isUndisputed = isUndisputed
+    this.isComplete = isComplete
+    this.canJudgeCommits = isUndisputed && this.members.areFixed
+    for (const event of recording.events) {
+      this.lines[event.node] ??= []
+      this.lines[event.node]?.push(event)
+    }
+  }
+
+  /** To be called for every event. */
+  judge(moment: Moment): Finding | null {
+    const { before, after, node, line, kind, peer, message } = moment.event
+    this.noteVotes(moment)
+    if (kind === 'recv' && message?.kind === 'AppendEntriesReply' && message.success)
+      this.heard[node * this.servers + peer] = line
+    if (after.role !== 'leader' || before === after) return null
+    const isNew = before.role !== 'leader' || before.term !== after.term
+    if (isNew) this.grown[node] = []
+    if (isNew || before.log !== after.log) this.grown[node]?.push({ last: after.log.length, line })
+    const elected = isNew ? this.judgeElection(moment) : null
+    if (elected !== null || after.commit <= before.commit || !this.canJudgeCommits) return elected
+    return this.judgeCommit(moment)
+  }
+
+  /** A vote shows where it was given and where it arrives. One of the two lines may be missing. */
+  private noteVotes({ cluster, event }: Moment): void {
+    const { node, peer, kind, message, after } = event
+    // A vote for the same candidate as in the term before looks like no new one.
+    const mayRepeat =
+      kind === 'recv' &&
+      message?.kind === 'RequestVote' &&
+      event.reply === null &&
+      after.vote.to === this.names[peer]
+    const candidate = mayRepeat ? idOf(peer) : after.vote.isSure ? cluster.voteOf(node, after) : null
+    if (candidate !== null) this.votersFor(after.term, candidate).add(idOf(node))
+    if (kind === 'recv' && message?.kind === 'RequestVoteReply' && message.granted)
+      this.votersFor(message.term, idOf(node)).add(idOf(peer))
+  }
+
+  private judgeElection({ cluster, event }: Moment): Finding | null {
+    const { term } = event.after
+    const electorate = this.members.electorate(term, event.node)
+    if (electorate === null || !this.isUndisputed) return null
+    const known = this.votersFor(term, idOf(event.node)).add(idOf(event.node))
+    const isVoter = (id: ServerId) => known.has(id) || !this.hasNotVoted(id - 1, event, cluster)
+    // The line in which a voter was asked may be missing.
+    const servers = [...new Set([...known, ...[...electorate].map(idOf)])].sort((a, b) => a - b)
+    const voters = servers.filter(isVoter)
+    if (voters.length >= neededOf(servers.length, this.members)) return null
+    return { kind: 'ElectedByMinority', term, voters, servers: servers.length }
+  }
+
+  /** Whether it is sure that a server had not voted for a new leader: its next line shows it. */
+  private hasNotVoted(
+    node: number,
+    { line, node: leader, after }: TraceEvent,
+    cluster: RecordedCluster,
+  ): boolean {
+    if (this.isComplete) return true
+    const next = firstAfter(line, this.lines[node] ?? [])
+    if (next === undefined || next.after.term > after.term) return false
+    if (next.after.term < after.term) return true
+    const votesNow = next.message?.kind === 'RequestVote' && next.before.term < after.term
+    return votesNow || (next.after.vote.isSure && cluster.voteOf(node, next.after) !== idOf(leader))
+  }
+
+  private votersFor(term: number, candidate: ServerId): Set<ServerId> {
+    const key = `${term} ${candidate}`
+    const voters = this.votes.get(key) ?? new Set()
+    this.votes.set(key, voters)
+    return voters
+  }
+
+  private judgeCommit({ cluster, event }: Moment): Finding | null {
+    const { commit: index, log } = event.after
+    const entry = index > log.base ? log.buffer[index - 1 - log.base] : undefined
+    if (entry === undefined || index > log.length) return null
+    // Before it has asked the others for votes, it may be a cluster of its own.
+    const electorate = this.members.electorate(event.after.term, event.node)
+    if (electorate?.size !== cluster.ids.length) return null
+    const has = (node: number) =>
+      node === event.node || hasPlace(cluster.hostOf(node).server.log, index, entry.term)
+    const nodes = cluster.hosts.map((_, node) => node)
+    if (2 * nodes.filter(has).length > nodes.length) return null
+    const holders = nodes.filter((node) => has(node) || !this.lacks(node, event, entry))
+    if (2 * holders.length > nodes.length) return null
+    const ids = holders.map(idOf)
+    return { kind: 'CommittedByMinority', index, holders: ids, servers: cluster.ids.length }
+  }
+
+  /** Whether it is sure that a server has not stored an entry yet: its next line shows it, and it is still a member. */
+  private lacks(node: number, event: TraceEvent, { index, term }: Entry): boolean {
+    const next = firstAfter(event.line, this.lines[node] ?? [])
+    if (!this.members.isTold(event, node)) return false
+    if (next === undefined) return this.isComplete
+    const { message, after } = next
+    if (!hasPlace(after.log, index, term)) return true
+    if (message?.kind !== 'AppendEntries') return false
+    const prev = message.prev?.index ?? 0
+    const isNew = prev < index && prev + message.entries.length >= index
+    return isNew && (this.isComplete || !this.hasHeard(event.node, node, index))
+  }
+
+  /** Whether a leader heard from a server since it has an entry. If lines are missing, that was about this entry. */
+  private hasHeard(leader: number, node: number, index: number): boolean {
+    const heard = this.heard[leader * this.servers + node] ?? 0
+    const added = this.grown[leader]?.find(({ last }) => last >= index)
+    return added === undefined || heard > added.line
+  }
+}
+
+/** The first of a server's events that is in a later line. */
+function firstAfter(line: number, events: readonly TraceEvent[]): TraceEvent | undefined {
+  let low = 0
+  let high = events.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((events[middle] as TraceEvent).line > line) high = middle
+    else low = middle + 1
+  }
+  return events[low]
+}
+
+/**
+ * While members change, majorities of two sets may decide (§6). So many votes can be enough, if they are in both sets: a
+ * set of 2n − 1 has a majority of n, and two such sets that share n servers have 3n − 2.
+ */
+const neededOf = (servers: number, { areFixed }: Members): number =>
+  areFixed ? Math.floor(servers / 2) + 1 : Math.ceil((servers + 2) / 3)

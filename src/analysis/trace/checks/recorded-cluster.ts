@@ -1,0 +1,108 @@
+import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
+import type { Watched } from '../../../core/check/watch.ts'
+import { emptyPersistent, firstConfiguration } from '../../../core/raft/server.ts'
+import { idleDisk } from '../../../core/simulation/disk.ts'
+import { createHost, type Host } from '../../../core/simulation/host.ts'
+import type { State, TraceEvent } from '../event.ts'
+import type { Recording } from '../reading/reading.ts'
+
+/** The servers of a trace as they are after each event, in the form that the judges of a simulated run know. */
+export class RecordedCluster implements Watched {
+  readonly hosts: readonly Host[]
+  readonly ids: readonly ServerId[]
+  readonly setup: { readonly servers: number }
+  now = 0 as Micros
+  events = 0
+  private readonly names: readonly string[]
+  /** The term of each entry that some server has taken for committed, by index; 0 if the trace does not show it. */
+  private readonly committed: number[] = [0]
+  /** Whether the trace shows what servers have told others, and when. */
+  private readonly showsTelling: boolean
+
+  constructor({ names, events, hasGaps }: Recording) {
+    this.names = names
+    this.showsTelling = hasGaps || events.some(({ kind }) => kind === 'send')
+    this.setup = { servers: names.length }
+    const ids = names.map((_, node) => idOf(node))
+    this.ids = ids
+    const first = firstConfiguration(ids)
+    this.hosts = ids.map((id) => {
+      const host = createHost(id, first, null)
+      // Only what a server has told others must be on its disk (see `promise`).
+      host.writing = { ...idleDisk(), content: { disk: host.disk, logVersion: 0 } }
+      return host
+    })
+  }
+
+  get event(): number {
+    return this.events - 1
+  }
+
+  hostOf(node: number): Host {
+    return this.hosts[node] as Host
+  }
+
+  /** Shows a server as it was after an event. */
+  show({ node, after, at }: TraceEvent): void {
+    this.now = at as Micros
+    const host = this.hostOf(node)
+    const { server } = host
+    // A candidate that yields to the term's leader may forget its own vote: it cannot make a second leader.
+    const yields =
+      server.votedFor === server.id && server.currentTerm === after.term && after.vote.to === null
+    if (!yields || !host.up) server.votedFor = this.voteOf(node, after)
+    server.currentTerm = after.term
+    server.role = after.role
+    server.log = after.log
+    server.commitIndex = after.commit
+    const { log } = after
+    for (let index = this.committed.length; index <= Math.min(after.commit, log.length); index++)
+      this.committed.push(log.buffer[index - 1 - log.base]?.term ?? 0)
+  }
+
+  /** Whether some server knew already that an entry is committed. */
+  isCommitted(index: number, term: number): boolean {
+    const known = this.committed[index]
+    return known === 0 || known === term
+  }
+
+  /** The server that has this server's vote in its present term; `null` for nobody, or if the trace does not say. */
+  voteOf(node: number, { term, vote: { to, isSure } }: State): ServerId | null {
+    if (to === null) return null
+    const candidate = this.names.indexOf(to)
+    if (candidate < 0) return null
+    const { disk } = this.hostOf(node)
+    const isTold = disk.currentTerm === term && disk.votedFor === idOf(candidate)
+    return isSure || isTold ? idOf(candidate) : null
+  }
+
+  /** Whether a server may have lost a term in a crash that the trace lacks: it has told nobody of it. */
+  mayForgetTerm(node: number, term: number): boolean {
+    return this.showsTelling && this.hostOf(node).disk.currentTerm < term
+  }
+
+  /** The same for its vote. */
+  mayForgetVote(node: number, { term }: State): boolean {
+    const { disk } = this.hostOf(node)
+    return this.showsTelling && (disk.currentTerm < term || disk.votedFor === null)
+  }
+
+  /** A server has told others of a term, and of its vote in it. No restart may take that back (Figure 2). */
+  promise(node: number, term: number, votedFor: ServerId | null): void {
+    const host = this.hostOf(node)
+    const { disk, server } = host
+    // If the clocks differ, its own line can come later.
+    if (term < disk.currentTerm || term > server.currentTerm) return
+    if (term === disk.currentTerm && (votedFor === null || disk.votedFor === votedFor)) return
+    host.disk = { ...emptyPersistent(), currentTerm: term as Term, votedFor }
+  }
+}
+
+export const idOf = (node: number): ServerId => serverId(node + 1)
+
+/** Whether the log has an entry of this term at an index, as far as it is known. */
+export function hasPlace(log: State['log'], index: number, term: number): boolean {
+  if (index < log.base || index === 0) return true
+  if (index === log.base) return log.baseTerm === term || log.baseTerm === 0
+  return index <= log.length && log.buffer[index - 1 - log.base]?.term === term
+}

@@ -1,0 +1,87 @@
+import { logIndex, term } from '../../../core/base/ids.ts'
+import { configurationOf } from '../../../core/raft/configuration.ts'
+import { termAt } from '../../../core/raft/log.ts'
+import type { Snapshot } from '../../../core/raft/snapshot.ts'
+import type { TraceEvent } from '../event.ts'
+import type { RecordedPlace, Said } from '../recorded.ts'
+import type { Acknowledged } from './acknowledged.ts'
+import { factOf, reactionOf } from './as-the-core.ts'
+import { envelope, type Moment, serverWith } from './moment.ts'
+import type { Finding } from './problem.ts'
+import { idOf } from './recorded-cluster.ts'
+
+/** §7; Figure 13: a snapshot must not take back what is committed, and ends the log where the two disagree. */
+export function judgeSnapshot(
+  moment: Moment,
+  request: Said & { kind: 'InstallSnapshot' },
+  acknowledged: Acknowledged,
+): Finding | null {
+  const { last } = request
+  const { before, after, peer } = moment.event
+  if (last === null || before === after) return null
+  const leader = idOf(peer)
+  const index = logIndex(last.index)
+  const theirs = term(last.term)
+  const isInstalled = after.log.base === index && before.log.base !== index
+  if (request.term < before.term) {
+    const fact = isInstalled ? reactionTo(moment, request.term, last, 'SnapshotRefused') : undefined
+    return fact === undefined ? null : { kind: 'SnapshotAgainstRule', fact }
+  }
+  const kept = acknowledged.upTo(moment.event.node, before.log)
+  // Figure 13, 6: entries that follow the snapshot's last one stay. A leader may already count on them.
+  const isLost = kept !== null && kept.in === request.term && kept.index > after.log.length
+  if (after.commit < before.commit || after.log.length < before.commit || isLost) {
+    const fact = reactionTo(moment, request.term, last, 'SnapshotIgnored')
+    return fact === undefined ? null : { kind: 'StaleSnapshotInstalled', fact }
+  }
+  if (isInstalled && after.log.baseTerm !== theirs && after.log.baseTerm !== 0)
+    return { kind: 'SnapshotOfOtherTerm', leader, index, mine: after.log.baseTerm, theirs }
+  const { log } = before
+  if (after.log.base !== index || after.log.length <= index || index > log.length || index <= log.base)
+    return null
+  const mine = termAt(log, index)
+  if (mine === last.term || after.log.buffer[0] !== log.buffer[index - log.base]) return null
+  return { kind: 'KeptAfterSnapshot', leader, index, mine, theirs }
+}
+
+/** §7: a server takes a snapshot only of entries that it has applied. */
+export function judgeCompaction({ before, after, message }: TraceEvent): Finding | null {
+  const { log, commit: commitIndex } = after
+  if (log.base <= before.log.base || commitIndex >= log.base || message?.kind === 'InstallSnapshot')
+    return null
+  return { kind: 'SnapshotTooLong', index: logIndex(log.base), commitIndex }
+}
+
+/** What the core says to the snapshot. */
+function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
+  moment: Moment,
+  of: number,
+  { index, term: lastTerm }: RecordedPlace,
+  kind: Kind,
+) {
+  const snapshot: Snapshot = {
+    lastIncludedIndex: logIndex(index),
+    lastIncludedTerm: term(lastTerm),
+    store: new Map(),
+    sessions: new Map(),
+    configuration: { index: logIndex(0), configuration: configurationOf([]) },
+    bytes: 1,
+  }
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot
+  const reaction = reactionOf(serverWith(moment, moment.event.before), {
+    kind: 'Message',
+    message: {
+      ...envelope(moment, moment.event.peer, of),
+      kind: 'InstallSnapshot',
+      leaderId: idOf(moment.event.peer),
+      lastIncludedIndex,
+      lastIncludedTerm,
+      offset: 0,
+      bytes: 1,
+      done: true,
+      snapshot,
+      rpcId: 0,
+    },
+  })
+  return reaction === null ? undefined : factOf(reaction, kind)
+}

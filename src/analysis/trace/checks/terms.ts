@@ -1,0 +1,69 @@
+import { logIndex, term } from '../../../core/base/ids.ts'
+import type { TraceEvent } from '../event.ts'
+import { isAnswer, type Said } from '../recorded.ts'
+import { factOf, reactionOf } from './as-the-core.ts'
+import { envelope, type Moment, serverWith } from './moment.ts'
+import type { Problem } from './problem.ts'
+import { idOf } from './recorded-cluster.ts'
+
+/** Messages whose higher term every server must adopt. A RequestVote may be disregarded (D 4.2.3). */
+const BINDING: ReadonlySet<Said['kind']> = new Set([
+  'AppendEntries',
+  'InstallSnapshot',
+  'RequestVoteReply',
+  'AppendEntriesReply',
+  'InstallSnapshotReply',
+])
+
+/** §5.1: a server that hears of a higher term adopts it. */
+export class TermJudge {
+  /** For each server, what is a problem unless its next line has the higher term. */
+  private readonly suspected: (Problem | null)[] = []
+
+  /** `requestOf` finds what the message answers; `null` if it answers nothing, or nobody knows what. */
+  judge(moment: Moment, requestOf: () => Said | null): Problem | null {
+    const { event } = moment
+    const { node, kind, before, after } = event
+    const suspected = this.suspected[node] ?? null
+    this.suspected[node] = kind === 'recv' ? this.suspect(moment, requestOf) : null
+    if (suspected === null || kind === 'start' || kind === 'crash') return null
+    const { what } = suspected
+    if (what.kind !== 'HigherTermIgnored') return null
+    // An election in that very term began in the one before it.
+    const isElection = after.role === 'candidate' && before.role !== 'leader' && before.term < after.term
+    return after.term < what.fact.term || (isElection && after.term === what.fact.term) ? suspected : null
+  }
+
+  private suspect(moment: Moment, requestOf: () => Said | null): Problem | null {
+    const { message, after, line, node } = moment.event
+    if (message === null || !BINDING.has(message.kind) || (message.term ?? 0) <= after.term) return null
+    // A server may drop what answers a request of an earlier term.
+    if (isAnswer(message) && requestOf()?.term !== after.term) return null
+    const fact = adoptionOf(moment, message)
+    return fact === null ? null : { line, server: idOf(node), what: { kind: 'HigherTermIgnored', fact } }
+  }
+}
+
+/** The core adopts the term of any message before it handles it, so any kind will do. */
+function adoptionOf(moment: Moment, message: Said) {
+  const { peer, after }: TraceEvent = moment.event
+  const none = logIndex(0)
+  const server = serverWith(moment, after)
+  server.role = after.role
+  const reaction = reactionOf(server, {
+    kind: 'Message',
+    message: {
+      ...envelope(moment, peer, message.term ?? 0),
+      kind: 'AppendEntriesReply',
+      success: false,
+      rpcId: 0,
+      requestTerm: term(0),
+      prevLogIndex: none,
+      lastVouchedIndex: none,
+      conflict: null,
+    },
+  })
+  const fact = reaction === null ? undefined : factOf(reaction, 'TermAdopted')
+  if (fact === undefined || message.kind === 'Other') return null
+  return { ...fact, message: message.kind }
+}

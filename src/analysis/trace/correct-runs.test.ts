@@ -1,0 +1,104 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { crashPlans, safePlans } from '../../core/check/testing/plans-kit.ts'
+import { type Plan, runPlan } from '../../core/check/testing/test-kit.ts'
+import { asInLabs, byClock, byServer, without, withoutRestarts } from './testing/rewrite-kit.ts'
+import { Lines, problemsIn } from './testing/test-kit.ts'
+import type { WrittenLine } from './writing/run-writer.ts'
+
+const LONG = process.env['WHITEWATER_LONG'] === '1'
+const RUNS = LONG ? 5_000 : 20
+/** Each of these runs is judged in eight forms. */
+const REWRITTEN = LONG ? RUNS : 8
+
+function traceOf(plan: Plan, whole: boolean): readonly WrittenLine[] {
+  const writers: Lines[] = []
+  const trace = (world: ConstructorParameters<typeof Lines>[0]) => {
+    const writer = new Lines(world, whole)
+    writers.push(writer)
+    return writer
+  }
+  runPlan(plan, { trace })
+  writers[0]?.end()
+  return writers[0]?.lines ?? []
+}
+
+const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }) }
+
+/** Fails with the first problem, and the lines that lead to it. */
+function expectNone(lines: readonly WrittenLine[], form = 'as it is'): void {
+  const [first] = problemsIn(lines)
+  if (first === undefined) return
+  throw new Error(
+    [form, first, ...lines.slice(Math.max(0, first.line - 12), first.line)]
+      .map((shown) => JSON.stringify(shown))
+      .join('\n'),
+  )
+}
+
+/** The same trace as other programs would write it, or with less in it. Only one with the whole state in each line can do without some. */
+const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
+  'with 2 % of its lines missing': (lines, seed) => without(lines, 2, seed),
+  'with 20 % of its lines missing': (lines, seed) => without(lines, 20, seed),
+  // With other lines missing too, nobody can tell a restart from a mistake.
+  'without restarts': withoutRestarts,
+  'of a lab': asInLabs,
+  'server by server': byServer,
+  'of a lab, server by server': (lines) => byServer(asInLabs(lines)),
+  'by clocks that differ': byClock,
+  'of a lab, by clocks that differ': (lines) => byClock(asInLabs(lines)),
+}
+type Whole = readonly WrittenLine[]
+
+const PLANS = { 'whatever is done to it': safePlans, 'that crashes again and again': crashPlans }
+
+describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, plans) => {
+  test('in its trace', { timeout: 3_600_000 }, () => {
+    let events = 0
+    const check = (plan: Plan) => {
+      const lines = traceOf(plan, false)
+      events += lines.length
+      expectNone(lines)
+    }
+    fc.assert(fc.property(plans, check), options)
+    expect(events / RUNS).toBeGreaterThan(100)
+  })
+
+  test('in any other form of it', { timeout: 3_600_000 }, () => {
+    let forms = 0
+    const check = (plan: Plan) => {
+      const lines = traceOf(plan, true)
+      for (const [name, form] of Object.entries(FORMS)) {
+        expectNone(form(lines, plan.seed), name)
+        forms++
+      }
+    }
+    fc.assert(fc.property(plans, check), { ...options, numRuns: REWRITTEN })
+    expect(forms).toBe(8 * REWRITTEN)
+  })
+})
+
+/** Runs in which a correct cluster was once blamed, as fast-check finds them again. */
+const ONCE_BLAMED = [
+  ['a server that is removed and comes back', 'as it is', -1391894985, '619'],
+  ['a server that comes back to a cluster that restarts', 'without restarts', -482669662, '2017'],
+  [
+    'a slow server that answers more than the trace asks it',
+    'with 2 % of its lines missing',
+    1492374795,
+    '3423',
+  ],
+  ['answers that wait for a slow disk', 'as it is', 726089535, '2036'],
+  ['a change of members that brings one back and removes another', 'as it is', -124883137, '2114'],
+  ['messages that wait for a slow disk while their receivers are removed', 'as it is', 994313585, '4057'],
+  ['a paused server that refuses stale requests and accepts the next ones', 'as it is', 1224, '1934'],
+] as const
+
+test.each(ONCE_BLAMED)('%s: no problem', (_, name, seed, path) => {
+  const isWhole = name !== 'as it is'
+  const check = (plan: Plan) => {
+    const lines = traceOf(plan, isWhole)
+    expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
+  }
+  fc.assert(fc.property(safePlans, check), { seed, path, numRuns: 1, endOnFailure: true })
+})

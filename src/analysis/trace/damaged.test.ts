@@ -1,0 +1,59 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { at, firstLeader, put, setupOf } from '../../core/simulation/testing/test-kit.ts'
+import { World } from '../../core/simulation/world.ts'
+import { asInLabs } from './testing/rewrite-kit.ts'
+import { Lines, problemsIn } from './testing/test-kit.ts'
+import type { WrittenLine } from './writing/run-writer.ts'
+
+function someTrace(): readonly WrittenLine[] {
+  const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]
+  const script = [...firstLeader, at(100, put('1')), at(120, put('2')), ...restart]
+  const world = new World(setupOf({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
+  const writer = new Lines(world, true)
+  world.trace = writer
+  while (world.nextAt() <= 2_000_000 && world.advance());
+  writer.end()
+  return writer.lines
+}
+
+const damage = fc.record({
+  line: fc.nat(10_000),
+  /** Which of the numbers, texts and lists of the line is replaced. */
+  place: fc.nat(40),
+  by: fc.constantFrom(
+    '0',
+    '-1',
+    '7',
+    '1.5',
+    '1e15',
+    '1e300',
+    '"x"',
+    'null',
+    '[]',
+    '{}',
+    '[[]]',
+    'true',
+    '[9,9]',
+  ),
+})
+
+test('a damaged trace is read and judged to its end', () => {
+  const whole = someTrace()
+  const traces = [whole, asInLabs(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
+  const check = (which: number, damages: readonly { line: number; place: number; by: string }[]) => {
+    const lines = [...(traces[which] ?? [])]
+    for (const { line, place, by } of damages) {
+      let left = place
+      const i = line % lines.length
+      lines[i] = (lines[i] ?? '').replaceAll(/(?<=[:,[])(\d+|"\w+"|\[\]|null)(?=[,}\]])/g, (found) =>
+        left-- === 0 ? by : found,
+      )
+    }
+    for (const { sentence } of problemsIn(lines)) expect(sentence).toMatch(/[.]$/)
+  }
+  fc.assert(fc.property(fc.nat(1), fc.array(damage, { minLength: 1, maxLength: 8 }), check), {
+    numRuns: 40,
+    seed: 1,
+  })
+})

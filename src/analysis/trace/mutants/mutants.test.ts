@@ -1,0 +1,118 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import fc from 'fast-check'
+import { rolldown } from 'rolldown'
+import { expect, test } from 'vitest'
+import type { Micros } from '../../../core/base/ids.ts'
+import { safePlans } from '../../../core/check/testing/plans-kit.ts'
+import { type Plan, runPlan } from '../../../core/check/testing/test-kit.ts'
+import { BREAKABLE_RULES } from '../../../core/raft/settings.ts'
+import type { Settings } from '../../../core/simulation/settings.ts'
+import { problemsIn } from '../testing/test-kit.ts'
+import { MUTANTS, type Mutant } from './mutants.ts'
+import { Oracle } from './oracle.ts'
+
+const SRC = fileURLToPath(new URL('../..', import.meta.url))
+const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
+const LONG = process.env['WHITEWATER_LONG'] === '1'
+
+/** Runs plans with one line of the core replaced. */
+async function runnerWith({ name, file, from, to }: Mutant): Promise<typeof runPlan> {
+  const replace = (code: string, id: string) => {
+    if (!id.replaceAll('\\', '/').endsWith(`/raft/${file}`)) return null
+    if (code.split(from).length !== 2) throw new Error(`${file} does not have this text once: ${from}`)
+    return code.replace(from, () => to)
+  }
+  const build = await rolldown({
+    input: join(SRC, 'check/test-kit.ts'),
+    platform: 'node',
+    plugins: [{ name: 'mistake', transform: replace }],
+  })
+  const { output } = await build.generate({ format: 'esm', codeSplitting: false })
+  await build.close()
+  mkdirSync(CACHE, { recursive: true })
+  const path = join(CACHE, `${name.replaceAll(' ', '-')}.mjs`)
+  writeFileSync(path, output[0].code)
+  return (await import(pathToFileURL(path).href)).runPlan
+}
+
+/** How often a mistake showed in a trace, and how often the first problem was named in the lines of that event. */
+interface Tally {
+  readonly name: string
+  shown: number
+  named: number
+  /** Problems in lines before the first mistake. */
+  early: number
+}
+
+/** Tries plans until so many of them have shown the mistake. */
+function tally(name: string, run: typeof runPlan, broken: Partial<Settings>, runs: number): Tally {
+  const result: Tally = { name, shown: 0, named: 0, early: 0 }
+  for (const plan of fc.sample(safePlans, { numRuns: runs * 10, seed: 7 })) {
+    if (result.shown === runs) break
+    const { first, lines } = traceOf(plan, run, broken)
+    const line = problemsIn(lines)[0]?.line ?? Number.POSITIVE_INFINITY
+    if (line < (first?.from ?? line + 1) && line < Number.POSITIVE_INFINITY) result.early++
+    if (first === null) continue
+    result.shown++
+    if (line >= first.from && line <= first.to) result.named++
+  }
+  return result
+}
+
+/**
+ * The members stay the same, since a trace does not say who they are. Disks are fast: the oracle does not know what a
+ * slow one would have saved.
+ */
+const LEFT_OUT: readonly string[] = ['Change', 'ChangeMembers', 'SetDisk']
+
+function traceOf(
+  plan: Plan,
+  run: typeof runPlan,
+  broken: Partial<Settings>,
+): Pick<Oracle, 'first' | 'lines'> {
+  const settings = { ...plan.settings, diskLatency: 0 as Micros, ...broken }
+  const moves = plan.moves.filter(({ kind }) => !LEFT_OUT.includes(kind)).slice(0, 60)
+  const oracles: Oracle[] = []
+  const trace = (world: ConstructorParameters<typeof Oracle>[0]) => {
+    const oracle = new Oracle(world)
+    oracles.push(oracle)
+    return oracle
+  }
+  try {
+    run({ ...plan, settings, moves, before: 0, after: 100 }, { mayBreak: true, trace })
+  } catch {
+    // Some mistakes make a server fail. The trace ends there.
+  }
+  const [oracle] = oracles
+  oracle?.end()
+  return oracle ?? { first: null, lines: [] }
+}
+
+/** Short logs, so that many snapshots are taken and sent. */
+const SNAPSHOTS: Partial<Settings> = { snapshotAt: 2, clientRate: 60 }
+const ofSnapshots = (place: string): Partial<Settings> =>
+  /snapshot|compaction/i.test(place) ? SNAPSHOTS : {}
+
+const SAMPLE = ['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader counts nextIndex']
+
+test('at least 95 % of all mistakes that show in a trace are named where they first show', async () => {
+  const runs = LONG ? 10 : 3
+  const tallies: Tally[] = []
+  for (const rule of BREAKABLE_RULES)
+    if (LONG || SAMPLE.includes(rule))
+      tallies.push(tally(rule, runPlan, { ...ofSnapshots(rule), [rule]: true }, runs))
+  for (const mutant of MUTANTS)
+    if (LONG || SAMPLE.includes(mutant.name))
+      tallies.push(tally(mutant.name, await runnerWith(mutant), ofSnapshots(mutant.file), runs))
+  const table = tallies.map(({ name, shown, named, early }) => `${named}/${shown} ${name} (${early} early)`)
+  if (LONG) process.stdout.write(`${table.join('\n')}\n`)
+  const sum = (of: (tally: Tally) => number) => tallies.reduce((all, tally) => all + of(tally), 0)
+  expect(sum(({ shown }) => shown)).toBeGreaterThanOrEqual(LONG ? 400 : 12)
+  expect(
+    sum(({ early }) => early),
+    table.join('\n'),
+  ).toBe(0)
+  expect(sum(({ named }) => named) / sum(({ shown }) => shown), table.join('\n')).toBeGreaterThanOrEqual(0.95)
+})

@@ -1,0 +1,223 @@
+/** One line of the core, written wrongly. */
+export interface Mutant {
+  readonly name: string
+  /** The file in `src/core/raft`. */
+  readonly file: string
+  /** This text is in the file once, and is replaced. */
+  readonly from: string
+  readonly to: string
+}
+
+/** `file: name, from, to` of each. */
+const IN: Readonly<Record<string, readonly (readonly [name: string, from: string, to: string])[]>> = {
+  'ballot.ts': [
+    [
+      'a vote compares only lengths',
+      'theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)',
+      'theirs.index < mine.index',
+    ],
+    [
+      'a vote compares only terms',
+      'theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)',
+      'theirs.term < mine.term',
+    ],
+    ['a vote wants both to be behind', 'theirs.term < mine.term || (', 'theirs.term < mine.term && ('],
+    ['a log may be shorter by one', 'theirs.index < mine.index)', 'theirs.index < mine.index - 1)'],
+    [
+      'a vote compares what is committed',
+      'index: lastIndex(server.log), term',
+      'index: server.commitIndex, term',
+    ],
+    ['a second vote in a term', 'votedFor !== null && !context', 'votedFor === null && !context'],
+  ],
+  'election.ts': [
+    [
+      'any second candidate counts as the first',
+      'votedFor === request.candidateId ? null : votedFor',
+      'null',
+    ],
+    ['a vote in the last term', 'request.term < currentTerm)', 'request.term < currentTerm - 1)'],
+    ['a vote is not written down', 'server.votedFor = candidate\n', ''],
+    [
+      'a vote is not saved',
+      'server.votedFor = candidate\n  context.out.persist(server)',
+      'server.votedFor = candidate',
+    ],
+    ['a candidate keeps its term', 'server.currentTerm = nextTerm(server.currentTerm)', ''],
+    [
+      'a candidacy is not saved',
+      '  startCount(server, old, context)\n  context.out.persist(server)',
+      '  startCount(server, old, context)',
+    ],
+    ['votes of the last election stay', '  renewPeers(server)\n  server.oldVotes', '  server.oldVotes'],
+    ['a refusal counts as a vote', "reply.voteGranted ? 'granted' : 'refused'", "'granted'"],
+    [
+      'a candidate claims a longer log',
+      'lastLogIndex: lastIndex(server.log)',
+      'lastLogIndex: (lastIndex(server.log) + 1) as ReturnType<typeof lastIndex>',
+    ],
+    [
+      'a candidate claims a newer log',
+      'lastLogTerm: lastTerm(server.log)',
+      'lastLogTerm: server.currentTerm',
+    ],
+  ],
+  'configuration.ts': [
+    ['half of the servers is a majority', 'Math.floor(set.length / 2) + 1', 'Math.ceil(set.length / 2)'],
+    [
+      'a candidate counts itself twice',
+      'let count = 0\n  for (const id of set) if (agrees',
+      'let count = 1\n  for (const id of set) if (agrees',
+    ],
+    ['an entry is committed with one copy too few', 'holders >= needed)', 'holders >= needed - 1)'],
+  ],
+  'terms.ts': [
+    [
+      'a server follows lower terms',
+      'message.term <= server.currentTerm',
+      'message.term === server.currentTerm',
+    ],
+    [
+      'a leader stays leader in a higher term',
+      "server.role = 'follower'\n  if (!wasLeader) return",
+      'if (!wasLeader) return',
+    ],
+    [
+      'a higher term is not saved',
+      'server.leaderId = null\n  context.out.persist(server)',
+      'server.leaderId = null',
+    ],
+    [
+      'terms of answers are ignored',
+      "message.kind === 'PreVote'",
+      "message.kind.endsWith('Reply') || message.kind === 'PreVote'",
+    ],
+  ],
+  'append-entries.ts': [
+    [
+      'entries of a deposed leader',
+      'request.term < server.currentTerm)',
+      'request.term < server.currentTerm - 1)',
+    ],
+    ['entries after an older one', 'mine === prevLogTerm', 'mine <= prevLogTerm'],
+    ['entries after a newer one', 'mine === prevLogTerm', 'mine >= prevLogTerm'],
+    ['entries after a gap', "return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }", 'return null'],
+    ['entries are kept by length', '(index >= log.base && termAt(log, index) !== term)', 'false'],
+    ['entries are kept by term alone', 'termAt(log, index) !== term', 'termAt(log, index) > term'],
+    [
+      'a conflict erases one entry too few',
+      'eraseFrom(server, request, from, context)',
+      'eraseFrom(server, request, logIndex(Math.min(from + 1, server.log.length)), context)',
+    ],
+    [
+      'a heartbeat erases what follows',
+      'last === server.log.length || !breaks',
+      'last === server.log.length || breaks',
+    ],
+    [
+      'entries are not saved',
+      'append(server.log, entry)\n  }\n  out.persist(server)',
+      'append(server.log, entry)\n  }',
+    ],
+    [
+      'commitIndex runs to the end of the log',
+      'learnCommitIndex(server, request, vouched, context)',
+      'learnCommitIndex(server, request, lastIndex(server.log), context)',
+    ],
+    [
+      'a refused request is answered with success',
+      'refuse(server, request, why, conflictOf(server, why), context)',
+      'reply(server, request, true, null, context)',
+    ],
+  ],
+  'commit.ts': [
+    [
+      'commitIndex follows leaderCommit alone',
+      'Math.min(request.leaderCommit, vouched)',
+      'Math.min(request.leaderCommit, server.log.length)',
+    ],
+    ['commitIndex follows the entries alone', 'Math.min(request.leaderCommit, vouched)', 'vouched'],
+    [
+      'commitIndex is the greater of both',
+      'Math.min(request.leaderCommit, vouched)',
+      'Math.min(Math.max(request.leaderCommit, vouched), server.log.length)',
+    ],
+    [
+      'a leader commits what it has',
+      'const index = highestOnMajority(server, shortOf(context.settings))',
+      'const index = logIndex(server.log.length)',
+    ],
+    ['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0'],
+    [
+      'old entries are counted',
+      "entryTerm !== term && !breaks(server, 'commitOldTerms', context)",
+      'entryTerm > term',
+    ],
+    [
+      'one entry too many is applied',
+      ': commitIndex\n}',
+      ': logIndex(Math.min(log.length, commitIndex + 1))\n}',
+    ],
+  ],
+  'replication.ts': [
+    [
+      'a success vouches for the whole log',
+      'advanceMatch(peer, vouched)',
+      'advanceMatch(peer, lastIndex(log))',
+    ],
+    ['matchIndex is one too high', 'peer.matchIndex = to\n', 'peer.matchIndex = logIndex(to + 1)\n'],
+    [
+      'matchIndex follows refusals',
+      "onMismatch(server, peer, 'Refused'",
+      "peer.matchIndex = logIndex(prevLogIndex)\n  onMismatch(server, peer, 'Refused'",
+    ],
+  ],
+  'send-entries.ts': [
+    [
+      'a leader announces more than it committed',
+      'leaderCommit: server.commitIndex',
+      'leaderCommit: logIndex(server.log.length)',
+    ],
+    [
+      'a leader names its own term before new entries',
+      'prevLogTerm: termAt(server.log, prevLogIndex)',
+      'prevLogTerm: server.currentTerm',
+    ],
+  ],
+  'leadership.ts': [
+    [
+      'new entries get the term before',
+      'term: server.currentTerm, command',
+      'term: (server.currentTerm - 1) as typeof server.currentTerm, command',
+    ],
+  ],
+  'install-snapshot.ts': [
+    [
+      'a stale snapshot is installed',
+      'lastIncludedIndex <= commitIndex &&',
+      'lastIncludedIndex <= server.log.base &&',
+    ],
+    [
+      'entries stay whatever the snapshot ends with',
+      'termAt(log, lastIncludedIndex) === lastIncludedTerm',
+      'true',
+    ],
+    ['a snapshot of a deposed leader', 'request.term < mine)', 'request.term < mine - 1)'],
+    [
+      'a snapshot gets the present term',
+      'logAfter(lastIncludedIndex, lastIncludedTerm)',
+      'logAfter(lastIncludedIndex, server.currentTerm)',
+    ],
+  ],
+  'compaction.ts': [
+    [
+      'a snapshot holds one entry more than is applied',
+      'compactTo(log, lastApplied)',
+      'compactTo(log, Math.min(log.length, lastApplied + 1) as typeof lastApplied)',
+    ],
+  ],
+}
+
+export const MUTANTS: readonly Mutant[] = Object.entries(IN).flatMap(([file, mutants]) =>
+  mutants.map(([name, from, to]) => ({ name, file, from, to })),
+)

@@ -1,0 +1,231 @@
+import type { Micros, Term } from '../../../core/base/ids.ts'
+import { type Entry, type Log, lastIndex, sliceOf, termAt } from '../../../core/raft/log.ts'
+import type { Message } from '../../../core/raft/messages.ts'
+import { copyServer, type Peer, type Server } from '../../../core/raft/server.ts'
+import { ALL_RULES_KEPT, type RaftSettings } from '../../../core/raft/settings.ts'
+import { type Input, step } from '../../../core/raft/step.ts'
+import { toLocal } from '../../../core/simulation/clock.ts'
+import type { Host } from '../../../core/simulation/host.ts'
+import type { World } from '../../../core/simulation/world.ts'
+import { Lines } from '../testing/test-kit.ts'
+
+/** The lines of the first event in which a server did something that Raft forbids. */
+export interface FirstMistake {
+  readonly from: number
+  readonly to: number
+  readonly what: string
+}
+
+/** What a correct server would be in the place of one with a mistake, as long as nothing of it shows. */
+interface Right {
+  readonly server: Server
+  /** What it has saved, and whether it did so in this step. */
+  readonly disk: { readonly term: Term; readonly vote: Server['votedFor']; readonly log: Log }
+  readonly saves: boolean
+}
+
+/**
+ * Writes the trace of a cluster with a mistake, and knows from the inside where it first shows: beside each step of a
+ * server, the correct core takes the same one.
+ */
+export class Oracle extends Lines {
+  first: FirstMistake | null = null
+  private what: string | null = null
+  private readonly right: Right[] = []
+  private outgoing: Message[] = []
+  private readonly simulated: World
+  /** Who has voted for whom, by term and candidate. */
+  private readonly votes = new Map<string, Set<unknown>>()
+  /** The terms of all committed entries, by index. */
+  private readonly committed: number[] = [0]
+  private hasFailed = false
+
+  constructor(world: World) {
+    super(world)
+    this.simulated = world
+    const run = world.run.bind(world)
+    const send = world.send.bind(world)
+    world.send = (message) => {
+      this.outgoing.push(message)
+      send(message)
+    }
+    world.run = (host, input) => {
+      const sent: Message[] = []
+      const was = copyServer(host.server)
+      const right = this.stepRightly(host, input, sent)
+      this.outgoing = []
+      this.hasFailed = true
+      run(host, input)
+      this.hasFailed = false
+      this.noteVotes(this.outgoing)
+      const luck = right === null ? 'leads' : this.luckOf(host, was, right.server)
+      if (right !== null && luck === 'commits') right.server.commitIndex = host.server.commitIndex
+      if (right !== null && luck === 'commits') right.server.lastApplied = host.server.commitIndex
+      if (right !== null && luck !== 'leads')
+        this.what ??= mistakeIn(host.server, was, right.server, this.outgoing, sent, input)
+      this.right[host.id] = rightOf(host.server, luck === null ? right : null)
+      this.noteCommitted(host)
+    }
+  }
+
+  override end(): void {
+    // A server that gave up in the middle of a step has no state to show.
+    if (this.hasFailed || this.simulated?.halted?.fact.kind === 'Impossible') return
+    const from = (this.lines?.length ?? 0) + 1
+    super.end()
+    if (this.what) this.first ??= { from, to: this.lines.length, what: this.what }
+  }
+
+  private noteVotes(sent: readonly Message[]): void {
+    for (const message of sent) {
+      if (message.kind !== 'RequestVoteReply' || !message.voteGranted) continue
+      const key = `${message.term} ${message.to}`
+      this.votes.set(key, (this.votes.get(key) ?? new Set()).add(message.from))
+    }
+  }
+
+  private noteCommitted({ server: { log, commitIndex } }: Host): void {
+    if (this.what !== null) return
+    for (let index = this.committed.length; index <= commitIndex; index++)
+      this.committed.push(log.buffer[index - 1 - log.base]?.term ?? 0)
+  }
+
+  /**
+   * A leader that a majority has voted for is right, even if it does not know that yet. So is a server that takes an entry
+   * for committed, if it is. A trace does not show what a server knew.
+   */
+  private luckOf({ server }: Host, was: Server, right: Server): 'leads' | 'commits' | null {
+    const { hosts } = this.simulated
+    const { log, commitIndex, currentTerm, id } = server
+    if (server.role === 'leader' && right.role !== 'leader') {
+      const isElected = 2 * ((this.votes.get(`${currentTerm} ${id}`)?.size ?? 0) + 1) > hosts.length
+      const goesOn = was.role === 'leader' && was.currentTerm === currentTerm
+      // It need not step down by itself.
+      return (goesOn ? right.currentTerm === currentTerm : isElected) ? 'leads' : null
+    }
+    if (commitIndex <= right.commitIndex || commitIndex <= log.base || !isSameLog(log, right.log)) return null
+    const entry = log.buffer[commitIndex - 1 - log.base]
+    if (entry === undefined) return null
+    const holders = hosts.filter((host) => hasEntry(host.server.log, entry)).length
+    const isHeld = server.role === 'leader' && entry.term === currentTerm && 2 * holders > hosts.length
+    return isHeld || this.committed[commitIndex] === entry.term ? 'commits' : null
+  }
+
+  /** The correct core's step. `null` if it would not go on: then another server was wrong before. */
+  private stepRightly(host: Host, input: Input, sent: Message[]): Right | null {
+    const right = this.right[host.id] ?? rightOf(host.server, null)
+    const server = copyServer(host.server)
+    if (input.kind === 'Restarted') {
+      server.currentTerm = right.disk.term
+      server.votedFor = right.disk.vote
+      server.log = sliceOf(right.disk.log)
+    } else if (server.currentTerm === right.server.currentTerm && server.role === right.server.role)
+      server.peers = server.peers.map((peer) => knownRightly(peer, right.server.peers))
+    const { settings: all, now } = this.simulated
+    const settings: RaftSettings = { ...all, ...ALL_RULES_KEPT }
+    let disk: Right['disk'] | null = null
+    try {
+      step(server, input, {
+        now: toLocal(host.clock, now),
+        settings,
+        electionTimeout: () => settings.electionTimeoutMin as Micros,
+        out: {
+          send: (message) => sent.push(message),
+          persist: (saved) => {
+            disk = diskOf(saved)
+            saved.durableIndex = lastIndex(saved.log)
+            saved.durableTerm = saved.currentTerm
+          },
+          fact: () => {},
+        },
+      })
+    } catch {
+      return null
+    }
+    return { server, disk: disk ?? right.disk, saves: disk !== null }
+  }
+}
+
+/** What to expect from now on. A server may do less than a correct one, which then counts as right. */
+function rightOf(now: Server, right: Right | null): Right {
+  const server = copyServer(now)
+  if (right === null) return { server, disk: diskOf(now), saves: false }
+  if (now.role === right.server.role && now.currentTerm === right.server.currentTerm)
+    server.peers = server.peers.map((peer) => knownRightly(peer, right.server.peers))
+  return { server, disk: right.saves ? diskOf(now) : right.disk, saves: false }
+}
+
+const diskOf = ({ currentTerm: term, votedFor: vote, log }: Server) => ({ term, vote, log: sliceOf(log) })
+
+/** What a correct server would know about another one, where a mistake has it know more. */
+function knownRightly(peer: Peer, right: readonly Peer[]): Peer {
+  const known = right.find(({ id }) => id === peer.id)
+  if (known === undefined) return peer
+  const matchIndex = known.matchIndex < peer.matchIndex ? known.matchIndex : peer.matchIndex
+  return { ...peer, matchIndex, vote: peer.vote === 'granted' ? known.vote : peer.vote }
+}
+
+/** What a server did that the correct one would not, if Raft forbids it. */
+function mistakeIn(
+  now: Server,
+  was: Server,
+  right: Server,
+  sent: readonly Message[],
+  rightly: readonly Message[],
+  input: Input,
+): string | null {
+  // The term in an answer to a pre-vote binds nobody.
+  const isPreVote = input.kind === 'Message' && input.message.kind === 'PreVoteReply'
+  if (isPreVote && now.currentTerm < right.currentTerm && right.role === 'follower') return null
+  if (now.role === 'leader' && right.role !== 'leader') return 'leads'
+  // It may start an election at any time.
+  if (now.currentTerm > right.currentTerm && now.role === 'candidate') return null
+  if (now.currentTerm !== right.currentTerm) return `term ${now.currentTerm}, not ${right.currentTerm}`
+  const hadVoted =
+    was.currentTerm === right.currentTerm && (input.kind === 'Restarted' || was.votedFor === right.votedFor)
+  const hasVoted =
+    hadVoted || now.role === 'candidate' || sent.some((one) => 'voteGranted' in one && one.voteGranted)
+  if (now.votedFor !== right.votedFor && (now.votedFor !== null || hasVoted))
+    return `vote ${now.votedFor}, not ${right.votedFor}`
+  if (!isSameLog(now.log, right.log)) return 'log'
+  if (now.commitIndex > right.commitIndex) return `commit ${now.commitIndex}, not ${right.commitIndex}`
+  if (now.lastApplied > right.lastApplied) return 'applied'
+  if (now.log.base > Math.max(right.log.base, now.commitIndex)) return 'snapshot'
+  for (const message of sent) {
+    const other = rightly.find(({ to, kind }) => to === message.to && kind === message.kind)
+    if (isLie(message, other, right)) return `sent ${message.kind}`
+  }
+  return null
+}
+
+function isLie(message: Message, other: Message | undefined, { log, commitIndex }: Server): boolean {
+  switch (message.kind) {
+    case 'RequestVote':
+      if (other?.kind !== 'RequestVote') return false
+      return message.lastLogIndex !== other.lastLogIndex || message.lastLogTerm !== other.lastLogTerm
+    case 'RequestVoteReply':
+      return message.voteGranted && !(other?.kind === 'RequestVoteReply' && other.voteGranted)
+    case 'AppendEntriesReply':
+      return message.success && !(other?.kind === 'AppendEntriesReply' && other.success)
+    case 'AppendEntries': {
+      const { prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = message
+      if (leaderCommit > commitIndex || prev > log.length) return true
+      if (prev > 0 && prev >= log.base && termAt(log, prev) !== prevLogTerm) return true
+      return entries.some(({ term }, i) => log.buffer[prev + i - log.base]?.term !== term)
+    }
+    default:
+      return false
+  }
+}
+
+const hasEntry = (log: Log, entry: Entry | undefined): boolean =>
+  entry !== undefined &&
+  (entry.index <= log.base ||
+    (entry.index <= log.length && log.buffer[entry.index - 1 - log.base]?.term === entry.term))
+
+function isSameLog(a: Log, b: Log): boolean {
+  if (a.length !== b.length) return false
+  for (let index = Math.max(a.base, b.base) + 1; index <= a.length; index++)
+    if (a.buffer[index - 1 - a.base]?.term !== b.buffer[index - 1 - b.base]?.term) return false
+  return a.base > b.length || b.base > a.length || a.base !== b.base || a.baseTerm === b.baseTerm
+}

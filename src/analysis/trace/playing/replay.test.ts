@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest'
+import { plain } from '../../../content/narration/sentence.ts'
+import { tell } from '../../../content/narration/tell.ts'
+import { millis } from '../../../core/base/ids.ts'
+import { runTo } from '../../../core/simulation/position.ts'
+import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../core/simulation/world.ts'
+import { Reading } from '../reading/reading.ts'
+import { RunWriter } from '../writing/run-writer.ts'
+import { factsOf } from './facts.ts'
+import { Replay } from './replay.ts'
+
+const setup = setupOf({
+  servers: 3,
+  script: [
+    ...firstLeader,
+    at(100, put('1')),
+    at(150, { kind: 'Isolate', server: 1 }),
+    at(160, put('2')),
+    at(500, { kind: 'Crash', server: 2 }),
+    at(700, { kind: 'Restart', server: 2 }),
+    at(800, { kind: 'Heal' }),
+  ],
+})
+
+function replayOf(lines: readonly string[]): Replay {
+  const reading = new Reading()
+  reading.write(lines.join('\n'))
+  return new Replay(reading.end())
+}
+
+function traceOf(until: number): string[] {
+  const world = new World(setup)
+  const lines: string[] = []
+  const writer = new RunWriter(world, (line) => lines.push(JSON.stringify(line)))
+  world.trace = writer
+  runTo(world, millis(until), null)
+  writer.end()
+  return lines
+}
+
+test('a recorded run shows at every time what the run itself had', () => {
+  const replay = replayOf(traceOf(1500))
+  const world = new World(setup)
+  for (let time = 5; time < 1500; time += 5) {
+    runTo(world, millis(time), null)
+    const over = replay.stepsBy(millis(time))
+    for (const [node, { server, up }] of world.hosts.entries()) {
+      const { currentTerm, role, commitIndex, log, votedFor } = server
+      const shown = replay.serverAt(node, over)
+      expect(shown?.isUp).toBe(up)
+      if (!up || shown === null) continue
+      const { state } = shown
+      expect([state.term, state.role, state.commit, state.log.length]).toEqual([
+        currentTerm,
+        role,
+        commitIndex,
+        log.length,
+      ])
+      expect(replay.votedFor(state)).toBe(votedFor)
+    }
+  }
+})
+
+test('messages are on their way as they were, and those that nobody receives are known as such', () => {
+  const { messages } = replayOf(traceOf(400))
+  const toS3 = messages.filter(({ from, to, said }) => from === 0 && to === 2 && said.kind === 'RequestVote')
+  expect(toS3).toHaveLength(1)
+  expect(toS3[0]).toMatchObject({ sentAt: 1000 })
+  expect(toS3[0]?.arrived).toBeGreaterThan(toS3[0]?.sent ?? 0)
+  // S1 is cut off from 150 ms on.
+  const lost = messages.filter(({ from, arrived }) => from === 0 && arrived < 0)
+  expect(lost.length).toBeGreaterThan(3)
+  expect(Math.min(...lost.map(({ sentAt }) => sentAt))).toBeGreaterThan(130_000)
+})
+
+test('where lines are missing, only half of a message’s way is shown', () => {
+  const lines = traceOf(100).filter((line) => !line.includes('"event":"send"'))
+  const { messages } = replayOf(lines)
+  expect(messages.filter(({ sent }) => sent >= 0)).toEqual(
+    messages.filter(({ said }) => said.kind.endsWith('Reply')),
+  )
+  expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
+})
+
+test('each event is told as in a simulated run, as far as a trace says it', () => {
+  const replay = replayOf(traceOf(420))
+  const told = replay.course.events.flatMap((_, step) =>
+    factsOf(replay, step).map((fact) => plain(tell(fact))),
+  )
+  const beats = told.filter((text) => !/heartbeat/.test(text))
+  expect(beats).toMatchInlineSnapshot(`
+    [
+      "S1 became a candidate in term 1: its election timer ran out. §5.2",
+      "S3 moved to term 1: S1’s vote request has a higher term (1, not 0). §5.1",
+      "S3 voted for S1 in term 1: it had not voted yet, and S1’s log is at least as up to date. §5.2",
+      "S2 moved to term 1: S1’s vote request has a higher term (1, not 0). §5.1",
+      "S2 voted for S1 in term 1: it had not voted yet, and S1’s log is at least as up to date. §5.2",
+      "S1 was elected leader of term 1 with votes from S3 (2 of 3). §5.2",
+      "S1 appended x←1 as entry 1 of term 1. §5.3",
+      "S3 appended entry 1 from leader S1. §5.3",
+      "S2 appended entry 1 from leader S1. §5.3",
+      "S1 committed entry 1: S1, S2 and S3 have it, and it is of the current term. §5.4.2",
+      "S1 appended x←2 as entry 2 of term 1. §5.3",
+      "S2 became a candidate in term 2: its election timer ran out. §5.2",
+      "S3 moved to term 2: S2’s vote request has a higher term (2, not 1). §5.1",
+      "S3 voted for S2 in term 2: it had not voted yet, and S2’s log is at least as up to date. §5.2",
+      "S2 was elected leader of term 2 with votes from S3 (2 of 3). §5.2",
+    ]
+  `)
+})
+
+test('without a clock each event takes a millisecond; with clocks that differ no message arrives early', () => {
+  const lines = traceOf(300)
+  const counted = lines.map((line, i) => line.replace(/"t":\d+/, `"t":${i}`))
+  expect(replayOf(counted).course).toMatchObject({ hasClock: false })
+  expect(replayOf(counted).timeOf(7)).toBe(7000)
+  const behind = lines.map((line) =>
+    line.includes('"node":2') ? line.replace(/"t":(\d+)/, (_, t) => `"t":${Number(t) + 5_000_000}`) : line,
+  )
+  const { course, messages } = replayOf(behind)
+  expect(course.hasClock).toBe(true)
+  expect(course.times).toEqual([...course.times].sort((a, b) => a - b))
+  expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
+})

@@ -1,0 +1,130 @@
+import { execFileSync } from 'node:child_process'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { problemsIn } from '../testing/test-kit.ts'
+
+const HERE = fileURLToPath(new URL('.', import.meta.url))
+const GUIDE = readFileSync(join(HERE, '../../../../docs/your-own-raft.md'), 'utf8')
+const GSON = '/usr/share/java/gson.jar' // Debian's libgoogle-gson-java
+const CRATES = '/usr/share/cargo/registry' // Debian's librust-serde-json-dev
+const CARGO = [
+  'cargo',
+  '--config=source.crates-io.replace-with="debian"',
+  `--config=source.debian.directory="${CRATES}"`,
+]
+
+/** How a small program in a language uses the function of the guide. */
+interface Language {
+  /** As the guide marks its code. */
+  readonly mark: string
+  /** Where the function goes, and what a file needs before it. */
+  readonly file: string
+  readonly before?: string
+  /** The program in this folder, and where it goes. */
+  readonly program: string
+  readonly as?: string
+  readonly commands: readonly (readonly string[])[]
+  /** What has to be there. */
+  readonly needs: readonly string[]
+}
+
+const QUICK: Readonly<Record<string, Language>> = {
+  JavaScript: {
+    mark: 'js',
+    file: 'trace.mjs',
+    program: 'election.mjs',
+    commands: [['node', 'election.mjs']],
+    needs: [],
+  },
+  Python: {
+    mark: 'python',
+    file: 'raft_trace.py',
+    program: 'election.py',
+    commands: [['python3', 'election.py']],
+    needs: [],
+  },
+}
+
+/** A compiler takes a while, and not every machine has one. */
+const COMPILED: Readonly<Record<string, Language>> = {
+  Go: {
+    mark: 'go',
+    file: 'trace.go',
+    before: 'package main\n',
+    program: 'election.go',
+    commands: [['go', 'run', 'trace.go', 'election.go']],
+    needs: ['go'],
+  },
+  Java: {
+    mark: 'java',
+    file: 'Trace.java',
+    program: 'Election.java',
+    commands: [
+      ['javac', '-cp', GSON, 'Trace.java', 'Election.java'],
+      ['java', '-cp', `${GSON}:.`, 'Election'],
+    ],
+    needs: ['javac', GSON],
+  },
+  Rust: {
+    mark: 'rust',
+    file: 'src/trace.rs',
+    program: 'election.rs',
+    as: 'src/main.rs',
+    commands: [
+      ['cargo', 'init', '--quiet', '--vcs', 'none', '--name', 'election'],
+      [...CARGO, 'add', '--quiet', '--offline', 'serde_json'],
+      [...CARGO, 'run', '--quiet', '--offline'],
+    ],
+    needs: ['cargo', CRATES],
+  },
+}
+
+const isThere = (name: string): boolean =>
+  name.startsWith('/')
+    ? existsSync(name)
+    : (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(join(folder, name)))
+
+/** The trace that the program writes. */
+function traceOf({ mark, file, before = '', program, as = program, commands }: Language): string[] {
+  const code = new RegExp(`\`\`\`${mark}\n([^]*?)\`\`\``).exec(GUIDE)?.[1]
+  if (code === undefined) throw new Error(`the guide has no code for ${mark}`)
+  const folder = mkdtempSync(join(tmpdir(), 'raft-trace-'))
+  try {
+    for (const path of [file, as]) mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, file), before + code)
+    copyFileSync(join(HERE, program), join(folder, as))
+    for (const [command = '', ...args] of commands)
+      execFileSync(command, args, { cwd: folder, env: { ...process.env, GO111MODULE: 'off' } })
+    return readFileSync(join(folder, 'raft.ndjson'), 'utf8').trim().split('\n')
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...COMPILED } : QUICK
+for (const [name, language] of Object.entries(languages)) {
+  const missing = language.needs.filter((need) => !isThere(need))
+  const isSkipped = missing.length > 0
+  const title = `the function for ${name} writes a trace that is read and judged`
+  test.skipIf(isSkipped)(
+    isSkipped ? `NOT TESTED, for lack of ${missing.join(', ')}: ${title}` : title,
+    () => {
+      const lines = traceOf(language)
+      expect(lines).toHaveLength(11)
+      expect(problemsIn(lines).map(({ line, sentence }) => `${line}: ${sentence}`)).toEqual([
+        '11: S2 voted for S3, though S2’s own log is newer.',
+      ])
+    },
+  )
+}

@@ -1,0 +1,36 @@
+import { commandText } from '../../../core/raft/format-command.ts'
+import type { Entry } from '../../../core/raft/log.ts'
+import type { Message } from '../../../core/raft/messages.ts'
+
+/** The fields of a message, with the paper's names. */
+export function fieldsOf(message: Message): object {
+  if (message.kind === 'ClientRequest' || message.kind === 'ClientReply') return {}
+  const { term: Term } = message
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote': {
+      const { candidateId: CandidateId, lastLogIndex: LastLogIndex, lastLogTerm: LastLogTerm } = message
+      return { Term, CandidateId, LastLogIndex, LastLogTerm }
+    }
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return { Term, VoteGranted: message.voteGranted }
+    case 'AppendEntries': {
+      const { prevLogIndex: PrevLogIndex, prevLogTerm: PrevLogTerm, leaderCommit: LeaderCommit } = message
+      const { leaderId: LeaderId, entries } = message
+      return { Term, LeaderId, PrevLogIndex, PrevLogTerm, Entries: entries.map(pairOf), LeaderCommit }
+    }
+    case 'AppendEntriesReply':
+      return { Term, Success: message.success }
+    case 'InstallSnapshot': {
+      const { leaderId: LeaderId, lastIncludedIndex, lastIncludedTerm } = message
+      return { Term, LeaderId, LastIncludedIndex: lastIncludedIndex, LastIncludedTerm: lastIncludedTerm }
+    }
+    case 'InstallSnapshotReply':
+    case 'TimeoutNow':
+      return { Term }
+  }
+}
+
+/** An entry in a trace: its term and its command. */
+export const pairOf = ({ term, command }: Entry): readonly [number, string] => [term, commandText(command)]

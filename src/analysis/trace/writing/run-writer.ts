@@ -1,0 +1,162 @@
+import { isServer, type Micros, type ServerId } from '../../../core/base/ids.ts'
+import { commandText } from '../../../core/raft/format-command.ts'
+import { entriesBetween, type Log, sliceOf } from '../../../core/raft/log.ts'
+import type { Message } from '../../../core/raft/messages.ts'
+import type { Fact } from '../../../core/simulation/facts.ts'
+import type { Flight } from '../../../core/simulation/flight.ts'
+import type { Host } from '../../../core/simulation/host.ts'
+import type { Happening, Trace } from '../../../core/simulation/trace.ts'
+import type { World } from '../../../core/simulation/world.ts'
+import { fieldsOf, pairOf } from './message-fields.ts'
+
+/** The state of a server that its lines have shown so far. */
+interface Written {
+  up: boolean
+  readonly state: Record<string, unknown>
+  log: Log
+  lastApplied: number
+}
+
+/** To be written as JSON. */
+export interface WrittenLine {
+  readonly t: number
+  readonly node: number
+  readonly event: string
+  readonly [field: string]: unknown
+}
+
+/** Writes a simulated run as a trace (docs/trace.md), one line after the other. */
+export class RunWriter implements Trace {
+  private readonly world: World
+  private readonly write: (line: WrittenLine) => void
+  /** Whether each line has the whole state, as a simple program writes it. */
+  private readonly whole: boolean
+  private readonly written: Written[] = []
+  private at = 0 as Micros
+  private received: Message | null = null
+  private sends: Message[] = []
+
+  constructor(world: World, write: (line: WrittenLine) => void, whole = false) {
+    this.world = world
+    this.write = write
+    this.whole = whole
+    this.at = world.now
+    this.end()
+  }
+
+  event(_index: number, at: Micros, _cause: number, _what: Happening): void {
+    this.end()
+    this.at = at
+  }
+
+  sent({ message, name }: Flight): void {
+    const isCopy = name.copy > 0 // which the network made
+    if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
+  }
+
+  ended({ message }: Flight, how: 'arrived' | 'lost'): void {
+    if (how === 'lost') return
+    // A server that was paused takes several messages in one event.
+    this.end()
+    if (isServer(message.to)) this.received = message
+  }
+
+  fact(_fact: Fact): void {}
+  redirected(): void {}
+
+  /** Writes down what the last event did. To be called after the run. */
+  end(): void {
+    const { received, sends } = this
+    this.received = null
+    this.sends = []
+    if (received !== null) this.writeReceived(received, sends)
+    for (const host of this.world.hosts) this.writeChange(host)
+    for (const message of sends)
+      this.line(message.from as ServerId, 'send', { peer: message.to, ...saying(message) })
+    for (const host of this.world.hosts) this.writeApplied(host)
+  }
+
+  private writeReceived(message: Message, sends: Message[]): void {
+    const to = message.to as ServerId
+    if (message.kind === 'ClientRequest') {
+      const { log, role } = (this.world.hosts[to - 1] as Host).server
+      const entry = log.buffer[log.length - 1 - log.base]
+      if (role === 'leader' && entry !== undefined && log.length > (this.written[to - 1]?.log.length ?? 0))
+        this.line(to, 'propose', { index: entry.index, command: commandText(entry.command) })
+      return
+    }
+    const answer = sends.findIndex((sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`)
+    const [reply] = answer < 0 ? [] : sends.splice(answer, 1)
+    const replied = reply === undefined ? {} : { reply: fieldsOf(reply) }
+    this.line(to, 'recv', { peer: message.from, ...saying(message), ...replied })
+  }
+
+  private writeChange(host: Host): void {
+    const { id, up, server } = host
+    const written = this.written[id - 1]
+    if (written !== undefined && written.up !== up) {
+      written.up = up
+      if (up) this.line(id, 'start')
+      else this.write({ t: this.at, node: id, event: 'crash' })
+    } else if (written === undefined) this.line(id, 'start')
+    else if (up && this.hasChanged(host, written)) {
+      const isTimeout = server.role === 'candidate' && server.currentTerm !== written.state['term']
+      this.line(id, isTimeout ? 'timeout' : 'state')
+    }
+  }
+
+  private hasChanged({ server }: Host, { state, log }: Written): boolean {
+    const now = stateOf(server)
+    return Object.keys(now).some((key) => now[key] !== state[key]) || !isSameLog(server.log, log)
+  }
+
+  private writeApplied({ id, up, server }: Host): void {
+    const written = this.written[id - 1]
+    if (!up || written === undefined || written.lastApplied === server.lastApplied) return
+    const from = (written.lastApplied + 1) as typeof server.lastApplied
+    for (const { index, command } of entriesBetween(server.log, from, server.lastApplied))
+      this.line(id, 'apply', { index, command: commandText(command) })
+    Object.assign(this.written[id - 1] as Written, { lastApplied: server.lastApplied })
+  }
+
+  private line(id: ServerId, event: string, about: object = {}): void {
+    const { server, up } = this.world.hosts[id - 1] as Host
+    const written = this.written[id - 1]
+    const state = stateOf(server)
+    const isWhole = this.whole || event === 'start' || written === undefined
+    const changed = isWhole
+      ? state
+      : Object.fromEntries(Object.entries(state).filter(([key, value]) => written.state[key] !== value))
+    const log = isWhole ? logOf(server.log) : logSince(server.log, written.log)
+    this.write({ t: this.at, node: id, event, ...about, ...changed, ...log })
+    const lastApplied = event === 'start' ? server.lastApplied : (written?.lastApplied ?? 0)
+    this.written[id - 1] = { up, state, log: sliceOf(server.log), lastApplied }
+  }
+}
+
+const saying = (message: Message) => ({ type: message.kind, msg: fieldsOf(message) })
+
+const stateOf = ({ currentTerm, votedFor, role, commitIndex }: Host['server']): Record<string, unknown> => ({
+  term: currentTerm,
+  vote: votedFor,
+  role,
+  commit: commitIndex,
+})
+
+const isSameLog = (a: Log, b: Log): boolean =>
+  a.buffer === b.buffer && a.length === b.length && a.base === b.base
+
+function logOf(log: Log): object {
+  const snap = log.base === 0 ? {} : { snap: [log.base, log.baseTerm] }
+  return { ...snap, log: log.buffer.slice(0, log.length - log.base).map(pairOf) }
+}
+
+/** Only the new entries, if there is nothing else that changed. */
+function logSince(log: Log, was: Log): object {
+  if (isSameLog(log, was)) return {}
+  if (log.buffer !== was.buffer || log.base !== was.base || log.length < was.length) return logOf(log)
+  return {
+    logFrom: was.length + 1,
+    log: log.buffer.slice(was.length - was.base, log.length - log.base).map(pairOf),
+  }
+}

@@ -1,0 +1,82 @@
+import { tellViolation } from '../content/narration/safety/safety.ts'
+import { plain } from '../content/narration/sentence.ts'
+import { tell } from '../content/narration/tell.ts'
+import { undo } from '../engine/client/editing/edit.ts'
+import { goToEvents, play } from '../engine/client/playback/navigate.ts'
+import { isPromisedIn, isTold, lastBreachBefore } from '../engine/client/run/broken.ts'
+import type { Run } from '../engine/client/run/run.ts'
+import type { Frame } from '../engine/protocol/protocol.ts'
+import { usePage } from '../services/ui-state/page.ts'
+import { showPanel } from '../ui/cluster/panels/show-panel.ts'
+import { Blame } from '../ui/cluster/safety/Blame.tsx'
+import { Button } from '../ui/components/Button.tsx'
+import { msText } from '../ui/components/format.ts'
+import { useRun, useRunState } from '../ui/hooks/run-context.ts'
+import { useTour } from '../ui/hooks/use-tour.ts'
+import '../ui/errors/failure.css'
+
+/** A promise is broken here, or the run has met what Raft rules out: what happened and why, and the ways back. */
+export function Ending() {
+  const run = useRun()
+  const frame = useRunState((state) => state.frame)
+  const tour = useTour((now) => now)
+  const canUndo = useRunState((state) => state.undoable.length > 0)
+  const strayed = useRunState((state) => state.strayed)
+  const presenting = usePage((state) => state.presenting)
+  const playing = useRunState((state) => state.playing)
+  if (frame === null || (frame.end === null && frame.violation === null)) {
+    if (strayed === null) return null
+    return (
+      <div className="ending strayed" role="status">
+        <p>{strayed}</p>
+        <Button small onClick={() => run.state.setState({ strayed: null })}>
+          Understood
+        </Button>
+      </div>
+    )
+  }
+  if (!isTold(frame, tour)) return null
+  const isStop = isPromisedIn(frame)
+  // Play does not stop at everything: a setting may allow it, the viewer may have gone on, or something worse may follow.
+  if (frame.end === null && playing) return null
+  return (
+    <div className={isStop ? 'ending' : 'ending strayed'} role={isStop ? 'alert' : 'status'}>
+      <Blame violation={frame.violation} servers={frame.servers} />
+      <p>
+        {isStop && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
+        {tellBroken(run, frame).join(' ')}
+      </p>
+      <div className="failure-ways">
+        <Button small onClick={() => goToEvents(run, frame.events - 1)}>
+          Previous event
+        </Button>
+        {canUndo && (
+          <Button small onClick={() => undo(run)}>
+            Undo the last intervention
+          </Button>
+        )}
+        {frame.end === null && (
+          <Button small onClick={() => play(run)}>
+            Go on
+          </Button>
+        )}
+        {!presenting && (
+          <Button small onClick={() => showPanel('safety')}>
+            Details
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** What, and how it came about, or why that must not be. */
+function tellBroken(run: Run, frame: Frame): readonly string[] {
+  const { violation, end } = frame
+  if (violation !== null) {
+    const [what, why] = tellViolation(violation)
+    const breach = lastBreachBefore(run, frame)
+    return [what, breach === null ? why : `At ${msText(breach.at)} ms, ${plain(tell(breach.fact))}`]
+  }
+  return end === null || end.fact === null ? [] : [plain(tell(end.fact))]
+}

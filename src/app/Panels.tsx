@@ -1,0 +1,103 @@
+import { lazy } from 'react'
+import { unreachable } from '../core/base/assert.ts'
+import type { Frame } from '../engine/protocol/protocol.ts'
+import { type Panel, page, usePage } from '../services/ui-state/page.ts'
+import { Announcer } from '../ui/cluster/events/Announcer.tsx'
+import { WhatHappened } from '../ui/cluster/events/WhatHappened.tsx'
+import { serverName } from '../ui/components/format.ts'
+import { type Tab, TabList, TabPanel } from '../ui/components/Tabs.tsx'
+import { Part } from '../ui/errors/Part.tsx'
+import { useCalm, useRun } from '../ui/hooks/run-context.ts'
+import '../ui/cluster/panels/panels.css'
+
+// Closed at first: each is loaded when it is opened.
+const WhatComesNext = lazy(() =>
+  import('../ui/cluster/upcoming/WhatComesNext.tsx').then((it) => ({ default: it.WhatComesNext })),
+)
+const AskPanel = lazy(() => import('../features/ask/AskPanel.tsx').then((it) => ({ default: it.AskPanel })))
+const ServerPanel = lazy(() =>
+  import('../ui/cluster/inspector/ServerPanel.tsx').then((it) => ({ default: it.ServerPanel })),
+)
+const MessagePanel = lazy(() =>
+  import('../ui/cluster/inspector/MessagePanel.tsx').then((it) => ({ default: it.MessagePanel })),
+)
+const ClientsPanel = lazy(() =>
+  import('../ui/cluster/clients/ClientsPanel.tsx').then((it) => ({ default: it.ClientsPanel })),
+)
+const SafetyPanel = lazy(() =>
+  import('../ui/cluster/safety/SafetyPanel.tsx').then((it) => ({ default: it.SafetyPanel })),
+)
+const RecordedServers = lazy(() =>
+  import('../features/trace/RecordedServers.tsx').then((it) => ({ default: it.RecordedServers })),
+)
+const TracePanel = lazy(() =>
+  import('../features/trace/TracePanel.tsx').then((it) => ({ default: it.TracePanel })),
+)
+
+/** There is no more to tell of a run that another program has written down. */
+const OF_RECORDED: readonly Panel[] = ['trace', 'happened', 'server', 'safety']
+
+/** The side panel: what happened, what comes next, and all there is to know about one thing. */
+export function Panels() {
+  const { isRecorded } = useRun()
+  const wanted = usePage((state) => state.panel)
+  const selected = useCalm((state) => (state.selection?.kind === 'server' ? state.selection.server : null))
+  const hasBegun = useCalm(({ frame }) => frame !== null && frame.events > 0)
+  const alarm = useCalm(({ frame }) => frame && alarmAt(frame))
+  const all: readonly Tab<Panel>[] = [
+    { id: 'trace', label: 'Your trace', short: 'Trace' },
+    { id: 'happened', label: 'What happened', short: 'Happened' },
+    { id: 'next', label: 'What comes next', short: 'Next' },
+    { id: 'ask', label: 'Ask' },
+    selected === null
+      ? { id: 'server', label: 'Server' }
+      : { id: 'server', label: `Server ${serverName(selected)}`, short: serverName(selected) },
+    { id: 'message', label: 'Message' },
+    { id: 'clients', label: 'Clients' },
+    { id: 'safety', label: 'Safety', alarm: alarm ?? undefined },
+  ]
+  const tabs = all.filter(({ id }) => (isRecorded ? OF_RECORDED.includes(id) : id !== 'trace'))
+  const open = tabs.some(({ id }) => id === wanted) ? wanted : isRecorded ? 'trace' : 'happened'
+  return (
+    <section className="panels" aria-label="Details">
+      <TabList name="Panels" tabs={tabs} open={open} onOpen={openPanel} />
+      <TabPanel key={open} id={open}>
+        <Part>
+          <Body panel={open} />
+        </Part>
+      </TabPanel>
+      {hasBegun && <Announcer />}
+    </section>
+  )
+}
+
+function alarmAt({ end, safety, events }: Frame): string | null {
+  if (end !== null) return 'The run ends here'
+  return safety.stops.includes(events - 1) ? 'A promise is broken here' : null
+}
+
+const openPanel = (panel: Panel): void => page.setState({ panel })
+
+function Body({ panel }: { panel: Panel }) {
+  const { isRecorded } = useRun()
+  switch (panel) {
+    case 'trace':
+      return <TracePanel />
+    case 'happened':
+      return <WhatHappened />
+    case 'next':
+      return <WhatComesNext />
+    case 'ask':
+      return <AskPanel />
+    case 'server':
+      return isRecorded ? <RecordedServers /> : <ServerPanel />
+    case 'message':
+      return <MessagePanel />
+    case 'clients':
+      return <ClientsPanel />
+    case 'safety':
+      return <SafetyPanel />
+    default:
+      return unreachable(panel)
+  }
+}

@@ -1,0 +1,21 @@
+import { reloadPage } from '../../services/ui-state/reload.ts'
+import { rejectOldBrowser } from '../../tooling/vite/browser-support.ts'
+
+/** Without the program, the first picture would look like a page that hangs. */
+export function tellMissing(): void {
+  if (rejectOldBrowser()) return
+  const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })
+  const heading = Object.assign(document.createElement('h2'), {
+    textContent: 'This page could not be loaded',
+  })
+  const words = 'Check the connection, then reload it. Your work is safe.'
+  notice.append(heading, Object.assign(document.createElement('p'), { textContent: words }))
+  notice.append(
+    Object.assign(document.createElement('button'), {
+      className: 'button',
+      textContent: 'Reload',
+      onclick: reloadPage,
+    }),
+  )
+  document.body.append(notice)
+}

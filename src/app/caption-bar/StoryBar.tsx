@@ -1,0 +1,66 @@
+import { CornerUpLeft, Pencil, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { actIn, leaveTour } from '../../engine/client/playback/tour.ts'
+import { page } from '../../services/ui-state/page.ts'
+import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { bring } from '../../ui/components/bring.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
+import { StopWords } from '../../ui/tour/StopWords.tsx'
+import { Ways } from '../../ui/tour/Ways.tsx'
+import { Now } from './NowBar.tsx'
+import { useOnward } from './use-onward.ts'
+import { useWayBack } from './use-way-back.ts'
+import './story-bar.css'
+
+/** The story of the scenario, below the stage: the words of its stops, what happens on the way, and the ways on. */
+export function StoryBar() {
+  const run = useRun()
+  const bar = useRef<HTMLElement>(null)
+  const legs = useTour((tour) => tour.legs)
+  const title = useTour((tour) => actIn(tour).title)
+  const isFirst = useTour((tour) => tour.index === 0)
+  const isAtStop = useIsAtStop()
+  const back = useWayBack()
+  useEffect(() => {
+    // Whoever writes a story goes on writing.
+    const { steps, scenario } = run.state.getState()
+    if (steps.length > 0 && legs[0]?.stop === scenario.stops[0]) return
+    // All of the story is to be seen on the timeline.
+    camera.fit(legs.at(-1)?.stop.at ?? 0)
+    // Who has just come by a link begins at the top of the page.
+    if (document.activeElement === document.body) return
+    bar.current?.focus({ preventScroll: true })
+    bring(bar.current, 'end')
+  }, [run, legs])
+  return (
+    <section className="story-bar" aria-label="Story" tabIndex={-1} ref={bar}>
+      {/* What happens on the way is in the list of it; nobody could listen to all of that. */}
+      <div className="story-bar-words" aria-live={isAtStop ? 'polite' : 'off'}>
+        {isAtStop ? (
+          <>
+            {isFirst && <h2>{title}</h2>}
+            <StopWords />
+          </>
+        ) : (
+          <Now />
+        )}
+      </div>
+      <Ways onward={useOnward()} />
+      <span className="story-bar-own">
+        {back !== null && (
+          <Button look="quiet" label={back.label} onClick={back.go}>
+            <CornerUpLeft aria-hidden="true" />
+          </Button>
+        )}
+        <Button look="quiet" label="Write the story" onClick={() => page.setState({ dialog: 'stops' })}>
+          <Pencil aria-hidden="true" />
+        </Button>
+        <Button look="quiet" label="Close the story" onClick={() => leaveTour(run)}>
+          <X aria-hidden="true" />
+        </Button>
+      </span>
+    </section>
+  )
+}

@@ -1,0 +1,79 @@
+import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun } from 'lucide-react'
+import { unsafeCount } from '../../engine/client/editing/unsafe.ts'
+import { titleOf } from '../../services/persistence/names.ts'
+import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { type Dialog, page } from '../../services/ui-state/page.ts'
+import { toggleTheme } from '../../services/ui-state/preferences.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Notice } from '../../ui/components/Notice.tsx'
+import { useRunState } from '../../ui/hooks/run-context.ts'
+import { UnsafeNotice } from './UnsafeNotice.tsx'
+import './header.css'
+
+const open = (dialog: Dialog) => () => page.setState({ dialog })
+
+/** What this is, which scenario, and the ways to others. */
+export function Header() {
+  const name = useRunState(({ scenario }) => scenario.name)
+  const edited = useRunState((state) => state.edited)
+  const isUnsafe = useRunState((state) => unsafeCount(state) > 0)
+  return (
+    <header className="header">
+      <h1 className="header-mark">
+        <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
+          <path d="M5 11.5h14M7 7h10" />
+        </svg>
+        Whitewater
+      </h1>
+      <button
+        type="button"
+        className="header-name"
+        onClick={open('scenarios')}
+        title="Rename, or open another scenario"
+      >
+        {titleOf(name)}
+        {edited && <span className="header-edited"> · edited</span>}
+      </button>
+      {isUnsafe && <UnsafeNotice />}
+      <Notice />
+      <nav className="header-nav" aria-label="Page">
+        <Button look="quiet" onClick={() => visit(COURSE_ADDRESS)}>
+          Learn
+        </Button>
+        <Button look="quiet" aria-label="Scenarios" onClick={open('scenarios')}>
+          <LibraryBig className="header-narrow" aria-hidden="true" />
+          <span className="header-wide">Scenarios</span>
+        </Button>
+        <Button look="quiet" className="header-spare" aria-label="Rules" onClick={open('rules')}>
+          <Scale className="header-narrow" aria-hidden="true" />
+          <span className="header-wide">Rules</span>
+        </Button>
+        <Button look="quiet" className="header-wide" onClick={open('settings')}>
+          Settings
+        </Button>
+        <Button look="quiet" className="header-spare" label="Light or dark" onClick={toggleTheme}>
+          <Sun className="header-sun" aria-hidden="true" />
+          <Moon className="header-moon" aria-hidden="true" />
+        </Button>
+        <Button look="quiet" className="header-wide" label="Keys" hotkey="?" onClick={open('keys')}>
+          <Keyboard aria-hidden="true" />
+        </Button>
+        <Button
+          className="header-present"
+          hotkey="P"
+          aria-label="Present"
+          onClick={() => page.setState({ presenting: true })}
+        >
+          <Presentation className="header-narrow" aria-hidden="true" />
+          <span className="header-wide">Present</span>
+        </Button>
+        <Button look="primary" onClick={open('share')}>
+          <span>
+            Share<span className="header-wide"> link</span>
+          </span>
+        </Button>
+      </nav>
+    </header>
+  )
+}

@@ -1,0 +1,50 @@
+import { fromFile, LONGEST_FILE } from '../core/scenario/file.ts'
+import { isLectureFile } from '../core/scenario/lecture-mark.ts'
+import type { Run } from '../engine/client/run/run.ts'
+import { BEGINNING, isTrace } from '../features/trace/state/is-trace.ts'
+import { openAnother } from '../services/persistence/current.ts'
+import { TRACE_ADDRESS, visit } from '../services/routing/routes.ts'
+import { say } from '../services/ui-state/page.ts'
+
+/** Opens the file of a scenario, a lecture or a trace, or says why not. */
+export async function openFile(run: Run, file: File): Promise<boolean> {
+  const beginning = await file
+    .slice(0, BEGINNING)
+    .text()
+    .catch(() => '')
+  if (isTrace(file.name, beginning)) {
+    const { checkTrace } = await import('../features/trace/state/trace-check.ts')
+    checkTrace(file.name, { kind: 'file', file })
+    visit(TRACE_ADDRESS)
+    return true
+  }
+  if (file.size > LONGEST_FILE) {
+    const [size, most] = [(file.size / 1e6).toFixed(1), LONGEST_FILE / 1e6]
+    say(`This file is too large for a scenario: ${size} MB, and at most ${most} MB are read.`, 'bad')
+    return false
+  }
+  const text = await file.text().catch(() => null)
+  if (text !== null && isLectureFile(text)) {
+    const { openLecture } = await import('../features/lecture/state/lecture-files.ts')
+    return openLecture(text)
+  }
+  const checked = text === null ? null : fromFile(text)
+  if (checked?.ok === true) {
+    // The file was saved at this moment.
+    if (checked.scenario.view.at > 0) run.state.setState({ playing: false })
+    void openAnother(run, checked.scenario)
+  } else say(checked?.sentence ?? 'This file could not be read.', 'bad')
+  return checked?.ok === true
+}
+
+/** Lets the viewer choose a file and opens it. `opened` is called if that went well. */
+export function chooseFile(run: Run, opened: () => void): void {
+  const input = document.createElement('input')
+  input.type = 'file'
+  // Nothing is left out: traces have any ending, or none.
+  input.onchange = async () => {
+    const file = input.files?.[0]
+    if (file !== undefined && (await openFile(run, file))) opened()
+  }
+  input.click()
+}

@@ -1,0 +1,129 @@
+import { micros, serverId } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { type Given, scenario } from '../../core/scenario/script-builders.ts'
+import type { Question, Shown, Stop, Target } from '../../core/scenario/stops.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+
+/** Lessons in the order in which they are best taken. */
+export const CHAPTERS = ['Elections', 'The log', 'Crashes', 'Clients and reads', 'Growing up'] as const
+
+export interface Lesson {
+  /** Never changed: addresses and progress use it. */
+  readonly id: string
+  /** A question that people really ask. */
+  readonly title: string
+  /** What it is about, in a few words. */
+  readonly about: string
+  /** `null` for the one that begins the course. */
+  readonly chapter: (typeof CHAPTERS)[number] | null
+  readonly minutes: number
+  /** A small picture of the cluster: `L1 f1 f1 f1 x` (views/learn/Vignette.tsx). */
+  readonly picture: string
+  /** The mistaken belief that it corrects. */
+  readonly cures: string
+  /** Scenarios with stops, one after the other: mostly one, more where the same run goes another way. */
+  readonly scenes: readonly Scene[]
+}
+
+export interface Scene {
+  readonly scenario: Scenario
+  /** What the words of each stop claim of the run; a test holds them against it. */
+  readonly claims: readonly Claims[]
+}
+
+/** What can be computed of a moment. Servers are numbers, logs are written as their terms. */
+export interface Claims {
+  /** Every server that takes itself for the leader. */
+  readonly leaders?: readonly number[]
+  readonly terms?: Readonly<Record<number, number>>
+  readonly down?: readonly number[]
+  /** The highest index that is committed. */
+  readonly committed?: number
+  /** Which servers store the entry that a leader of this term put at this index. */
+  readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
+  readonly logs?: Readonly<Record<number, string>>
+  /** Who could win an election now. */
+  readonly winners?: readonly number[]
+  /** What a server's own copy of the data says; `null` for nothing. */
+  readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
+  /** The promises that have been broken. */
+  readonly broken?: readonly string[]
+  /** What is so at the end of what is tried there. */
+  readonly tried?: Claims
+}
+
+interface More {
+  readonly points?: readonly Target[]
+  readonly shows?: readonly Shown[]
+  readonly question?: Question
+  readonly claims?: Claims
+}
+
+/** A stop as it is written: the moment in ms, the words, and what they point at and claim. */
+export interface Written {
+  readonly stop: Stop
+  readonly claims: Claims
+}
+
+export const stop = (ms: number, text: string, more: More = {}): Written => ({
+  stop: {
+    at: micros(Math.round(ms * 1000)),
+    skip: null,
+    text,
+    targets: more.points ?? [],
+    shows: more.shows ?? [],
+    question: more.question ?? null,
+    notes: '',
+  },
+  claims: more.claims ?? {},
+})
+
+export const scene = (given: Omit<Given, 'name' | 'view'>, ...stops: readonly Written[]): Scene => ({
+  scenario: {
+    ...scenario({ ...given, name: '', view: { at: micros(0), skip: null, selection: null, slowdown: 20 } }),
+    stops: stops.map(({ stop }) => stop),
+  },
+  claims: stops.map(({ claims }) => claims),
+})
+
+// ── Questions ──
+
+/** An option and what is said of it once it is chosen; the right one is marked. */
+type Option = readonly [text: string, reply: string, right?: 'right']
+
+export const choice = (text: string, ...options: readonly Option[]): Question => {
+  const right = options.findIndex(([, , mark]) => mark === 'right')
+  return {
+    kind: 'choice',
+    text,
+    options: options.map(([text, reply]) => ({ text, reply })),
+    right: right === -1 ? null : right,
+  }
+}
+
+export const which = (text: string, right: readonly number[], reply = ''): Question => ({
+  kind: 'servers',
+  text,
+  right: right.map(serverId),
+  reply,
+})
+
+/** The cluster itself answers who can win an election now. */
+export const winners = (text: string, reply = ''): Question => ({ kind: 'winners', text, reply })
+
+/** Two runs on one clock show what happens if this is done now, up to a time in ms. */
+export const whatIf = (text: string, act: Intervention, until: number, reply = ''): Question => ({
+  kind: 'what if',
+  text,
+  act,
+  until: micros(until * 1000),
+  reply,
+})
+
+/** Something to do: press the button, or click the server. The script does it right after this stop. */
+export const toDo = (text: string, button: string, server?: number): Question => ({
+  kind: 'do',
+  text,
+  button,
+  server: server === undefined ? null : serverId(server),
+})

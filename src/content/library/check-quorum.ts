@@ -1,0 +1,134 @@
+import { millis } from '../../core/base/ids.ts'
+import {
+  at,
+  cut,
+  heal,
+  isolate,
+  put,
+  steadfast,
+  tell,
+  timeOut,
+  view,
+} from '../../core/scenario/script-builders.ts'
+import { entry, message } from '../../core/scenario/target-builders.ts'
+import { variants } from './entry.ts'
+
+/** D 6.2: a leader that is cut off does not notice. */
+export const checkQuorum = variants(
+  'Avoiding needless elections',
+  {
+    seed: 4,
+    settings: { clientTimeout: millis(1200), preVote: true },
+    script: [at(10, timeOut(1)), at(300, isolate(1)), at(700, tell(1, put('x', '1'))), at(2400, heal)],
+    view: view(690, 50, 1),
+  },
+  {
+    id: 'lonely-leader',
+    title: 'A leader that is cut off',
+    about:
+      'S1 is cut off, but still believes that it leads. It takes C1’s command and can never commit it, so C1 waits (D 6.2).',
+    watch: 'Watch C1 wait for S1.',
+    stops: [
+      [712, 'S1 takes the command into its log. No other server will ever see that entry.', entry(1, 1)],
+      [1901, 'After 1200 ms, C1 gives up and asks another server.'],
+      [1990, 'S3 leads by now. It answers within 90 ms.'],
+      [2414, 'The network is repaired. S1 learns that it was deposed, and erases its entry. D 6.2'],
+    ],
+  },
+  {
+    id: 'lonely-leader-check-quorum',
+    title: 'A leader that notices the cut',
+    about:
+      'S1 hears from no majority, so it steps down. It sends C1 away at once, and another leader answers (CheckQuorum, D 6.2).',
+    watch: 'Watch how soon C1 gets its answer.',
+    stops: [
+      [
+        712,
+        'S1 has heard from no majority, and **leads no longer**. It sends C1 away at once.',
+        message(1, 11, 1),
+      ],
+      [874, 'C1 found the new leader, S3. It has its answer after 174 ms, not 1289. D 6.2'],
+    ],
+    settings: { checkQuorum: true },
+  },
+)
+
+/** D 6.2, 9.6: all servers hear S1, but it hears none of them; neither cure is enough alone. */
+export const oneWayCut = variants(
+  'Avoiding needless elections',
+  {
+    seed: 4,
+    settings: steadfast,
+    script: [
+      at(10, timeOut(1)),
+      ...[2, 3, 4, 5].map((from) => at(300, cut(from, 1))),
+      at(700, tell(2, put('x', '1'))),
+      at(1800, heal),
+    ],
+    view: view(295, 50, 1),
+  },
+  {
+    id: 'one-way-cut',
+    title: 'A leader that can send, but not receive',
+    about:
+      'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed while the cut lasts (D 6.2).',
+    watch: 'Watch which messages reach S1.',
+    stops: [
+      [301, 'S1 no longer hears the others. They still hear S1.'],
+      [
+        738,
+        'S1 has a command in its log, and sends it. Each answer is lost, so **nothing is committed**.',
+        entry(1, 1),
+        message(1, 2, 16),
+        message(1, 3, 16),
+        message(1, 4, 16),
+        message(1, 5, 16),
+      ],
+      [1829, 'The links are repaired, and the answers come through. C1 has waited 1128 ms. D 6.2'],
+    ],
+  },
+  {
+    id: 'one-way-cut-pre-vote',
+    title: 'One-way cut: PreVote is not enough',
+    about:
+      'PreVote alone changes nothing. All servers still hear S1, so none starts an election (D 6.2, D 9.6).',
+    watch: 'Watch whether any server starts an election.',
+    stops: [
+      [301, 'S1 no longer hears the others. They still hear S1.'],
+      [
+        738,
+        'The heartbeats of S1 arrive, so no server starts an election. **Nothing is committed.**',
+        entry(1, 1),
+      ],
+      [1830, 'Only the repair helps: C1 has its answer after 1130 ms. D 6.2'],
+    ],
+    settings: { preVote: true },
+  },
+  {
+    id: 'one-way-cut-check-quorum',
+    title: 'One-way cut: CheckQuorum is not enough',
+    about:
+      'S1 steps down, and another server leads. But S1 keeps raising its term, and later deposes the new leader (D 6.2, D 9.6).',
+    watch: 'Watch the term of S1 once it no longer leads.',
+    stops: [
+      [489, 'S1 has heard from no majority for too long. It steps down.'],
+      [652, 'S4 leads term 2, and can commit again.'],
+      [1491, 'S1 hears no leader, and starts one election after another. It is in term 6 by now.'],
+      [1862, 'The links are repaired. S4 hears of term 7, and **has to step down**. D 9.6'],
+    ],
+    settings: { checkQuorum: true },
+  },
+  {
+    id: 'one-way-cut-both',
+    title: 'One-way cut: PreVote and CheckQuorum',
+    about:
+      'S1 steps down, and another server leads. When the links are repaired, S1 follows it without a new term (D 6.2, D 9.6).',
+    watch: 'Watch the term of S1 once it no longer leads.',
+    stops: [
+      [518, 'S1 has heard from no majority for too long. It steps down.'],
+      [713, 'S4 leads term 2.'],
+      [878, 'C1 has its answer. S1 only asks whether it could win, so **its term stays low**. D 9.6'],
+    ],
+    settings: { preVote: true, checkQuorum: true },
+  },
+)

@@ -1,0 +1,150 @@
+import { clientId } from '../../core/base/ids.ts'
+import {
+  at,
+  drop,
+  get,
+  heal,
+  isolate,
+  put,
+  setClock,
+  tell,
+  timeOut,
+  view,
+} from '../../core/scenario/script-builders.ts'
+import { entry, message } from '../../core/scenario/target-builders.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { variants } from './entry.ts'
+
+const CHAPTER = 'Clients and reads'
+const C1 = clientId(11)
+
+/** §8, D 6.3: S1’s nth answer to C1 is lost, and C1 sends its put once more. Meanwhile others read and write. */
+const lostReply = (n: number) => [
+  at(10, timeOut(1)),
+  at(60, tell(1, put('x', '0'))),
+  at(200, tell(1, put('x', '1'))),
+  at(250, drop(1, C1, n)),
+  at(290, tell(1, get('x'))),
+  at(360, tell(1, put('x', '2'))),
+  at(700, tell(1, get('x'))),
+]
+
+export const sessions = variants(
+  CHAPTER,
+  { seed: 12, servers: 3, view: view(240, 50, 1) },
+  {
+    id: 'lost-reply',
+    title: 'Applied twice',
+    about:
+      'The answer to put x 1 is lost, so C1 sends the command again. It is applied twice, and overwrites the newer put x 2 (§8).',
+    watch: 'Watch the value of x.',
+    stops: [
+      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(2)],
+      [419, 'Meanwhile another command has set x to 2.', entry(4)],
+      [
+        526,
+        'C1 has sent its command again. **It is applied a second time**, and x is 1 again. §8',
+        entry(2),
+        entry(5),
+      ],
+    ],
+    script: lostReply(2),
+    breaks: true,
+    settings: { sessions: false },
+  },
+  {
+    id: 'lost-reply-session',
+    title: 'Applied once',
+    about:
+      'In a session, each command has a number. The servers recognize the second put x 1, and only answer it again (§8, D 6.3).',
+    watch: 'Watch the value of x.',
+    stops: [
+      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(3)],
+      [423, 'Meanwhile another command has set x to 2.', entry(5)],
+      [
+        530,
+        'C1 has sent its command again. The servers know its number, and **do not apply it twice**. §8',
+        entry(3),
+        entry(6),
+      ],
+    ],
+    script: lostReply(3),
+    settings: { sessions: true },
+  },
+)
+
+/** D 6.4: S1 is cut off and does not know that S2 has taken over; clients reach them both. */
+const deposed = (...more: readonly ScriptItem[]) => [
+  at(160, timeOut(1)),
+  at(230, tell(1, put('x', '1'))),
+  ...more,
+  at(400, isolate(1)),
+  at(560, timeOut(2)),
+  at(600, tell(2, put('x', '2'))),
+  at(690, tell(1, get('x'))),
+  at(1000, heal),
+]
+
+export const reads = variants(
+  CHAPTER,
+  { seed: 13, settings: { noOp: true }, script: deposed(), view: view(685, 50, 1) },
+  {
+    id: 'stale-read',
+    title: 'A stale read',
+    about:
+      'S1 has been deposed but does not know it. It answers get x from its own store, with an old value (D 6.4).',
+    watch: 'Watch whom C1 asks for x.',
+    stops: [
+      [
+        717,
+        'S1 has answered that x is 1. But S2 leads, and x is 2. **The answer is out of date.** D 6.4',
+        entry(2, 1),
+        entry(4),
+      ],
+    ],
+    settings: { reads: 'local' },
+    breaks: true,
+  },
+  {
+    id: 'stale-read-read-index',
+    title: 'ReadIndex: ask before you answer',
+    about:
+      'S1 may answer only after a majority confirms that it still leads. No majority does, so C1 gets its answer from S2 (D 6.4).',
+    watch: 'Watch whether S1 answers.',
+    stops: [
+      [720, 'S1 asks the others whether it still leads. No answer comes, so **it stays silent**.'],
+      [993, 'C1 has asked S2 instead: x is 2. The answer is late, but right. D 6.4', entry(4)],
+    ],
+    settings: { reads: 'readIndex' },
+  },
+  {
+    id: 'stale-read-lease',
+    title: 'A lease that has expired',
+    about:
+      'S1 may answer alone only while its lease lasts. The lease has expired, and S1 has stepped down, so S2 answers (D 6.4.1, 6.2).',
+    watch: 'Watch whether S1 answers.',
+    stops: [
+      [701, 'The lease of S1 is over, and S1 no longer leads. It sends C1 away.', message(1, 11, 2)],
+      [806, 'S2 answers: x is 2. D 6.4.1', entry(4)],
+    ],
+    settings: { reads: 'lease' },
+  },
+  {
+    id: 'stale-read-slow-clock',
+    title: 'A lease broken by a slow clock',
+    about:
+      'S1’s clock is four times too slow, so S1 trusts a lease that has expired. Its answer is out of date (D 6.4.1).',
+    watch: 'Watch the lease around S1.',
+    stops: [
+      [
+        717,
+        'By its own slow clock, the lease of S1 still lasts. It answers that x is 1. **x is 2.** D 6.4.1',
+        entry(2, 1),
+        entry(4),
+      ],
+    ],
+    breaks: true,
+    settings: { reads: 'lease' },
+    script: deposed(at(395, setClock(1, 250))),
+  },
+)

@@ -1,0 +1,43 @@
+import { at, disk, put, scenario, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
+import { entry } from '../../core/scenario/target-builders.ts'
+import { alone } from './entry.ts'
+
+/** Figure 7: S1 is to lead term 8; S2 to S7 are its followers (a) to (f). */
+export const figure7 = scenario({
+  name: 'Figure 7: six logs are repaired',
+  seed: 7,
+  servers: 7,
+  initial: [
+    disk(7, 5, '1114455666'),
+    disk(7, 5, '111445566'), // (a) lacks one entry
+    disk(7, 5, '1114'), // (b) lacks many
+    disk(6, 4, '11144556666'), // (c) led term 6 and has one too many
+    disk(7, 5, '111445566677'), // (d) led term 7 and has two too many
+    disk(4, 6, '1114444'), // (e) led term 4: some too many, some missing
+    disk(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
+  ],
+  script: [at(10, timeOut(1)), at(130, tell(1, put('x', '8')))],
+  view: view(30, 50),
+})
+
+export const logRepair = alone('Log replication', figure7, {
+  id: 'figure-7',
+  title: 'Log repair (Figure 7)',
+  about: 'Six logs differ from the leader’s log in six ways. Watch the leader find where each one agrees.',
+  watch: 'Watch how far back S1 has to go for S7.',
+  stops: [
+    [42, 'S1 leads term 8. It has to make six logs equal to its own.'],
+    [
+      62,
+      'S1 first tried the end of its log. S2, S3, S6 and S7 refuse: **their logs differ before that**.',
+      entry(10, 1),
+    ],
+    [91, 'S1 tries further back, a whole term at a time. For S7 it now goes back to entry 4.', entry(4, 7)],
+    [122, 'S7 and S6 have erased what differs, and have taken the entries of S1.'],
+    [
+      175,
+      'A new entry of term 8 repairs S4 and S5 as well. It is committed, with all before it. §5.3',
+      entry(11),
+    ],
+  ],
+})

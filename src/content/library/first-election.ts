@@ -1,0 +1,37 @@
+import { scenario, view } from '../../core/scenario/script-builders.ts'
+import { message } from '../../core/scenario/target-builders.ts'
+import { alone } from './entry.ts'
+
+/** §5.2: the first timer to run out makes a candidate, and a majority of votes makes it a leader. */
+const cluster = scenario({ name: 'The first election', seed: 12, view: view(165, 100) })
+
+export const firstElection = alone('Leader election', cluster, {
+  id: 'first-election',
+  title: 'The first election',
+  about: 'S4 times out first and asks for votes. With three of five, it leads.',
+  watch: 'Watch the ring of S4 run out.',
+  stops: [
+    [
+      174,
+      'No leader was heard, and S4’s time is up first. It votes for itself and asks the others.',
+      message(4, 1, 1),
+      message(4, 2, 1),
+      message(4, 3, 1),
+      message(4, 5, 1),
+    ],
+    [
+      193,
+      'Each server has **one vote** in a term. S4 was the first to ask, so it gets all of them.',
+      message(1, 4, 1),
+      message(2, 4, 1),
+      message(3, 4, 1),
+      message(5, 4, 1),
+    ],
+    [
+      203,
+      'S4 has three of five votes: **it leads term 1**. Two more votes are still in flight. §5.2',
+      message(1, 4, 1),
+      message(5, 4, 1),
+    ],
+  ],
+})

@@ -1,0 +1,41 @@
+import {
+  at,
+  crash,
+  put,
+  restart,
+  scenario,
+  tell,
+  timeOut,
+  view,
+} from '../../core/scenario/script-builders.ts'
+import { entry } from '../../core/scenario/target-builders.ts'
+import { alone } from './entry.ts'
+
+/** §5.2: silence is how followers learn that their leader is gone. */
+const cluster = scenario({
+  name: 'The leader crashes',
+  seed: 12,
+  script: [
+    at(10, timeOut(3)),
+    at(80, tell(3, put('x', '1'))),
+    at(250, crash(3)),
+    at(700, restart(3)),
+    at(800, { kind: 'Command', server: null, command: put('x', '2') }),
+  ],
+  view: view(245, 50),
+})
+
+export const leaderCrash = alone('Leader election', cluster, {
+  id: 'leader-crash',
+  title: 'The leader crashes',
+  about:
+    'S3 leads, then crashes. A follower notices the silence and takes over. S3 comes back as a follower.',
+  watch: 'Watch how long there is no leader.',
+  stops: [
+    [251, 'S3 has crashed. The others do not know it yet. Its heartbeats just stop.'],
+    [419, 'S1 has waited in vain. After 168 ms without a leader, it starts term 2.'],
+    [449, 'S1 has three of five votes, and **leads term 2**.'],
+    [701, 'S3 is back. Its log was on disk, and it follows the new leader.'],
+    [875, 'A new command is committed, as if nothing had happened. §5.2', entry(2)],
+  ],
+})

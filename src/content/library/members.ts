@@ -1,0 +1,322 @@
+import { millis } from '../../core/base/ids.ts'
+import {
+  at,
+  changeMembers,
+  crash,
+  disk,
+  heal,
+  partition,
+  put,
+  restart,
+  steadfast,
+  tell,
+  timeOut,
+  tryElsewhere,
+  view,
+} from '../../core/scenario/script-builders.ts'
+import { entry, message } from '../../core/scenario/target-builders.ts'
+import { single, variants } from './entry.ts'
+
+const CHAPTER = 'Membership changes'
+
+/** D 4.2.1, Figure 4.4: one of three servers is down when an empty fourth one comes. */
+export const addServer = variants(
+  CHAPTER,
+  {
+    seed: 3,
+    servers: 3,
+    initial: [1, 2, 3].map(() => disk(1, 1, '111111111111')),
+    settings: { ...steadfast, noOp: true, maxEntries: 1 },
+    script: [
+      at(10, timeOut(1)),
+      at(150, crash(3)),
+      at(200, changeMembers([4], [])),
+      at(260, tell(1, put('z', '1'))),
+    ],
+    view: view(195, 50, 4),
+  },
+  {
+    id: 'new-server',
+    title: 'A new server stops all commits',
+    about:
+      'S4 is empty, but has a vote at once. With S3 down, nothing is committed until S4 has the whole log (D 4.2.1).',
+    watch: 'Watch how long C1 waits for an answer.',
+    stops: [
+      [215, 'S4 is a member at once, so three of four servers are needed. But S3 is down, and S4 is empty.'],
+      [294, 'C1 has sent a command. S1 and S2 have it. **Two of four are no majority.**', entry(15, 1, 2)],
+      [743, 'S4 has the whole log at last, and C1 its answer, after 482 ms. D 4.2.1'],
+    ],
+    settings: { catchUp: false },
+  },
+  {
+    id: 'new-server-catch-up',
+    title: 'A new server catches up first',
+    about:
+      'S4 receives the log before it gets a vote. Commits go on, and S4 becomes a member afterwards (D 4.2.1).',
+    watch: 'Watch how long C1 waits for an answer.',
+    stops: [
+      [215, 'S4 gets the log first, but no vote yet. Two of three servers are still enough.'],
+      [323, 'C1 has its answer after 63 ms, while S4 is still catching up.'],
+      [695, 'S4 has the log. **Only now it becomes a member.** D 4.2.1'],
+    ],
+    settings: { catchUp: true },
+  },
+)
+
+/** D 4.2.2, §6: the third issue of membership changes. */
+export const removeLeader = single(
+  CHAPTER,
+  {
+    seed: 6,
+    settings: { noOp: true },
+    script: [
+      at(10, timeOut(1)),
+      at(60, tell(1, put('x', '0'))),
+      at(200, changeMembers([], [1])),
+      at(700, { kind: 'Command', server: null, command: put('x', '1') }),
+    ],
+    view: view(195, 50, 1),
+  },
+  {
+    id: 'remove-leader',
+    title: 'A leader removes itself',
+    about:
+      'S1 commits a configuration without itself, and does not count its own copy. Then it steps down, and another server takes over (§6, D 4.2.2).',
+    watch: 'Watch whose copies count.',
+    stops: [
+      [215, 'S1 is no longer a member, but still leads until the change is committed.', entry(3, 1)],
+      [
+        247,
+        'S2, S3 and S4 have the change: three of the four that remain. **S1 steps down.**',
+        entry(3, 2, 3, 4),
+      ],
+      [411, 'S4 has timed out and leads the four. D 4.2.2'],
+    ],
+  },
+)
+
+/** §6: three of five servers are replaced in one change. */
+export const jointConsensus = variants(
+  CHAPTER,
+  {
+    seed: 8,
+    servers: 3,
+    settings: { noOp: true, preVote: true },
+    script: [
+      at(10, timeOut(1)),
+      at(60, tell(1, put('x', '0'))),
+      at(200, changeMembers([4, 5], [2, 3])),
+      at(600, { kind: 'Command', server: null, command: put('x', '1') }),
+    ],
+    view: view(195, 50, 1),
+  },
+  {
+    id: 'replace-two',
+    title: 'Two servers at once are refused',
+    about:
+      'S4 and S5 are to replace S2 and S3. Where one server changes at a time, the leader refuses (D 4.1).',
+    watch: 'Watch what S1 answers.',
+    stops: [
+      [214, 'S1 refuses: only one server may join or leave at a time.', message(1, 11, 2)],
+      [659, 'Nothing has changed. S1, S2 and S3 go on as before. D 4.1'],
+    ],
+    settings: { membership: 'single' },
+  },
+  {
+    id: 'replace-two-joint',
+    title: 'Joint consensus',
+    about:
+      'First, the old and the new members decide together, with a majority of each. Then the new members decide alone (§6).',
+    watch: 'Watch which majorities S1 needs.',
+    stops: [
+      [
+        273,
+        'S4 and S5 have the log. From now on, S1 needs a majority of the old members **and** one of the new.',
+        entry(3, 1),
+      ],
+      [307, 'Both majorities have agreed. Now the new members decide alone.', entry(3)],
+      [329, 'The change is done, and at no time could two groups decide without each other. §6', entry(4)],
+    ],
+    settings: { membership: 'joint' },
+  },
+)
+
+/** §6, Figure 10: S2 and S3 know nothing of the change yet. */
+export const disjointMajorities = variants(
+  CHAPTER,
+  {
+    seed: 8,
+    servers: 3,
+    settings: { ...steadfast, noOp: true, preVote: true },
+    script: [
+      at(10, timeOut(1)),
+      at(60, tell(1, put('x', '0'))),
+      at(200, changeMembers([4, 5], [2, 3])),
+      at(205, partition([1, 4, 5], [2, 3])),
+      at(700, tell(2, put('x', '1'))),
+      at(1200, heal),
+    ],
+    view: view(200, 50, 1),
+  },
+  {
+    id: 'disjoint-majorities',
+    title: 'Two majorities without overlap (Figure 10)',
+    about:
+      'All members change in one jump. Two leaders decide without each other, and a committed entry is lost (§6).',
+    watch: 'Watch the two groups: S1, S4, S5 and S2, S3.',
+    stops: [
+      [
+        273,
+        'S1 counts S1, S4 and S5 as members. S2 and S3 have not heard of it: they still count S1, S2 and S3.',
+        entry(3, 1),
+      ],
+      [303, 'S1 commits an entry, with two of its three members.', entry(3, 1, 4, 5)],
+      [
+        443,
+        'S3 wins an election, with two of **its** three members. It lacks the committed entry. §6',
+        entry(3, 1, 4, 5),
+      ],
+    ],
+    settings: { membership: 'jump' },
+    breaks: true,
+  },
+  {
+    id: 'disjoint-majorities-joint',
+    title: 'The same partition, with joint consensus',
+    about:
+      'S1 cannot commit anything without the old members. They elect another leader, and S1’s change is rolled back (§6).',
+    watch: 'Watch whether S1 can commit its change.',
+    stops: [
+      [273, 'S1 needs a majority of the old members as well. It cannot reach one.', entry(3, 1)],
+      [443, 'S2 and S3 elect S3. **Now only one group can commit.**'],
+      [1210, 'The network is repaired. S1 steps down, and its change is erased. §6'],
+    ],
+    settings: { membership: 'joint' },
+  },
+)
+
+/** The bug that D. Ongaro reported in July 2015: D 4.1's changes of one server, under different leaders. */
+export const bugOf2015 = variants(
+  CHAPTER,
+  {
+    seed: 9,
+    servers: 4,
+    settings: { ...steadfast, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
+    script: [
+      at(10, timeOut(1)),
+      at(60, tell(1, put('x', '1'))),
+      at(200, changeMembers([5], [])), // S1 adds S5: only these two know
+      at(201, partition([1, 5], [2, 3, 4])),
+      at(320, crash(1)),
+      at(330, timeOut(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
+      at(375, partition([1, 4, 5], [2, 3])),
+      at(380, changeMembers([], [1])),
+      at(385, tryElsewhere(3)),
+      at(480, restart(1)), // S1 leads term 3 with S4 and S5, three of its five
+      at(485, timeOut(1)),
+      at(520, timeOut(1)),
+      at(700, heal),
+      at(800, tell(1, put('y', '2'))),
+    ],
+    view: view(195, 50, 1),
+  },
+  {
+    id: 'bug-of-2015',
+    title: 'The bug of 2015',
+    about:
+      'S2 changes the members before it has committed an entry of its own term. An older change returns, and a committed entry is lost (D 4.1).',
+    watch: 'Watch whom each leader counts as members.',
+    stops: [
+      [321, 'S1 added S5, and only these two know of it. Then S1 crashed.', entry(2, 1, 5)],
+      [
+        430,
+        'S2 leads, and removes S1. With S3 it has two of three members, and commits that.',
+        entry(2, 2, 3),
+      ],
+      [
+        553,
+        'S1 is back, and still counts five members. S4 and S5 vote for it. **It lacks the committed entry.** D 4.1',
+        entry(2, 2, 3),
+      ],
+    ],
+    settings: { changeAfterOwnEntry: false },
+    breaks: true,
+  },
+  {
+    id: 'bug-of-2015-mended',
+    title: 'The bug of 2015, fixed',
+    about:
+      'S2 must first commit an entry of its own term, so it postpones its change. The two changes no longer collide (D 4.1).',
+    watch: 'Watch whether S2 may change the members.',
+    stops: [
+      [400, 'S2 leads, but has committed nothing in its own term. So it **may not change the members yet**.'],
+      [553, 'S1 is back, and wins with S4 and S5. Nothing was committed without it.'],
+      [
+        842,
+        'The network is repaired. A new entry commits all before it, and nothing is lost. D 4.1',
+        entry(3),
+      ],
+    ],
+    settings: { changeAfterOwnEntry: true },
+  },
+)
+
+/** D 4.2.3: S5 has not been told that it is out. */
+export const removedServer = variants(
+  CHAPTER,
+  {
+    seed: 10,
+    settings: { noOp: true },
+    script: [
+      at(10, timeOut(1)),
+      at(60, tell(1, put('x', '0'))),
+      at(200, changeMembers([], [5])),
+      at(2500, crash(5)),
+    ],
+    view: view(395, 50, 5),
+  },
+  {
+    id: 'removed-server',
+    title: 'A removed server causes trouble',
+    about:
+      'S5 is no longer a member, but does not know it. It starts one election after another, and deposes each leader (D 4.2.3).',
+    watch: 'Watch S5, which is no longer a member.',
+    stops: [
+      [405, 'S5 hears no heartbeats, since it is no member. It starts term 2.'],
+      [418, 'S1 hears of the later term, and **steps down**.'],
+      [584, 'S4 leads now.'],
+      [865, 'S5 tries again, and deposes S4 as well. This will not stop by itself. D 4.2.3'],
+    ],
+  },
+  {
+    id: 'removed-server-check-quorum',
+    title: 'A removed server is ignored',
+    about:
+      'Servers that hear a leader refuse S5’s vote requests and ignore its term. The leader stays (D 4.2.3).',
+    watch: 'Watch what the others answer to S5.',
+    stops: [
+      [420, 'S5 asks for votes. The others have just heard from S1, so **they ignore it**.'],
+      [870, 'S5 is in term 4 by now. S1 still leads term 1. D 4.2.3'],
+    ],
+    settings: { checkQuorum: true },
+  },
+  {
+    id: 'removed-server-pre-vote',
+    title: 'A removed server only asks',
+    about:
+      'S5 first asks whether it could win. All servers say no, so it never raises its term (PreVote, D 9.6).',
+    watch: 'Watch the term of S5.',
+    stops: [
+      [
+        410,
+        'S5 hears no heartbeats. It asks whether it could win.',
+        message(5, 1, 7),
+        message(5, 2, 1),
+        message(5, 3, 1),
+        message(5, 4, 1),
+      ],
+      [870, 'S5 keeps asking, and all say no. **It never starts a new term**, and S1 still leads. D 9.6'],
+    ],
+    settings: { preVote: true },
+  },
+)

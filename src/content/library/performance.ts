@@ -1,0 +1,163 @@
+import { millis } from '../../core/base/ids.ts'
+import { at, crash, put, restart, setDisk, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
+import { entry, message } from '../../core/scenario/target-builders.ts'
+import { single, variants } from './entry.ts'
+
+const CHAPTER = 'Performance'
+/** Six commands, two milliseconds apart. */
+const burst = (start: number) =>
+  [1, 2, 3, 4, 5, 6].map((i) => at(start + 2 * i, tell(1, put('x', String(i)))))
+
+/** D 10.2.2: many commands, one message. */
+export const batching = variants(
+  CHAPTER,
+  {
+    seed: 14,
+    settings: { heartbeatInterval: millis(100) },
+    script: [at(10, timeOut(1)), ...burst(170)],
+    view: view(178, 50, 1),
+  },
+  {
+    id: 'burst',
+    title: 'A message for each command',
+    about:
+      'Six commands arrive within a few milliseconds. The leader sends each one in a message of its own (D 10.2.2).',
+    watch: 'Count the messages that S1 sends.',
+    stops: [
+      [201, 'Six commands have arrived. For each one, S1 has sent a message to each of the others.'],
+      [249, 'All six are answered, after 54 to 70 ms. D 10.2.2'],
+    ],
+  },
+  {
+    id: 'burst-batched',
+    title: 'One message for many commands',
+    about:
+      'The leader collects commands for 20 ms, then sends them together. It needs far fewer messages, but a little more time (D 10.2.2).',
+    watch: 'Count the messages that S1 sends.',
+    stops: [
+      [201, 'Six commands have arrived. S1 has sent none of them yet: it collects.'],
+      [235, 'One message to each server was enough. All six are committed at once.'],
+      [254, 'All six are answered, after 72 to 77 ms. D 10.2.2'],
+    ],
+    settings: { batchDelay: millis(20) },
+  },
+)
+
+/** D 10.2.2: one message at a time, or several in flight. */
+export const pipelining = variants(
+  CHAPTER,
+  {
+    seed: 15,
+    servers: 3,
+    settings: { maxEntries: 1 },
+    script: [at(10, timeOut(1)), ...burst(198)],
+    view: view(205, 50, 1),
+  },
+  {
+    id: 'pipeline',
+    title: 'One request at a time',
+    about:
+      'Each AppendEntries waits for the answer to the one before. Six entries take six round trips (D 10.2.2).',
+    watch: 'Watch how S1 waits for each answer.',
+    stops: [
+      [242, 'The first entry is committed. Only now S1 sends the next one.', entry(1), message(1, 2, 7)],
+      [414, 'The last command is answered after 204 ms. D 10.2.2'],
+    ],
+    settings: { pipeline: 1 },
+  },
+  {
+    id: 'pipeline-open',
+    title: 'A pipeline of requests',
+    about:
+      'Up to eight requests are in flight at once. Six entries take little more than one round trip (D 10.2.2).',
+    watch: 'Watch how many messages are in flight.',
+    stops: [
+      [229, 'S1 has sent six messages to each of the others, and waits for none of them.'],
+      [261, 'All six entries are committed. One at a time, that took 136 ms longer. D 10.2.2'],
+    ],
+    settings: { pipeline: 8 },
+  },
+)
+
+/** D 10.2.1: the leader's disk and the network work one after the other, or side by side. */
+export const parallelWrite = variants(
+  CHAPTER,
+  {
+    seed: 16,
+    servers: 3,
+    settings: { diskLatency: millis(30) },
+    script: [at(10, timeOut(1)), at(300, tell(1, put('x', '1')))],
+    view: view(305, 50, 1),
+  },
+  {
+    id: 'slow-disks',
+    title: 'First to disk, then to the others',
+    about:
+      'The leader writes an entry to its disk before it sends it. The command waits for two writes, one after the other (D 10.2.1).',
+    watch: 'Watch the bar under S1: it writes to its disk.',
+    stops: [
+      [
+        350,
+        'S1 has written the entry to its disk. **Only now it sends it.**',
+        entry(1, 1),
+        message(1, 2, 7),
+        message(1, 3, 7),
+      ],
+      [407, 'Another server has written it too, and it is committed.', entry(1)],
+      [421, 'C1 has its answer after 120 ms. D 10.2.1'],
+    ],
+    settings: { parallelWrite: false },
+  },
+  {
+    id: 'slow-disks-parallel',
+    title: 'To disk and to the others at once',
+    about:
+      'The leader sends an entry while its own disk is still writing it. The entry is committed earlier (D 10.2.1).',
+    watch: 'Watch the bar under S1: it writes to its disk.',
+    stops: [
+      [
+        320,
+        'S1 has sent the entry already, while its disk still writes.',
+        entry(1, 1),
+        message(1, 2, 7),
+        message(1, 3, 7),
+      ],
+      [391, 'C1 has its answer after 90 ms. One write to disk is hidden behind the other. D 10.2.1'],
+    ],
+    settings: { parallelWrite: true },
+  },
+)
+
+/** D 10.2.1: what was not durable is gone, and was never counted. */
+export const unwritten = single(
+  CHAPTER,
+  {
+    seed: 17,
+    settings: { parallelWrite: true, diskLatency: millis(10) },
+    script: [
+      at(10, timeOut(1)),
+      at(100, setDisk(1, 400)),
+      at(200, tell(1, put('x', '1'))),
+      at(300, crash(1)),
+      at(800, restart(1)),
+    ],
+    view: view(205, 50, 1),
+  },
+  {
+    id: 'unwritten',
+    title: 'Lost before it was written',
+    about:
+      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has it, and gets it back later (D 10.2.1).',
+    watch: 'Watch the dashed entry under S1.',
+    stops: [
+      [
+        256,
+        'S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**',
+        entry(1, 2, 4, 5),
+      ],
+      [301, 'S1 crashes before its own disk has the entry.'],
+      [494, 'S3 leads, and the entry is in its log.', entry(1, 3)],
+      [1236, 'S1 is back, and has the entry again: S3 sent it. D 10.2.1', entry(1, 1)],
+    ],
+  },
+)

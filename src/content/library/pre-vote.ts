@@ -1,0 +1,52 @@
+import { at, heal, isolate, put, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
+import { message } from '../../core/scenario/target-builders.ts'
+import { variants } from './entry.ts'
+
+/** D 9.6: who was cut off has raised its term all the while. */
+export const preVote = variants(
+  'Avoiding needless elections',
+  {
+    seed: 17,
+    script: [at(10, timeOut(1)), at(200, isolate(2)), at(300, tell(1, put('x', '1'))), at(980, heal)],
+    view: view(975, 50, 2),
+  },
+  {
+    id: 'disruptive-rejoin',
+    title: 'A returning server causes trouble',
+    about:
+      'S2 was cut off and started one election after another. Now it is back, and its high term deposes a healthy leader (D 9.6).',
+    watch: 'Watch the term of S2.',
+    stops: [
+      [981, 'S2 is back. It has reached term 4; all the others are in term 1.'],
+      [1049, 'S1 hears of term 4 and **steps down**, although nothing was wrong with it.'],
+      [
+        1237,
+        'S2 asks for votes, and gets none: its log is empty. So there is no leader at all.',
+        message(1, 2, 25),
+        message(3, 2, 3),
+        message(4, 2, 3),
+        message(5, 2, 3),
+      ],
+      [1289, 'At last S4 wins term 7. S2 has cost the cluster 240 ms without a leader. D 9.6'],
+    ],
+  },
+  {
+    id: 'disruptive-rejoin-pre-vote',
+    title: 'A returning server just follows',
+    about:
+      'S2 only asked whether it could win, and kept its term. When it is back, it follows the leader again (PreVote, D 9.6).',
+    watch: 'Watch the term of S2.',
+    stops: [
+      [
+        1008,
+        'S2 asks whether it could win. All say no: they have a leader. **The term of S2 stays 1.**',
+        message(1, 2, 22),
+        message(3, 2, 1),
+        message(4, 2, 1),
+        message(5, 2, 1),
+      ],
+      [1033, 'S2 hears S1 again and follows it. S1 has led all the time. D 9.6'],
+    ],
+    settings: { preVote: true },
+  },
+)

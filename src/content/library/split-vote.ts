@@ -1,0 +1,31 @@
+import { millis } from '../../core/base/ids.ts'
+import { scenario, view } from '../../core/scenario/script-builders.ts'
+import { message } from '../../core/scenario/target-builders.ts'
+import { alone } from './entry.ts'
+
+/** §5.2: three of five start an election almost at once, and none gets three votes; the next timeouts decide. */
+export const splitVote = scenario({
+  name: 'A split vote',
+  seed: 1936,
+  settings: { electionTimeoutMax: millis(180) },
+  view: view(148, 100),
+})
+
+export const splitVoteStory = alone('Leader election', splitVote, {
+  id: 'split-vote',
+  title: 'A split vote',
+  about:
+    'Three servers start an election almost at once, and none gets three votes. New random timeouts decide.',
+  watch: 'Watch the colours: each vote has the colour of its candidate.',
+  stops: [
+    [152, 'S2, S4 and S5 have started an election within two milliseconds. Each has voted for itself.'],
+    [
+      171,
+      'S3 has voted for S2, and S1 for S5. S4 has only its own vote. **None can get three.**',
+      message(3, 2, 1),
+      message(1, 5, 1),
+    ],
+    [309, 'All wait again, each for a new random time. S5 is first by far, and starts term 2.'],
+    [335, 'This time S5 is alone. **It leads term 2.** Random times make a second split unlikely. §5.2'],
+  ],
+})

@@ -1,0 +1,181 @@
+import type { BoardAnswer, Possible } from '../../analysis/log-board/answer.ts'
+import type { Fate } from '../../analysis/log-board/committed.ts'
+import type { Candidate } from '../../analysis/log-board/electable.ts'
+import type { Impossibility } from '../../analysis/log-board/impossible.ts'
+import type { Loss } from '../../analysis/log-board/lose.ts'
+import type { Past, Reign } from '../../analysis/log-board/reign.ts'
+import { unreachable } from '../../core/base/assert.ts'
+import { logIndex, nameOf } from '../../core/base/ids.ts'
+import type { Rule } from '../../core/raft/facts.ts'
+import { capital, entries, inWords, many, names, of } from './sentence.ts'
+
+/** Why something is as it is: in plain words, then what the paper calls it, if it has a name, and where. */
+export interface Reason {
+  readonly text: string
+  readonly name: string | null
+  readonly rule: Rule
+}
+
+/** Why no correct cluster can come to these logs. */
+export function tellImpossible(why: Impossibility): Reason {
+  const [one, other] = why.cells
+  switch (why.kind) {
+    case 'TermsFall': {
+      const [before, after] = why.terms
+      const text = `In ${of(one.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
+      return { text, name: null, rule: '§5.3' }
+    }
+    case 'TermAhead': {
+      const has = `${nameOf(one.server)} has an entry of term ${why.term}`
+      const text = `${has}, but it is only in term ${why.currentTerm}. A server reaches a term before it takes entries of it.`
+      return { text, name: null, rule: '§5.1' }
+    }
+    case 'EntriesBefore': {
+      const both = `${nameOf(one.server)} and ${nameOf(other.server)} both have an entry ${one.index} of term ${why.term}`
+      const text = `${both}. So their logs must be equal up to it, but they differ.`
+      return { text, name: 'Log Matching', rule: '§5.3' }
+    }
+    case 'TwoLeaders': {
+      const places = `at entry ${one.index} on ${nameOf(one.server)}, but at entry ${other.index} on ${nameOf(other.server)}`
+      const text = `Term ${why.term} begins ${places}. That takes two leaders, and a term has at most one.`
+      return { text, name: 'Election Safety', rule: '§5.2' }
+    }
+    case 'NoCandidate': {
+      const voted = `${nameOf(one.server)} voted for ${nameOf(other.server)} in term ${why.term}`
+      const text =
+        why.votedFor === null
+          ? `${voted}, but ${nameOf(other.server)} never reached that term.`
+          : `${voted}, but ${nameOf(other.server)} did not vote for itself. A candidate does.`
+      return { text, name: null, rule: '§5.2' }
+    }
+    case 'WrongVote':
+      return wrongVote(why)
+    case 'NoMajority':
+      return { text: noMajority(why), name: null, rule: why.newer.length > 0 ? '§5.4.1' : '§5.2' }
+    default:
+      return unreachable(why)
+  }
+}
+
+function wrongVote({
+  cells: [{ server }],
+  term,
+  votedFor,
+  hasEntries,
+}: Impossibility & { kind: 'WrongVote' }): Reason {
+  const name = nameOf(server)
+  if (votedFor === 'nobody')
+    return {
+      text: `${name} cannot be in term ${term} without a vote. It must have voted.`,
+      name: null,
+      rule: '§5.2',
+    }
+  if (votedFor === server) {
+    const text = `${name} cannot have voted for itself in term ${term}. The leader of that term needed its vote.`
+    return { text, name: null, rule: '§5.2' }
+  }
+  const text = `${name} cannot have voted for ${nameOf(votedFor)} in term ${term}. ${hasEntries ? 'Its own log was newer, or another' : 'Another'} candidate needed its vote.`
+  return { text, name: null, rule: '§5.4.1' }
+}
+
+function noMajority({ leader, term, from, newer, absent }: Impossibility & { kind: 'NoMajority' }): string {
+  const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
+  const servers = newer.map(({ server }) => server)
+  const refused = `${log}, and ${names(servers)} had ${servers.length === 1 ? 'a newer log' : 'newer logs'}.`
+  return [
+    `${nameOf(leader)} cannot have won term ${term}.`,
+    ...(servers.length > 0 ? [refused] : []),
+    ...(absent.length > 0 ? [`${names(absent)} never reached that term.`] : []),
+  ].join(' ')
+}
+
+/** `S1 led terms 2 and 4. S5 led term 3.` */
+export function tellPast(past: Past): string {
+  if (past.length === 0) return 'Every cluster starts with empty logs.'
+  const leaders = [...new Set(past.map(({ leader }) => leader))]
+  return leaders
+    .map((leader) => {
+      const terms = past.filter((reign) => reign.leader === leader).map(({ term }) => `${term}`)
+      return `${nameOf(leader)} led ${terms.length === 1 ? 'term' : 'terms'} ${listed(terms)}.`
+    })
+    .join(' ')
+}
+
+/** What one leader did. */
+export function tellReign({ leader, term, from, to, takers }: Reign): string {
+  const added = to > from ? ` It adds ${entries(logIndex(from + 1), logIndex(to))}.` : ''
+  const lengths = [...new Set(takers.map(({ length }) => length))].sort((a, b) => b - a)
+  const copied = lengths.map((length) => {
+    const servers = takers
+      .filter((taker) => taker.length === length)
+      .map(({ server }) => server)
+      .sort((a, b) => a - b)
+    const part = length === to ? '' : ` up to entry ${length}`
+    return ` ${names(servers)} ${servers.length === 1 ? 'copies' : 'copy'} its log${part}.`
+  })
+  return `**${nameOf(leader)} leads term ${term}.**${added}${copied.join('')}`
+}
+
+/** How a server would fare in an election: `wins with S2 and S3` */
+export function tellCandidate({ up, wins, voters, newer }: Candidate, servers: number): string {
+  if (!up) return 'is down, so it cannot ask for votes'
+  if (wins) return voters.length === 0 ? 'wins' : `wins with ${names(voters)}`
+  if ((voters.length + newer.length + 1) * 2 <= servers)
+    return `loses: ${tooFew(voters.length + newer.length + 1, servers)}`
+  return `loses: ${names(newer)} ${newer.length === 1 ? 'has a newer log' : 'have newer logs'}`
+}
+
+/** Whether an entry is safe: `No. Three of five servers have it, but S5 can win with S2 and S3 and erase it.` */
+export function tellSafety(fate: Fate | null, holders: number, servers: number, loss: Loss | null): string {
+  if (fate === 'yes') return 'Yes. It is committed, so every later leader has it.'
+  if (loss === null) return 'Every server that can win now has it.'
+  const has = holders === 1 ? 'has' : 'have'
+  const count = `${capital(inWords(holders))} of ${many(servers, 'server')} ${has} it.`
+  const { winner, voters, comesBack, needsOthers } = loss
+  const back = needsOthers
+    ? 'If all servers come back, '
+    : comesBack
+      ? `If ${nameOf(winner)} comes back, `
+      : ''
+  const subject = comesBack && !needsOthers ? 'it' : nameOf(winner)
+  const votes = voters.length === 0 ? '' : ` with ${names(voters)}`
+  return `No. ${count} ${back}${subject} can win${votes} and erase it.`
+}
+
+const tooFew = (up: number, servers: number): string =>
+  `only ${inWords(up)} of ${inWords(servers)} servers ${up === 1 ? 'is' : 'are'} up`
+
+function listed(words: readonly string[]): string {
+  const last = words.at(-1) ?? ''
+  return words.length < 2 ? last : `${words.slice(0, -1).join(', ')} and ${last}`
+}
+
+/** How a correct cluster comes to some logs. A step is what changes a log, or who leads. */
+export function tellWay({ past }: Possible): string {
+  if (past.length === 0) return tellPast(past)
+  const written = past.reduce((sum, { from, to }) => sum + to - from, 0)
+  const steps = past.length + written
+  const elections = `${past.length} ${past.length === 1 ? 'election' : 'elections'}`
+  const entries = written === 0 ? '' : ` and ${written} new ${written === 1 ? 'entry' : 'entries'}`
+  return `${tellPast(past)} The run takes ${steps} ${steps === 1 ? 'step' : 'steps'}: ${elections}${entries}.`
+}
+
+/** Whether a correct cluster can come to some logs, and how, or why not. */
+export function tellAnswer(answer: BoardAnswer): string {
+  switch (answer.kind) {
+    case 'possible':
+      return `A correct cluster can get here. ${tellWay(answer)}`
+    case 'impossible': {
+      const { text, name, rule } = tellImpossible(answer.why)
+      return [
+        'A correct cluster cannot get here.',
+        text,
+        name === null ? `(${rule})` : `(${name}, ${rule})`,
+      ].join(' ')
+    }
+    case 'undecided':
+      return 'Not decided. No run that leads here was found, but there may be one.'
+    default:
+      return unreachable(answer)
+  }
+}

@@ -1,0 +1,212 @@
+import { unreachable } from '../../../core/base/assert.ts'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { PropertyId, Violation } from '../../../core/check/properties.ts'
+import type { Rule } from '../../../core/raft/facts.ts'
+import { commandWords } from '../../../core/raft/format-command.ts'
+import { names } from '../sentence.ts'
+import { tellEvidence } from './evidence.ts'
+
+/** A promise that Raft makes, in words. */
+export interface PropertyWords {
+  readonly name: string
+  readonly statement: string
+  readonly section: Rule
+}
+
+/** Figure 3's five properties first, then what their proofs lean on. */
+export const PROPERTY_WORDS: Readonly<Record<PropertyId, PropertyWords>> = {
+  ElectionSafety: {
+    name: 'Election Safety',
+    statement: 'A term has at most one leader.',
+    section: 'Fig. 3',
+  },
+  LeaderAppendOnly: {
+    name: 'Leader Append-Only',
+    statement: 'A leader only adds entries to its log. It never changes or removes one.',
+    section: 'Fig. 3',
+  },
+  LogMatching: {
+    name: 'Log Matching',
+    statement: 'If two logs have an entry with the same index and term, they are equal up to it.',
+    section: 'Fig. 3',
+  },
+  LeaderCompleteness: {
+    name: 'Leader Completeness',
+    statement: 'A committed entry is in the log of every later leader.',
+    section: 'Fig. 3',
+  },
+  StateMachineSafety: {
+    name: 'State Machine Safety',
+    statement: 'No two servers ever apply different entries at the same index.',
+    section: 'Fig. 3',
+  },
+  TermsRise: {
+    name: 'Terms rise',
+    statement: 'A server’s term never goes down, not even after a crash.',
+    section: '§5.1',
+  },
+  OneVote: {
+    name: 'One vote',
+    statement: 'A server never changes or forgets its vote in a term.',
+    section: '§5.2',
+  },
+  CommitRises: {
+    name: 'Commit index rises',
+    statement: 'While a server runs, its commitIndex and lastApplied never go down.',
+    section: 'Fig. 2',
+  },
+  IndexOrder: {
+    name: 'Indexes in order',
+    statement: 'A server applies only committed entries, and commits only entries in its log.',
+    section: 'Fig. 2',
+  },
+  LogTermsRise: {
+    name: 'Terms in a log rise',
+    statement: 'Terms never go down along a log, and no entry is of a later term than its server.',
+    section: '§5.3',
+  },
+  StoreFollowsLog: {
+    name: 'Store follows log',
+    statement: 'A server’s data is exactly what its applied commands produce.',
+    section: '§5.3',
+  },
+  CommittedStays: {
+    name: 'Committed on a majority',
+    statement: 'A committed entry stays on the disks of a majority of the members.',
+    section: '§5.3',
+  },
+  ExactlyOnce: {
+    name: 'Exactly once',
+    statement: 'A client’s command changes the data at most once, however often it is sent.',
+    section: '§8',
+  },
+  Linearizability: {
+    name: 'Linearizability',
+    statement: 'Each command appears to take effect at a single instant between request and response.',
+    section: '§8',
+  },
+}
+
+/** Two sentences about a broken promise: what was seen, with names, and why that must not be. */
+export function tellViolation(violation: Violation): readonly [string, string] {
+  const { servers } = violation
+  const who = nameIn(servers, 0)
+  const other = nameIn(servers, 1)
+  switch (violation.kind) {
+    case 'ElectionSafety':
+      return [
+        `${who} and ${other} both led in term ${violation.term}.`,
+        'Two leaders of one term can commit different entries at the same index.',
+      ]
+    case 'LeaderAppendOnly':
+      return [
+        `${who} led term ${violation.term}, but its own entry ${violation.index} was removed or replaced.`,
+        'The others copy the leader’s log: they may already have committed the old entry.',
+      ]
+    case 'LogMatching': {
+      const { term, index, differs } = violation
+      const how = differs === 'Command' ? 'with different commands' : 'after different entries'
+      return [
+        `${who} and ${other} both have an entry ${index} of term ${term}, but ${how}.`,
+        'AppendEntries compares a single entry: it relies on equal logs before it.',
+      ]
+    }
+    case 'LeaderCompleteness': {
+      const { term, index, entryTerm, committedIn, found } = violation
+      const instead = found === null || found === entryTerm ? '' : ` (it has one of term ${found} there)`
+      return [
+        `${who} leads term ${term}, but lacks entry ${index} of term ${entryTerm}${instead}. ${other} counted that entry as committed in term ${committedIn}.`,
+        'The others copy the leader’s log, so they will erase the committed entry.',
+      ]
+    }
+    case 'StateMachineSafety': {
+      const { index, mine, theirs } = violation
+      const and = who === other ? ', and before it' : ` and ${other}`
+      return [
+        `At index ${index}, ${who} applied an entry of term ${mine}${and} one of term ${theirs}.`,
+        'From now on, servers can give different answers to the same question.',
+      ]
+    }
+    case 'TermsRise':
+      return [
+        `${who} went from term ${violation.was} back to term ${violation.term}.`,
+        'A server that goes back could vote a second time in the same term.',
+      ]
+    case 'OneVote': {
+      const { term, was, votedFor } = violation
+      const named = (id: ServerId) => (id === servers[0] ? 'itself' : nameOf(id))
+      const now = votedFor === null ? 'forgot it' : `then for ${named(votedFor)}`
+      return [
+        `${who} voted for ${named(was)} in term ${term} and ${now}.`,
+        'A server with two votes in one term can help to elect two leaders.',
+      ]
+    }
+    case 'CommitRises':
+      return [
+        `The last entry that ${who} counts as committed or applied went back from ${violation.was} to ${violation.index}.`,
+        'A committed entry stays committed: a client may already have its answer.',
+      ]
+    case 'IndexOrder': {
+      const { lastApplied, commitIndex, lastLogIndex } = violation
+      return [
+        `${who} has applied entries up to ${lastApplied} and committed up to ${commitIndex}. Its log ends at ${lastLogIndex}.`,
+        'An entry must be in the log before it is committed, and committed before it is applied.',
+      ]
+    }
+    case 'LogTermsRise': {
+      const { index, term, before, currentTerm } = violation
+      return [
+        `${who} is in term ${currentTerm}. Its entry ${index} is of term ${term}, after one of term ${before}.`,
+        'Leaders add entries only in their own term, and terms only go up.',
+      ]
+    }
+    case 'StoreFollowsLog': {
+      const { index, key, expected, found } = violation
+      const differs =
+        key === null
+          ? 'keys that do not come from its log'
+          : `${shown(key, found)}, but its log says ${shown(key, expected)}`
+      return [
+        `After entry ${index}, ${who} has ${differs}.`,
+        'Servers agree only if their data comes from their logs alone.',
+      ]
+    }
+    case 'CommittedStays': {
+      return [
+        tellHolders(violation),
+        violation.outside
+          ? 'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.'
+          : 'A server without the entry can be elected, and the others would then erase it.',
+      ]
+    }
+    case 'ExactlyOnce': {
+      const { client, command, first, index, promised } = violation
+      return [
+        `${nameOf(client)}’s ${commandWords(command)} was applied at index ${first} and again at ${index}.`,
+        promised
+          ? 'The client has a session, so servers must recognize the repeated command and not apply it again.'
+          : 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
+      ]
+    }
+    case 'Linearizability':
+      return tellEvidence(violation.evidence, who)
+    default:
+      return unreachable(violation)
+  }
+}
+
+function tellHolders({ index, term, voters, holders }: Violation & { kind: 'CommittedStays' }): string {
+  const entry = `committed entry ${index} of term ${term}`
+  if (voters.length === 1) return `${names(voters)}, the only member, no longer has ${entry} on disk.`
+  if (holders.length === 0) return `None of ${names(voters)} has ${entry} on disk.`
+  const have = holders.length === 1 ? 'has' : 'have'
+  return `Of ${names(voters)}, only ${names(holders)} ${have} ${entry} on disk: no majority.`
+}
+
+const nameIn = (servers: readonly ServerId[], i: number): string => {
+  const server = servers[i]
+  return server === undefined ? 'another server' : nameOf(server)
+}
+
+const shown = (key: string, value: string | null): string =>
+  value === null ? `no ${key}` : `${key} = ${value}`

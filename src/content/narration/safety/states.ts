@@ -1,0 +1,55 @@
+import type { Micros, ServerId } from '../../../core/base/ids.ts'
+import { isPromised, type Note, type PropertyId, type Violation } from '../../../core/check/properties.ts'
+import { names } from '../sentence.ts'
+
+/** Whether a promise holds at a moment; `note` says what was not judged, and why. */
+export type PropertyState = { readonly note: string | null } & (
+  | { readonly kind: 'holds' }
+  | {
+      readonly kind: 'broken'
+      readonly at: Micros
+      readonly event: number
+      /** False where Raft, with these settings, makes no such promise. */
+      readonly promised: boolean
+    }
+  | { readonly kind: 'unknown' }
+)
+
+/** What was found up to a moment, and whose disks had failed by then. */
+interface Found {
+  readonly notes: readonly Note[]
+  readonly faulty: readonly ServerId[]
+}
+
+export function stateOf(id: PropertyId, { notes, faulty }: Found): PropertyState {
+  const all = notes.filter((note): note is Violation => note.kind === id)
+  const broken = all.find(isPromised) ?? all[0]
+  const note = faulty.length === 0 ? null : notJudged(id, faulty)
+  if (broken !== undefined) {
+    const { at, event } = broken
+    const promised = isPromised(broken)
+    return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS }
+  }
+  const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
+  if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
+  const which = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
+  return { kind: 'unknown', note: which }
+}
+
+const NO_SESSIONS = 'Client sessions are off, so a command that is sent again can be applied again.'
+
+/** A disk that fails is outside Raft's assumptions. */
+function notJudged(id: PropertyId, faulty: readonly ServerId[]): string | null {
+  const disks = faulty.length === 1 ? `the disk of ${names(faulty)}` : `the disks of ${names(faulty)}`
+  switch (id) {
+    case 'TermsRise':
+    case 'OneVote':
+    case 'LeaderAppendOnly':
+    case 'CommitRises':
+      return `Not counted: the data loss on ${disks} itself. Raft assumes that disks lose nothing. What follows from it is counted.`
+    case 'CommittedStays':
+      return `Counted, although Raft promises nothing here: data was lost on ${disks}.`
+    default:
+      return null
+  }
+}

@@ -1,0 +1,61 @@
+import type { Rule } from '../../core/raft/facts.ts'
+
+/** The extended version of the paper; its sections have the same numbers in the shorter one, but not the same pages. */
+export const PAPER = 'https://raft.github.io/raft.pdf'
+const DISSERTATION = 'https://github.com/ongardie/dissertation/blob/master/stanford.pdf'
+
+type InDissertation = `D ${string}`
+
+/** The page of the paper's file on which each begins. */
+const PAGES: Readonly<Record<Exclude<Rule, InDissertation>, number>> = {
+  '§5.1': 5,
+  '§5.2': 5,
+  '§5.3': 6,
+  '§5.4.1': 8,
+  '§5.4.2': 8,
+  '§6': 10,
+  '§7': 11,
+  '§8': 13,
+  'Fig. 2': 4,
+  'Fig. 3': 5,
+}
+
+const TITLES: Readonly<Record<Rule, string>> = {
+  '§5.1': 'terms, roles and how servers talk',
+  '§5.2': 'electing a leader',
+  '§5.3': 'replicating the log',
+  '§5.4.1': 'who may be elected',
+  '§5.4.2': 'committing entries of earlier terms',
+  '§6': 'cluster membership changes',
+  '§7': 'log compaction',
+  '§8': 'serving clients',
+  'D 3.10': 'leadership transfer',
+  'D 4.1': 'changing one server at a time',
+  'D 4.2.1': 'catching up new servers',
+  'D 4.2.2': 'removing the current leader',
+  'D 4.2.3': 'disruptive servers',
+  'D 6.2': 'routing requests to the leader',
+  'D 6.3': 'linearizable semantics',
+  'D 6.4': 'read-only queries',
+  'D 6.4.1': 'reads by lease',
+  'D 9.6': 'when a server rejoins',
+  'D 10.2.1': 'writing to the leader’s disk in parallel',
+  'D 10.2.2': 'batching and pipelining',
+  'Fig. 2': 'the algorithm on one page',
+  'Fig. 3': 'the properties that always hold',
+}
+
+/** What a section is about: `Raft paper, §5.3: replicating the log`, or `Raft dissertation, 9.6: when a server rejoins` */
+export function sectionTitle(rule: string): string {
+  const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as Rule] : undefined
+  const place = isInDissertation(rule) ? `Raft dissertation, ${rule.slice(2)}` : `Raft paper, ${rule}`
+  return title === undefined ? place : `${place}: ${title}`
+}
+
+/** Where it can be read. */
+export function sectionAddress(rule: string): string {
+  if (isInDissertation(rule)) return DISSERTATION
+  return Object.hasOwn(PAGES, rule) ? `${PAPER}#page=${PAGES[rule as keyof typeof PAGES]}` : PAPER
+}
+
+const isInDissertation = (rule: string): rule is InDissertation => rule.startsWith('D ')

@@ -1,0 +1,82 @@
+import { type Address, type LogIndex, type Micros, nameOf } from '../../core/base/ids.ts'
+import type { Weight } from '../../core/simulation/notable.ts'
+
+/** A piece of a sentence; what happened is strong, the rest says why. */
+export interface Part {
+  readonly text: string
+  readonly strong?: boolean
+}
+
+/** One thing that happened: first in plain words, then in the paper's terms. */
+export interface Sentence {
+  /**
+   * One or two short statements, each with its own subject: `S3 leads now.`, `Three of five servers voted for it.`
+   * Empty where the parts are plain enough by themselves.
+   */
+  readonly meaning: readonly string[]
+  /** `S3` or `C1`; empty for what happens to the network or the whole cluster. The subject of the parts. */
+  readonly who: string
+  /** In the paper's terms: `was elected leader of term 1`, ` with votes from S1 and S5`. */
+  readonly parts: readonly Part[]
+  /** Where the paper says so. */
+  readonly rule: string | null
+  /** A `beat` is what a lecture stops at, `minor` what a list of events shows too, `quiet` the rest. */
+  readonly weight: Weight
+}
+
+/** The paper's terms as one line of text: `S1 stepped down: … . §5.1` */
+export function plain({ who, parts, rule }: Pick<Sentence, 'who' | 'parts' | 'rule'>): string {
+  const text = parts.map((part) => part.text).join('')
+  const ended = /[.!?]$/.test(text) ? text : `${text}.`
+  return [who, ended, rule].filter(Boolean).join(' ')
+}
+
+export type Piece = string | Part
+
+/** Marks a piece as strong. */
+export const strong = (text: string): Part => ({ text, strong: true })
+
+/** Pieces as parts, without the empty ones. */
+export const partsOf = (pieces: readonly Piece[]): readonly Part[] =>
+  pieces
+    .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
+    .filter(({ text }) => text !== '')
+
+/** `S1, S2 and S3` */
+export function names(addresses: readonly Address[]): string {
+  const all = addresses.map(nameOf)
+  const last = all.pop() ?? ''
+  return all.length === 0 ? last : `${all.join(', ')} and ${last}`
+}
+
+/** Servers in groups that are apart: `S1, S2 | S3, S4` */
+export const groupsText = (groups: readonly (readonly Address[])[]): string =>
+  groups
+    .filter((group) => group.length > 0)
+    .map((group) => group.map(nameOf).join(', '))
+    .join(' | ')
+
+/** `S1’s` */
+export const of = (address: Address): string => `${nameOf(address)}’s`
+
+/** `entry 5`, or `entries 5–7` */
+export const entries = (first: LogIndex, last: LogIndex): string =>
+  first === last ? `entry ${first}` : `entries ${first}–${last}`
+
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
+
+/** `three`, and `12` */
+export const inWords = (count: number): string => NUMBERS[count] ?? `${count}`
+
+/** `one server`, `three servers` */
+export const many = (count: number, what: string): string =>
+  `${inWords(count)} ${count === 1 ? what : `${what}s`}`
+
+/** `Three servers`: a sentence begins with it. */
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** `212.4 ms` */
+export const ms = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
+
+/** ` after 212.4 ms`; empty if nobody knows. */
+export const after = (time: Micros | null): string => (time === null ? '' : ` after ${ms(time)}`)

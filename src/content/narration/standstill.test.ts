@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { clusterOf } from '../../analysis/queries/world.ts'
+import { defaultSettings } from '../../core/simulation/settings.ts'
+import { World } from '../../core/simulation/world.ts'
+import { standstill } from './standstill.ts'
+
+/** One letter for each server: up, paused, down or leader. */
+function cluster(states: string, countMinority = false) {
+  const settings = { ...defaultSettings, countMinority }
+  const world = new World({ seed: 1, servers: states.length, settings, initial: null, script: [] })
+  for (const [i, host] of world.hosts.entries()) {
+    host.up = states[i] !== 'd'
+    host.paused = states[i] === 'p'
+    if (states[i] === 'l') host.server.role = 'leader'
+  }
+  return clusterOf(world)
+}
+
+test.for([
+  ['uuudd', null],
+  ['uuddd', 'No leader possible: two of five servers are up, and three are needed.'],
+  ['upddu', 'No leader possible: two of five servers are up, and three are needed.'],
+  ['luddd', 'No majority: two of five servers are up, and three are needed.'],
+  ['ud', 'No leader possible: one of two servers is up, and two are needed.'],
+  ['ppd', 'No leader possible: none of three servers is up, and two are needed.'],
+  ['d', 'No leader possible: every server is down.'],
+] as const)('%s: %s', ([states, sentence]) => {
+  expect(standstill(cluster(states))).toBe(sentence)
+})
+
+test('a minority is no standstill if the rules accept a minority', () => {
+  expect(standstill(cluster('uuddd', true))).toBeNull()
+})

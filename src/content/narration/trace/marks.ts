@@ -1,0 +1,33 @@
+import type { Finding } from '../../../analysis/trace/checks/problem.ts'
+
+/** The field of a trace's line (docs/trace.md) whose value shows a mistake; `null` where no single one does. */
+export const MARKS: Readonly<Record<Finding['kind'], string | null>> = {
+  VotedAgainstRule: 'VoteGranted',
+  AcceptedAgainstRule: 'Success',
+  EntryMissing: 'Success',
+  ConflictKept: null,
+  ErasedWithoutConflict: null,
+  CommittedErased: null,
+  CommittedTooMuch: 'commit',
+  CommittedByCounting: 'commit',
+  CommittedByMinority: 'commit',
+  ElectedByMinority: 'role',
+  VoteNotKept: 'vote',
+  TermNotRaised: 'term',
+  KeptLeading: 'role',
+  AddedForOtherTerm: 'log',
+  ClaimedOtherLog: 'LastLogIndex',
+  SentOtherEntry: 'Entries',
+  AnnouncedTooMuch: 'LeaderCommit',
+  EntryForgotten: 'log',
+  StaleSnapshotInstalled: null,
+  KeptAfterSnapshot: null,
+  SnapshotAgainstRule: 'Term',
+  SnapshotOfOtherTerm: 'snap',
+  SnapshotTooLong: 'snap',
+  HigherTermIgnored: null,
+  AppliedEarly: 'index',
+  AppliedOutOfOrder: 'index',
+  AppliedDifferently: 'command',
+  PromiseBroken: null,
+}

@@ -1,0 +1,316 @@
+import type { Finding, Problem } from '../../../analysis/trace/checks/problem.ts'
+import { unreachable } from '../../../core/base/assert.ts'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
+import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
+import { messageText } from '../messages.ts'
+import { PROPERTY_WORDS, tellViolation } from '../safety/safety.ts'
+import { entries, inWords, names as namesOf, of } from '../sentence.ts'
+import { HINTS } from './hints.ts'
+import { MARKS } from './marks.ts'
+import { withNames } from './names.ts'
+
+/** What is wrong in a trace, for the author of the program that wrote it. */
+export interface ToldProblem {
+  /** What the server did, though Raft forbids it. */
+  readonly sentence: string
+  /** The values that say so, or what it can lead to. */
+  readonly detail: string
+  /** Where to look in the program. */
+  readonly hint: string
+  readonly section: string
+  /** The field of the line that shows it, if there is a single one. */
+  readonly field: string | null
+}
+
+/** `names` are the servers' names in the trace, S1's first. */
+export function tellProblem({ server, what }: Problem, names: readonly string[]): ToldProblem {
+  const [sentence, detail, section] = tellFinding(nameOf(server), server, what)
+  const hint = what.kind === 'PromiseBroken' ? HINTS[what.violation.kind] : HINTS[hintOf(what)]
+  const field = MARKS[what.kind]
+  return { sentence: withNames(sentence, names), detail: withNames(detail, names), hint, section, field }
+}
+
+/** A vote can be wrong in three ways, each with its own place in the program. */
+function hintOf(what: Exclude<Finding, { kind: 'PromiseBroken' }>): keyof typeof HINTS {
+  const { kind } = what
+  return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? what.fact.why.kind : kind
+}
+
+type Told = readonly [sentence: string, detail: string, section: string]
+
+function tellFinding(who: string, server: ServerId, what: Finding): Told {
+  switch (what.kind) {
+    case 'VotedAgainstRule': {
+      const { candidate, term, why, rule } = what.fact
+      return [...tellVote(who, nameOf(candidate), term, why), rule]
+    }
+    case 'AcceptedAgainstRule': {
+      const { leader, why, rule } = what.fact
+      return [...tellAppend(who, nameOf(leader), why), rule]
+    }
+    case 'EntryMissing': {
+      const { leader, index, term } = what
+      return [
+        `${who} told ${nameOf(leader)} that it has entry ${index}, but its log lacks it.`,
+        `${nameOf(leader)} sent an entry ${index} of term ${term}. It will count ${who} as a server that stores it.`,
+        '§5.3',
+      ]
+    }
+    case 'ConflictKept': {
+      const { first, last, mine, theirs, leader } = what.fact
+      return [
+        `${who} replaced entry ${first}, but kept the entries after it.`,
+        `Its entry ${first} was of term ${mine}; ${of(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
+        '§5.3',
+      ]
+    }
+    case 'ErasedWithoutConflict': {
+      const { leader, first, last } = what
+      return [
+        `${who} erased ${entries(first, last)}, though nothing from ${nameOf(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
+        'A late or repeated AppendEntries is shorter than the log. The leader may already count on the rest.',
+        '§5.3',
+      ]
+    }
+    case 'CommittedErased':
+      return [
+        `${who} lost entry ${what.index}, which it had counted as committed.`,
+        `Its commitIndex was ${what.commitIndex}. Committed entries never change.`,
+        '§5.3',
+      ]
+    case 'CommittedTooMuch': {
+      const { leader, commitIndex, allowed, leaderCommit } = what
+      return [
+        `${who} set its commitIndex to ${commitIndex}, but may know only of ${allowed}.`,
+        `${nameOf(leader)} has committed up to ${leaderCommit}, and the logs are known to agree up to ${allowed}.`,
+        '§5.3',
+      ]
+    }
+    case 'CommittedByCounting': {
+      const { index, entryTerm, term, rule } = what.fact
+      return [
+        `${who} committed entry ${index} of term ${entryTerm} by counting, though it leads term ${term}.`,
+        'A majority may store an entry of an earlier term, and a later leader can still erase it (Figure 8).',
+        rule,
+      ]
+    }
+    case 'ElectedByMinority': {
+      const { term, voters, servers } = what
+      return [
+        `${who} became leader of term ${term} without a majority.`,
+        `Of ${inWords(servers)} servers, only ${namesOf(voters)} voted for it in that term.`,
+        '§5.2',
+      ]
+    }
+    case 'CommittedByMinority': {
+      const { index, holders, servers } = what
+      return [
+        `${who} committed entry ${index}, though no majority stores it.`,
+        `Of ${inWords(servers)} servers, only ${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} the entry.`,
+        '§5.3',
+      ]
+    }
+    case 'VoteNotKept': {
+      const { candidate, term, votedFor } = what
+      const kept =
+        votedFor === null ? 'for nobody' : `for ${votedFor === server ? 'itself' : nameOf(votedFor)}`
+      return [
+        `${who} voted for ${nameOf(candidate)} in term ${term}, but did not keep that vote.`,
+        `Its state has a vote ${kept}, so it can vote once more in the same term.`,
+        '§5.2',
+      ]
+    }
+    case 'TermNotRaised':
+      return [
+        `${who} started an election in term ${what.term}, in which it was a follower.`,
+        'Each election needs a new term. If not, one term can get two leaders.',
+        '§5.2',
+      ]
+    case 'KeptLeading':
+      return [
+        `${who} stayed leader when it went from term ${what.was} to term ${what.term}.`,
+        `A leader leads only the term that it was elected in. No server voted for ${who} in term ${what.term}.`,
+        '§5.1',
+      ]
+    case 'AddedForOtherTerm':
+      return [
+        `${who} added entry ${what.index} with term ${what.entryTerm}, though it leads term ${what.term}.`,
+        'An entry has the term of the leader that added it. Logs are compared by these terms.',
+        '§5.3',
+      ]
+    case 'ClaimedOtherLog': {
+      const { to, claimed, mine } = what
+      return [
+        `${who} told ${nameOf(to)} that its log ends with ${lastText(claimed)}, but it ends with ${lastText(mine)}.`,
+        'Servers vote by what a candidate says here, so a wrong leader can win.',
+        '§5.4.1',
+      ]
+    }
+    case 'SentOtherEntry': {
+      const { to, index, mine, theirs } = what
+      const own = mine === null ? `has no entry ${index}` : `has one of term ${mine} there`
+      return [
+        `${who} sent ${nameOf(to)} an entry ${index} of term ${theirs} that is not in its own log.`,
+        `${who} ${own}. A leader sends its own entries, and names the one before them.`,
+        '§5.3',
+      ]
+    }
+    case 'AnnouncedTooMuch': {
+      const { to, leaderCommit, commitIndex } = what
+      return [
+        `${who} told ${nameOf(to)} that entry ${leaderCommit} is committed, though it knows only of ${commitIndex}.`,
+        `${nameOf(to)} may apply entries that a later leader replaces.`,
+        '§5.3',
+      ]
+    }
+    case 'EntryForgotten': {
+      const { index, term, leader } = what
+      return [
+        `${who} had told ${nameOf(leader)} that it has entry ${index}, and lost it in a restart.`,
+        `The entry was of term ${term}. ${nameOf(leader)} may already count on it.`,
+        'Fig. 2',
+      ]
+    }
+    case 'StaleSnapshotInstalled': {
+      const { lastIncludedIndex, commitIndex, leader, rule } = what.fact
+      return [
+        `${who} installed a snapshot that is older than its own state.`,
+        `${of(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${who} had committed up to ${commitIndex}.`,
+        rule,
+      ]
+    }
+    case 'KeptAfterSnapshot': {
+      const { leader, index, mine, theirs } = what
+      return [
+        `${who} kept the entries after ${of(leader)} snapshot, though its log differs there.`,
+        `The snapshot ends with entry ${index} of term ${theirs}; ${of(server)} entry ${index} was of term ${mine}.`,
+        '§7',
+      ]
+    }
+    case 'SnapshotAgainstRule': {
+      const { leader, why, rule } = what.fact
+      const terms = why.kind === 'StaleTerm' ? why : null
+      return [
+        `${who} installed a snapshot from ${nameOf(leader)}, whose term was over.`,
+        `${nameOf(leader)} sent it in term ${terms?.theirs}, but ${who} was in term ${terms?.mine} already.`,
+        rule,
+      ]
+    }
+    case 'SnapshotOfOtherTerm': {
+      const { leader, index, mine, theirs } = what
+      return [
+        `${who} installed ${of(leader)} snapshot, but took its last entry for one of term ${mine}.`,
+        `Entry ${index} is of term ${theirs}. Servers compare this term when they vote, and before they add entries.`,
+        '§7',
+      ]
+    }
+    case 'SnapshotTooLong':
+      return [
+        `${who} took a snapshot up to entry ${what.index}, which was not committed yet.`,
+        `Its commitIndex was ${what.commitIndex}. A new leader can still replace entry ${what.index}.`,
+        '§7',
+      ]
+    case 'HigherTermIgnored': {
+      const { from, message, was, term, role, rule } = what.fact
+      const stays = role === 'follower' ? 'stayed' : `stayed ${role}`
+      return [
+        `${who} ${stays} in term ${was}, though ${of(from)} ${messageText(message)} has term ${term}.`,
+        'A server that hears of a higher term adopts it and becomes a follower.',
+        rule,
+      ]
+    }
+    case 'AppliedEarly':
+      return [
+        `${who} applied entry ${what.index} before it was committed.`,
+        `Its commitIndex was ${what.commitIndex}. A new leader can still replace entry ${what.index}.`,
+        '§5.3',
+      ]
+    case 'AppliedOutOfOrder':
+      return [
+        what.index === what.before
+          ? `${who} applied entry ${what.index} twice.`
+          : `${who} applied entry ${what.index} after entry ${what.before}.`,
+        'Servers stay equal only if each applies every entry once, in the order of the log.',
+        'Fig. 2',
+      ]
+    case 'AppliedDifferently': {
+      const { index, mine, other, theirs } = what
+      return [
+        `${who} and ${nameOf(other)} applied different commands as entry ${index}.`,
+        `${who} applied “${short(mine)}”, ${nameOf(other)} “${short(theirs)}”.`,
+        'Fig. 3',
+      ]
+    }
+    case 'PromiseBroken': {
+      const { violation } = what
+      return [...tellViolation(violation), PROPERTY_WORDS[violation.kind].section]
+    }
+    default:
+      return unreachable(what)
+  }
+}
+
+const lastText = ({ index, term }: { readonly index: number; readonly term: number }): string =>
+  index === 0 ? 'no entry' : `entry ${index} of term ${term}`
+
+type Half = readonly [sentence: string, detail: string]
+
+function tellVote(who: string, candidate: string, term: number, why: VoteRefusal): Half {
+  switch (why.kind) {
+    case 'LogBehind': {
+      const { mine, theirs } = why
+      const own = `${who}’s log ends with entry ${mine.index} of term ${mine.term}`
+      const other = theirs.index === 0 ? 'is empty' : `ends with entry ${theirs.index} of term ${theirs.term}`
+      return [
+        `${who} voted for ${candidate}, though ${who}’s own log is newer.`,
+        `${own}; ${candidate}’s ${other}.`,
+      ]
+    }
+    case 'AlreadyVoted': {
+      const first = nameOf(why.votedFor)
+      return [
+        `${who} voted for ${candidate} in term ${term}, though it had voted for ${first === who ? 'itself' : first}.`,
+        'With two votes of one server, a term can get two leaders.',
+      ]
+    }
+    case 'StaleTerm':
+      return [
+        `${who} voted for ${candidate} in term ${term}, which was over.`,
+        `${who} was in term ${why.mine} already.`,
+      ]
+    case 'HearsLeader':
+      return [`${who} voted for ${candidate}, though it heard from a leader.`, '']
+    default:
+      return unreachable(why)
+  }
+}
+
+function tellAppend(who: string, leader: string, why: AppendRefusal): Half {
+  switch (why.kind) {
+    case 'StaleTerm':
+      return [
+        `${who} accepted entries from ${leader}, whose term was over.`,
+        `${leader} sent them in term ${why.theirs}, but ${who} was in term ${why.mine} already.`,
+      ]
+    case 'LogTooShort':
+      return [
+        `${who} accepted an AppendEntries from ${leader}, though it lacks the entry before the new ones.`,
+        `prevLogIndex is ${why.prevLogIndex}, but ${who}’s log ends at ${why.lastLogIndex}.`,
+      ]
+    case 'TermDiffers':
+      return [
+        `${who} accepted an AppendEntries from ${leader}, though their logs differ before the new entries.`,
+        `${who}’s entry ${why.index} is of term ${why.mine}; ${leader} has one of term ${why.theirs} there.`,
+      ]
+    default:
+      return unreachable(why)
+  }
+}
+
+const short = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
+
+/** What looks like a problem, but may come from a missing line. */
+export const tellDoubt = (problem: Problem, names: readonly string[]): string =>
+  `Line ${problem.line.toLocaleString('en')} looks wrong: ${tellProblem(problem, names).sentence} ` +
+  'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'

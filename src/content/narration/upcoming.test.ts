@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest'
+import { clientId, logIndex, type Micros, serverId, term } from '../../core/base/ids.ts'
+import type { Message } from '../../core/raft/messages.ts'
+import type { Operation } from '../../core/simulation/clients.ts'
+import type { Flight } from '../../core/simulation/flight.ts'
+import { plain } from './sentence.ts'
+import { type Ahead, aheadText, foretell } from './upcoming.ts'
+
+const [s2, s3, s5] = [serverId(2), serverId(3), serverId(5)]
+
+const entry = (index: number) =>
+  ({ index: logIndex(index), term: term(3), command: { kind: 'Get', key: 'x' }, request: null }) as const
+
+const append = (...indexes: number[]): Message => ({
+  kind: 'AppendEntries',
+  from: s3,
+  to: s5,
+  leader: s3,
+  term: term(4),
+  leaderId: s3,
+  prevLogIndex: logIndex(4),
+  prevLogTerm: term(2),
+  entries: indexes.map(entry),
+  leaderCommit: logIndex(4),
+  rpcId: 9,
+})
+
+const flight = (message: Message, lost: Flight['lost'] = null): Flight => ({
+  at: 20 as Micros,
+  seq: 0,
+  name: { from: 3, to: 5, n: 1, copy: 0 },
+  message,
+  sentAt: 0 as Micros,
+  cause: 0,
+  serial: 0,
+  copies: 0,
+  legAt: 0 as Micros,
+  legFrom: 0,
+  arrivesAt: 20 as Micros,
+  lossPlace: 0,
+  lost,
+})
+
+const wait = (state: Operation['state']): Ahead => ({
+  kind: 'ClientWait',
+  client: clientId(11),
+  operation: { server: s2, state } as Operation,
+})
+
+const cases: readonly (readonly [Ahead, string])[] = [
+  [{ kind: 'Arrival', flight: flight(append(5, 6)) }, 'S5 will get S3’s AppendEntries with entries 5–6.'],
+  [{ kind: 'Loss', flight: flight(append(), 'Cut') }, 'S5 will not get S3’s heartbeat: the link is cut.'],
+  [
+    { kind: 'Arrival', flight: flight({ kind: 'TimeoutNow', from: s3, to: s5, leader: s3, term: term(4) }) },
+    'S5 will get S3’s TimeoutNow in term 4.',
+  ],
+  [{ kind: 'Election', server: s2 }, 'S2 will time out, unless it hears from a leader.'],
+  [{ kind: 'Heartbeat', server: s3, to: [s2, s5] }, 'S3 will send heartbeats to S2 and S5.'],
+  [
+    { kind: 'Heartbeat', server: s3, to: [s2], mayWaitForDisk: true },
+    'S3 will prepare heartbeats for S2, which may wait for its disk.',
+  ],
+  [
+    { kind: 'Retry', server: s3, peer: s5, mayWaitForDisk: true },
+    'S3 will prepare a retry for S5, which may wait for its disk.',
+  ],
+  [
+    { kind: 'Batch', server: s3, mayWaitForDisk: true },
+    'S3 will prepare a batch of commands, which may wait for its disk.',
+  ],
+  [{ kind: 'Retry', server: s3, peer: s5 }, 'S3 will send again to S5: no answer yet.'],
+  [wait('waiting'), 'C1 will stop waiting for S2.'],
+  [wait('backing off'), 'C1 will try again: it was told to wait.'],
+  [wait('no session'), 'C1 will stop waiting for a session.'],
+  [{ kind: 'Written', server: s2 }, 'S2 will finish writing to disk.'],
+  [{ kind: 'Snapshot', server: s2 }, 'S2 will take a snapshot: its log is long enough.'],
+  [{ kind: 'QuorumCheck', server: s3 }, 'S3 will check whether a majority still answers.'],
+  [{ kind: 'Batch', server: s3 }, 'S3 will send the commands it has collected.'],
+  [{ kind: 'TransferEnd', server: s3, to: s5 }, 'S3 will abandon the transfer, unless S5 takes over.'],
+  [{ kind: 'CatchUpEnd', server: s3, learners: [s5] }, 'S3 will give up adding S5, unless S5 catches up.'],
+  [{ kind: 'ClientCommand', client: clientId(12) }, 'C2 will send its next command.'],
+  [{ kind: 'Act', act: { kind: 'Crash', server: s5 } }, 'Script: S5 crashes.'],
+]
+
+test.for(cases)('%#: $1', ([ahead, sentence]) => {
+  expect(plain(foretell(ahead))).toBe(sentence)
+})
+
+test('what is due reads the same as one line, with its subject', () => {
+  const line = (ahead: Ahead) =>
+    aheadText(ahead)
+      .map(({ text }) => text)
+      .join('')
+  expect(line({ kind: 'Heartbeat', server: s3, to: [s2] })).toBe('S3 will send heartbeats to S2')
+  expect(line({ kind: 'Act', act: { kind: 'Crash', server: s5 } })).toBe('Script: S5 crashes')
+})

@@ -1,0 +1,201 @@
+import type { Leadership } from '../../analysis/compare/leadership.ts'
+import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
+import { type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import { actAhead } from './acts.ts'
+import { capital, inWords, ms } from './sentence.ts'
+import { changeText } from './settings.ts'
+
+/** What became of one of two runs since they parted. */
+export interface Outcome extends Leadership {
+  /** Whether the two differ by now. */
+  readonly parted: boolean
+  /** Why the first leader no longer leads, where that is on record. */
+  readonly why: Fact | null
+  /** Whether it still believes that it leads. */
+  readonly unaware: boolean
+  /** How many entries are committed here, and in the other run. */
+  readonly committed: readonly [here: number, there: number]
+  /** A server that was deposed, and knows it in one of the two runs only. */
+  readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
+  /** The server whose terms differ most. */
+  readonly term: Apart | null
+  /** A server that is not in this state in the other run. */
+  readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
+  /** The server whose logs differ most in length. */
+  readonly log: Apart | null
+  /** Set while one run is about to catch up with the other. */
+  readonly lag: {
+    /** The delay of an election or commit in µs, positive if this run is behind; `null` if only a term or log lags. */
+    readonly delay: number | null
+    readonly affectsLeader: boolean
+  } | null
+  /** Names of promises that are broken. */
+  readonly broken: readonly string[]
+}
+
+/** A number that differs on one server. */
+export interface Apart {
+  readonly server: ServerId
+  readonly here: number
+  readonly there: number
+}
+
+/** One or two short sentences; the first says the most. */
+export function outcomeWords(outcome: Outcome): readonly [string, string] {
+  const { parted, broken, first, last, without, lag } = outcome
+  if (!parted) return ['No difference yet.', '']
+  const lead = leaderWords(outcome)
+  const [violated] = broken
+  if (violated !== undefined) return [`${violated} is violated.`, lead]
+  const other = differenceWords(outcome)
+  if (other === '' && lag !== null) {
+    if (lag.delay === null) return [lead, 'So far, only the timing differs.']
+    const gap = ms(Math.abs(lag.delay) as Micros)
+    const same =
+      lag.delay > 0
+        ? `The outcome so far is the same, ${gap} later.`
+        : `The outcome so far is the same, ${gap} earlier.`
+    return lag.affectsLeader || last === null ? [same, lead] : [lead, same]
+  }
+  // That there is no leader on either side is no news.
+  if (first === null && last === null) return other === '' ? [lead, ''] : [other, lead]
+  // A shorter time would not be noticed.
+  if (without < 1000) return [lead, other]
+  const time = `no leader for ${Math.round(without / 1000)} ms.`
+  return [lead, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
+}
+
+/** What differs apart from who leads: the first of these that does. */
+function differenceWords({ committed: [here, there], deposed, term, state, log }: Outcome): string {
+  if (here !== there) return `${capital(entriesWords(here, there))} ${here === 1 ? 'is' : 'are'} committed.`
+  if (deposed !== null)
+    return `${nameOf(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
+  // A server whose disk was emptied is in term 0 again.
+  if (term !== null)
+    return `${nameOf(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
+  if (state?.is === 'missing') return `There is no ${nameOf(state.server)}.`
+  if (state !== null) return `${nameOf(state.server)} is ${state.is}.`
+  return log === null ? '' : `${nameOf(log.server)} has ${entriesWords(log.here, log.there)}.`
+}
+
+/** `only three entries`, where the other run has many more. */
+function entriesWords(here: number, there: number): string {
+  const count = here === 1 ? 'one entry' : `${inWords(here)} entries`
+  return here > 0 && here <= 0.9 * there ? `only ${count}` : count
+}
+
+/** What differs where all that `outcomeWords` tells is alike. */
+export function detailWords({ servers, entries, messages, links }: Difference): string {
+  if (entries.length > 0) return 'The logs differ.'
+  const aspects = new Set<string>(servers.flatMap((one) => one.in))
+  if (links.length > 0) aspects.add('links')
+  if (messages.flat().length > 0) aspects.add('messages')
+  const [, detail] = DETAILS.find(([aspect]) => aspects.has(aspect)) ?? []
+  return detail === undefined ? 'Now both sides are the same.' : `Only details differ, such as ${detail}.`
+}
+
+/** The most telling first. */
+const DETAILS: readonly (readonly [Aspect | 'links' | 'messages', string])[] = [
+  ['links', 'cut links'],
+  ['members', 'the members'],
+  ['snapshot', 'snapshots'],
+  ['vote', 'votes'],
+  ['lastApplied', 'what is applied'],
+  ['commitIndex', 'what servers know to be committed'],
+  ['disk', 'the speed of a disk'],
+  ['clock', 'the speed of a clock'],
+  ['timer', 'election timers'],
+  ['peers', 'what the leader knows'],
+  ['messages', 'messages'],
+]
+
+function leaderWords({ first, last, why, unaware }: Outcome): string {
+  if (last === null) return first === null ? 'No server leads now.' : `${lossWords(first.server, why)}.`
+  const name = nameOf(last.server)
+  if (first === null) return `${name} becomes leader in term ${last.term}.`
+  if (first.server === last.server)
+    return first.term === last.term
+      ? `${name} goes on leading.`
+      : `${name} leads again, in term ${last.term}.`
+  const deposed = nameOf(first.server)
+  if (unaware) return `${name} leads in term ${last.term}, and ${deposed} does not know it.`
+  if (why?.kind === 'TermAdopted' && why.from === last.server && why.term === last.term)
+    return `${name} wins term ${last.term}, so ${deposed} steps down.`
+  return `${lossWords(first.server, why)}, and ${name} leads in term ${last.term}.`
+}
+
+/** `S2 brings term 5 and S1 steps down` */
+function lossWords(server: Parameters<typeof nameOf>[0], why: Fact | null): string {
+  const name = nameOf(server)
+  switch (why?.kind) {
+    case 'TermAdopted':
+      return `${nameOf(why.from)} brings term ${why.term}, so ${name} steps down`
+    case 'SteppedDown':
+      return `${name} steps down`
+    case 'ServerCrashed':
+      return `${name} crashes`
+    case 'ServerPaused':
+      return `${name} is paused`
+    default:
+      return `${name} no longer leads`
+  }
+}
+
+const ASPECTS: Readonly<Record<Aspect, string>> = {
+  presence: 'only one of the two has this server',
+  state: 'whether it is up',
+  role: 'role',
+  term: 'term',
+  vote: 'vote',
+  commitIndex: 'what it knows to be committed',
+  lastApplied: 'what it has applied',
+  timer: 'when its election timer runs out',
+  clock: 'how fast its clock runs',
+  disk: 'how fast its disk is',
+  members: 'the members it knows',
+  snapshot: 'snapshot',
+  peers: 'what it knows of the others',
+}
+
+/** `Differs: term, vote` */
+export const aspectsText = (aspects: readonly Aspect[]): string =>
+  `Differs: ${aspects.map((one) => ASPECTS[one]).join(', ')}`
+
+/** How one scenario differs from another. */
+export interface ChangeInWords {
+  readonly added: readonly ScriptItem[]
+  readonly left: readonly ScriptItem[]
+  readonly settings: Partial<Settings>
+}
+
+/** `What if S1 crashes?` What differs from the start comes before what is done later. */
+export function questionWords({ added, settings }: ChangeInWords): string {
+  const act = added[0]?.act
+  const isFromStart = Object.keys(settings).length > 0
+  if (!isFromStart && act === undefined) return 'What if …?'
+  if (!isFromStart && act !== undefined && act.kind !== 'Change') return `What if ${actAhead(act)}?`
+  const text = changeText(!isFromStart && act?.kind === 'Change' ? act.settings : settings)
+  // Only a rule with a name of one word makes a sentence: `PreVote is on`.
+  return /^\S*[^s\s] (on|off)$/.test(text)
+    ? `What if ${text.replace(/ (on|off)$/, ' is $1')}?`
+    : `What if: ${text}?`
+}
+
+/** `PreVote off`; empty where no settings differ from the start. */
+export const wereWords = (were: Partial<Settings>): string =>
+  Object.keys(were).length === 0 ? '' : changeText(were)
+
+/** `S1 crashes at 300.0 ms` */
+export function changeWords({ added, left, settings }: ChangeInWords): string {
+  const all = [
+    ...(Object.keys(settings).length === 0 ? [] : [`${changeText(settings)}, from the start`]),
+    ...added.map(({ at, act }) =>
+      act.kind === 'Change' ? `${changeText(act.settings)}, from ${ms(at)}` : `${actAhead(act)} at ${ms(at)}`,
+    ),
+    ...left.map(({ at, act }) => `Without: ${actAhead(act)} at ${ms(at)}`),
+  ]
+  return all.length > 2 ? `${all.length} changes` : all.map(capital).join(' · ')
+}

@@ -1,0 +1,105 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { oneWayCut } from '../../content/library/check-quorum.ts'
+import { type Micros, millis, type ServerId, serverId } from '../base/ids.ts'
+import { hasCommittedOwn } from '../raft/commit.ts'
+import { majorityOf } from '../raft/configuration.ts'
+import type { Server } from '../raft/server.ts'
+import type { ScriptItem, Setup } from '../simulation/script.ts'
+import { defaultSettings, type Settings } from '../simulation/settings.ts'
+import { World } from '../simulation/world.ts'
+
+const LONG = process.env['WHITEWATER_LONG'] === '1'
+const RUNS = LONG ? 20_000 : 150
+
+/** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
+const ENOUGH = 12 * defaultSettings.electionTimeoutMax
+
+/** The leaders, with their terms. A server leads a term at most once, so the same list again means that they stayed. */
+const leadersOf = ({ hosts }: World): [ServerId, number][] =>
+  hosts.filter(({ server }) => isInOffice(server)).map(({ id, server }) => [id, server.currentTerm])
+
+const isInOffice = (server: Server): boolean => server.role === 'leader' && hasCommittedOwn(server)
+
+function runUntil(world: World, time: number): void {
+  while (world.nextAt() <= time && world.advance());
+}
+
+/** One leader is elected in time after the last line of the script, and stays. */
+function expectLeader(setup: Setup): void {
+  const world = new World(setup)
+  const last = setup.script.at(-1)?.at ?? 0
+  runUntil(world, last + ENOUGH)
+  const elected = leadersOf(world)
+  expect(elected, JSON.stringify(setup)).toHaveLength(1)
+  runUntil(world, last + 2 * ENOUGH)
+  expect(leadersOf(world), JSON.stringify(setup)).toEqual(elected)
+}
+
+const at = (time: Micros, act: ScriptItem['act']): ScriptItem => ({ at: time, skip: 0, act })
+const idsOf = (servers: number) => Array.from({ length: servers }, (_, i) => serverId(i + 1))
+
+interface Cuts {
+  readonly time: Micros
+  /** For each link, whether it is cut. */
+  readonly cut: readonly boolean[]
+}
+
+/** At that time these links are cut and no others. `whole`: servers that can still talk to each other. */
+function cutLinks({ time, cut }: Cuts, servers: number, whole: readonly ServerId[]): ScriptItem[] {
+  const ids = idsOf(servers)
+  const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
+  return [
+    at(time, { kind: 'Heal' }),
+    ...links
+      .filter(({ from, to }, i) => cut[i] && !(whole.includes(from) && whole.includes(to)))
+      .map((link) => at(time, { kind: 'Cut', ...link })),
+  ]
+}
+
+const settings: fc.Arbitrary<Partial<Settings>> = fc.record({
+  reads: fc.constantFrom('log', 'lease'),
+  pipeline: fc.constantFrom(0, 4),
+  snapshotAt: fc.constantFrom(0, 5),
+  diskLatency: fc.constantFrom(millis(0), millis(5)),
+  clientRate: fc.constantFrom(0, 20),
+})
+
+/** Links are cut again and again, which lets the logs differ; at last, a majority is whole. */
+const setups: fc.Arbitrary<Setup> = fc.integer({ min: 3, max: 7 }).chain((servers) => {
+  const cut = fc.array(fc.boolean(), { minLength: servers ** 2, maxLength: servers ** 2 })
+  const time = fc.integer({ min: 0, max: 3_000_000 }) as fc.Arbitrary<Micros>
+  const majority = fc.shuffledSubarray(idsOf(servers), { minLength: majorityOf(idsOf(servers)) })
+  return fc
+    .record({
+      seed: fc.nat(),
+      settings,
+      majority,
+      cuts: fc.array(fc.record({ time, cut }), { minLength: 1, maxLength: 5 }),
+    })
+    .map(({ seed, settings, majority, cuts }) => {
+      const inOrder = cuts.toSorted((a, b) => a.time - b.time)
+      const script = inOrder.flatMap((one, i) =>
+        cutLinks(one, servers, i === cuts.length - 1 ? majority : []),
+      )
+      const all = { ...defaultSettings, ...settings, preVote: true, checkQuorum: true }
+      return { seed, servers, settings: all, initial: null, script }
+    })
+})
+
+describe('a leader is elected in time, and stays,', { timeout: 3_600_000 }, () => {
+  it('as long as a majority can talk to each other, with PreVote and CheckQuorum (D 6.2, D 9.6)', () => {
+    fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, ...(LONG ? {} : { seed: 1 }) })
+  })
+
+  it.each([18, 30, 36, 45, 77, 142, 151, 175])(
+    'with CheckQuorum alone, though S1 goes on asking for votes that it cannot hear: seed %i',
+    (seed) => {
+      const entry = oneWayCut.find(({ id }) => id === 'one-way-cut-check-quorum')
+      if (entry === undefined) throw new Error('it is in the library')
+      const { scenario } = entry
+      const script = scenario.script.filter(({ act }) => act.kind !== 'Heal')
+      expectLeader({ ...scenario, settings: { ...scenario.settings, noOp: true }, seed, script })
+    },
+  )
+})

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest'
+import { LIBRARY } from '../../content/library/library.ts'
+import type { Lecture } from './lecture.ts'
+import { fromLectureFile, toLectureFile } from './lecture-file.ts'
+import { decodeLecture, encodeLecture } from './lecture-link.ts'
+import { isLectureFile } from './lecture-mark.ts'
+import type { Scenario } from './scenario.ts'
+
+const figure8 = LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario
+const lecture: Lecture = {
+  name: 'Raft, week 5',
+  about: 'How servers agree.\nAnd what goes wrong.',
+  parts: [
+    { kind: 'lesson', id: 'raft-in-three-minutes', notes: 'Ask who has heard of Raft.' },
+    { kind: 'library', id: 'split-vote', notes: '' },
+    { kind: 'own', scenario: figure8, notes: 'Wait for questions.' },
+  ],
+}
+const withoutNotes: Lecture = { ...lecture, parts: lecture.parts.map((part) => ({ ...part, notes: '' })) }
+
+describe('a link to a lecture', () => {
+  it('opens as the lecture it was made from, without the speaker’s notes', async () => {
+    expect(await decodeLecture(await encodeLecture(lecture))).toEqual({ ok: true, lecture: withoutNotes })
+  })
+
+  it('stays short while it only names lessons and scenarios', async () => {
+    const ids = Array.from({ length: 12 }, (_, i) => `a-lesson-with-a-name-${i}`)
+    const parts = ids.map((id) => ({ kind: 'lesson', id, notes: 'x'.repeat(500) }) as const)
+    expect((await encodeLecture({ ...lecture, parts })).length).toBeLessThan(300)
+  })
+
+  it('says so wherever it was cut short', async () => {
+    const link = await encodeLecture(lecture)
+    for (let length = 1; length < link.length; length += 7)
+      expect(await decodeLecture(link.slice(0, length))).toMatchObject({
+        sentence: expect.stringContaining('cut short'),
+      })
+  })
+
+  it.each(['w1.abc', 'l1.!!', 'l9.AAAA', '', 'hello'])('is refused with a sentence: %s', async (text) => {
+    expect(await decodeLecture(text)).toMatchObject({
+      ok: false,
+      sentence: expect.stringMatching(/^This link .*\.$/),
+    })
+  })
+})
+
+describe('a lecture’s file', () => {
+  it('opens as the lecture it was made from, notes and all', () => {
+    const text = toLectureFile(lecture)
+    expect(isLectureFile(text)).toBe(true)
+    expect(fromLectureFile(text)).toEqual({ ok: true, lecture })
+  })
+
+  it.each([
+    ['{', 'This file is not a lecture: it is not JSON.'],
+    ['[]', 'This file is not a lecture.'],
+    ['{"whitewaterLecture":2}', 'newer version'],
+    ['{"whitewaterLecture":1,"parts":7}', 'parts must be a list.'],
+    [
+      '{"whitewaterLecture":1,"parts":[{"kind":"lesson","id":"<b>"}]}',
+      'Part 1: id must be the name of a part.',
+    ],
+    ['{"whitewaterLecture":1,"parts":[{"kind":"own"}]}', 'Part 1: scenario'],
+    ['{"whitewaterLecture":1,"parts":[null]}', 'Part 1: It must be an object.'],
+    ['{"whitewaterLecture":1,"parts":[],"name":{"toString":1}}', 'name must be a text'],
+  ])('%s is refused: %s', (text, sentence) => {
+    expect(fromLectureFile(text)).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) })
+  })
+
+  it('is not taken for a scenario’s', () => {
+    expect(isLectureFile('{"whitewater": 1, "seed": 1}')).toBe(false)
+  })
+})
+
+it('a deeply nested scenario is rejected without overflowing the stack', () => {
+  const nested = '['.repeat(200_000) + ']'.repeat(200_000)
+  expect(fromLectureFile(`{"whitewaterLecture":1,"parts":[{"kind":"own","scenario":${nested}}]}`).ok).toBe(
+    false,
+  )
+})

@@ -1,0 +1,459 @@
+import { deflateRawSync } from 'node:zlib'
+import fc from 'fast-check'
+import { describe, expect, it, test } from 'vitest'
+import { LIBRARY } from '../../content/library/library.ts'
+import { micros } from '../base/ids.ts'
+import { cleanName } from '../base/visible.ts'
+import { BREAKABLE_RULES } from '../raft/settings.ts'
+import type { Intervention } from '../simulation/script.ts'
+import { section5Defaults } from '../simulation/settings.ts'
+import { type FieldMakers, interventionOf, KINDS } from '../simulation/testing/test-kit.ts'
+import { toBase64url } from './base64url.ts'
+import { ByteWriter } from './bytes.ts'
+import { crc32 } from './crc.ts'
+import { decodeLink, encodeLink, fitsLink, LINK_BUDGET, replaysDifferently } from './link.ts'
+import { writePayload } from './payload.ts'
+import { ENGINE, type Scenario } from './scenario.ts'
+import type { SettingRow } from './setting-row.ts'
+import { LINK_KEYS, SETTINGS } from './settings-table.ts'
+import { validate } from './validate.ts'
+
+const wordOf = (least: number) =>
+  fc
+    .string({ unit: fc.constantFrom(...'abcxyz0189 -_é→'), maxLength: 16 })
+    .filter((word) => word.trim().length >= least)
+const commands = fc.oneof(
+  fc.record({ kind: fc.constant('Put'), key: wordOf(1), value: wordOf(0) }),
+  fc.record({ kind: fc.constant('Get'), key: wordOf(1) }),
+  fc.record({ kind: fc.constant('Delete'), key: wordOf(1) }),
+  fc.record({ kind: fc.constant('CompareAndSet'), key: wordOf(1), expected: wordOf(0), value: wordOf(0) }),
+)
+
+const settingValue = (row: SettingRow): fc.Arbitrary<unknown> =>
+  row.kind === 'switch'
+    ? fc.boolean()
+    : row.kind === 'choice'
+      ? fc.constantFrom(...row.choices.map((choice) => choice.value))
+      : fc.integer({ min: row.min, max: row.max })
+const settingValues = Object.fromEntries(SETTINGS.map((row) => [row.key, settingValue(row)]))
+const linkValues = Object.fromEntries(
+  LINK_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
+)
+
+const addresses = (servers: number) =>
+  fc.oneof(fc.integer({ min: 1, max: servers }), fc.integer({ min: 11, max: 16 }))
+const messagesOf = (servers: number) =>
+  fc.record({
+    from: addresses(servers),
+    to: addresses(servers),
+    n: fc.integer({ min: 1, max: 100_000 }),
+    copy: fc.integer({ min: 0, max: 31 }),
+  })
+const times = fc.oneof(
+  fc.integer({ min: 0, max: 1e12 }),
+  fc.nat(5000).map((n) => n * 1000),
+)
+
+/** Interventions of a kind; undefined where there are too few servers for it. */
+function actsOf(kind: Intervention['kind'], servers: number): fc.Arbitrary<Intervention | undefined> {
+  const all = Array.from({ length: servers }, (_, i) => i + 1)
+  const values = fc.record({
+    order: fc.shuffledSubarray(all, { minLength: servers }),
+    client: fc.constantFrom(11, 12),
+    serial: fc.integer({ min: 1, max: 1000 }),
+    command: commands,
+    message: messagesOf(servers),
+    time: times,
+    clockRate: fc.integer({ min: 100, max: 10_000 }),
+    diskLatency: fc.option(fc.integer({ min: 0, max: 10_000_000 })),
+    storage: fc.constantFrom('vote', 'disk'),
+    settings: fc.record(settingValues, { requiredKeys: [] }),
+    linkSettings: fc.option(fc.record(linkValues)),
+  })
+  return values.map(({ order, ...rest }) => {
+    const left = [...order]
+    const makers = {
+      ...Object.fromEntries(Object.entries(rest).map(([type, value]) => [type, () => value])),
+      server: () => left.pop(),
+      anyServer: () => (order[0] === 1 ? null : left.pop()),
+      servers: () => left.splice(0, 2),
+      groups: () => [left.splice(0, 2), left.splice(0, 1), left.splice(0, servers - 4)],
+    }
+    return interventionOf(kind, makers as unknown as FieldMakers)
+  })
+}
+
+const scriptsOf = (servers: number) => {
+  const act = fc.oneof(...KINDS.map((kind) => actsOf(kind, servers)))
+  const item = fc.record({ at: times, skip: fc.oneof(fc.constant(0), fc.nat(40)), act })
+  return fc
+    .array(item, { maxLength: 40 })
+    .map((items) => items.filter((one) => one.act !== undefined).sort((a, b) => a.at - b.at))
+}
+
+/** Logs cut from one sequence of entries hold to the Log Matching Property. */
+const initialOf = (servers: number) =>
+  fc
+    .array(fc.record({ step: fc.nat(2), command: commands }), { maxLength: 12 })
+    .map((steps) => {
+      let term = 1
+      return steps.map(({ step, command }) => {
+        term += step
+        return { term, command }
+      })
+    })
+    .chain((log) => {
+      const currentTerm = (log.at(-1)?.term ?? 1) + 3
+      const votedFor = fc.option(fc.integer({ min: 1, max: servers }))
+      const one = fc.record({ votedFor, length: fc.nat(log.length) })
+      const some = fc.array(one, { minLength: servers, maxLength: servers })
+      return some.map((all) =>
+        all.map(({ votedFor: vote, length }) => ({ currentTerm, votedFor: vote, log: log.slice(0, length) })),
+      )
+    })
+
+const stopsOf = (servers: number) =>
+  fc.record({
+    at: times,
+    skip: fc.option(fc.nat(100)),
+    text: fc.string({ unit: fc.constantFrom(...'Aé →*\n'), maxLength: 200 }).map(cleanName),
+    targets: fc.array(
+      fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
+    ),
+    shows: fc.subarray(['logs', 'timeline', 'clients']),
+    question: fc.constantFrom(null, { kind: 'winners', text: 'Who can win?', reply: '' }),
+    notes: fc.constant(''),
+  })
+
+const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((servers) =>
+  fc
+    .record({
+      engine: fc.constant(ENGINE),
+      name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(cleanName),
+      seed: fc.integer({ min: 0, max: 0xffff_ffff }),
+      servers: fc.constant(servers),
+      settings: fc
+        .record(settingValues, { requiredKeys: [] })
+        .map((changed) => ({ ...section5Defaults, ...changed })),
+      initial: fc.option(initialOf(servers)),
+      script: scriptsOf(servers),
+      stops: fc.array(stopsOf(servers), { maxLength: 5 }),
+      view: fc.record({
+        at: times,
+        skip: fc.option(fc.nat(100)),
+        slowdown: fc.option(fc.integer({ min: 1, max: 10_000 })),
+        selection: fc.option(
+          fc.oneof(
+            fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
+            fc.record({ kind: fc.constant('message'), message: messagesOf(servers) }),
+          ),
+        ),
+      }),
+    })
+    .map((value) => {
+      const checked = validate(value)
+      if (!checked.ok) throw new Error(checked.sentence)
+      return checked.scenario
+    }),
+)
+
+const hashes = fc.option(fc.integer({ min: 0, max: 0xffff_ffff }))
+const sample = fc.sample(scenarios, { seed: 5, numRuns: 12 })
+
+describe('a link', () => {
+  it('opens as the scenario it was made from', async () => {
+    await fc.assert(
+      fc.asyncProperty(scenarios, hashes, async (scenario, stateHash) => {
+        const opened = await decodeLink(await encodeLink(scenario, stateHash))
+        expect(opened).toEqual({ ok: true, scenario, stateHash })
+      }),
+      { numRuns: 300 },
+    )
+  })
+
+  it.each(KINDS)('carries the intervention %s', async (kind) => {
+    const acts = fc.sample(actsOf(kind, 5), { seed: 1, numRuns: 20 })
+    const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
+    const checked = validate({ ...LIBRARY[0]?.scenario, script })
+    if (!checked.ok) throw new Error(checked.sentence)
+    const opened = await decodeLink(await encodeLink(checked.scenario, null))
+    expect(opened).toEqual({ ok: true, scenario: checked.scenario, stateHash: null })
+  })
+
+  it('opens with what a message puts around it', async () => {
+    const scenario = sample[0] as Scenario
+    const link = await encodeLink(scenario, 7)
+    const half = Math.floor(link.length / 2)
+    const texts = [link.slice(1), `${link}).`, `${link}>`, `${link.slice(0, half)}\r\n ${link.slice(half)}`]
+    for (const text of texts) expect(await decodeLink(text)).toEqual({ ok: true, scenario, stateHash: 7 })
+  })
+})
+
+describe('a damaged link', () => {
+  const links = [...LIBRARY.map((entry) => entry.scenario), ...sample]
+
+  it('is known for cut short wherever it was cut', async () => {
+    for (const scenario of links) {
+      const link = await encodeLink(scenario, 0xdead_beef)
+      for (let length = 0; length < link.length; length++) {
+        expect(await decodeLink(link.slice(0, length))).toMatchObject({ problem: 'cut short' })
+      }
+    }
+  })
+
+  it('never opens as another scenario, whichever character is wrong', async () => {
+    let tried = 0
+    for (const scenario of LIBRARY.map((entry) => entry.scenario)) {
+      const link = await encodeLink(scenario, 1)
+      for (let i = 1; i < link.length; i++) {
+        // Two characters at each place, others at the next: all of them at all places would take minutes.
+        for (const wrong of ['AQgw0'.charAt(i % 5), '19_-.'.charAt(i % 5)]) {
+          if (wrong === link[i]) continue
+          const opened = await decodeLink(link.slice(0, i) + wrong + link.slice(i + 1))
+          expect(opened.ok && opened.scenario).toBe(false)
+          tried++
+        }
+      }
+    }
+    expect(tried).toBeGreaterThan(5000)
+  })
+
+  it('is refused where characters are missing or doubled inside', async () => {
+    const link = await encodeLink(sample[1] as Scenario, null)
+    for (let i = 4; i < link.length - 1; i++) {
+      const missing = await decodeLink(link.slice(0, i) + link.slice(i + 1))
+      const doubled = await decodeLink(link.slice(0, i) + link[i] + link.slice(i))
+      expect([missing.ok, doubled.ok]).toEqual([false, false])
+    }
+  })
+
+  it.each([
+    'hello',
+    '#',
+    '#settings',
+    '#w1',
+    '#w1.',
+    '#w1.!!!!',
+    '#w1.________________',
+    '#w0.AAAAAAAA',
+    '#w0.%00%00',
+    `#w1.${'A'.repeat(20_000)}`,
+    '#w١.abc',
+  ])('%s is no scenario', async (text) => {
+    expect(await decodeLink(text)).toMatchObject({
+      ok: false,
+      sentence: expect.stringMatching(/^This link .*\.$/),
+    })
+  })
+
+  it('is refused at once, however much punctuation is in it', async () => {
+    const start = performance.now()
+    expect(await decodeLink(`#w1.${'!'.repeat(16_000)}a`)).toMatchObject({ problem: 'not a scenario' })
+    expect(performance.now() - start).toBeLessThan(100)
+  })
+
+  it('is refused, whatever it is', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.string(), fc.constantFrom('', '#', '#w0.', '#w1.'), async (text, tag) => {
+        expect((await decodeLink(tag + text)).ok).toBe(false)
+      }),
+    )
+  })
+})
+
+/** An envelope as `encodeLink` makes it, around any body. */
+function forged(codec: number, body: Uint8Array): string {
+  const to = new ByteWriter().varint(body.length).uint32(crc32(body, crc32(Uint8Array.of(codec))))
+  for (const byte of body) to.byte(byte)
+  return `#w${codec}.${toBase64url(to.done())}`
+}
+
+describe('what was written at first', () => {
+  const start = [2, 1, 0, 0, 0, 3, 9]
+  it.each([
+    ['Crash', [1, 4], { server: 4 }],
+    ['Isolate', [10, 4], { server: 4 }],
+    ['Drop', [15, 1, 12, 5, 0], { message: { from: 1, to: 12, n: 5, copy: 0 } }],
+    ['Delay', [16, 1, 2, 5, 3, 14], { message: { from: 1, to: 2, n: 5, copy: 3 }, by: 7000 }],
+    ['Duplicate', [17, 9, 8, 7, 31], { message: { from: 9, to: 8, n: 7, copy: 31 } }],
+    ['Deliver', [18, 11, 3, 5, 0], { message: { from: 11, to: 3, n: 5, copy: 0 } }],
+  ])('opens: the intervention %s', async (kind, bytes, fields) => {
+    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 7, 1, 0, ...bytes)))
+    const script = [{ at: 0, skip: 0, act: { kind, ...fields } }]
+    expect(opened).toMatchObject({ ok: true, scenario: { script } })
+  })
+
+  it('opens with every rule kept, as links from before there were rules to break', async () => {
+    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
+    if (!opened.ok) throw new Error(opened.sentence)
+    expect(opened.scenario.settings).toEqual({ ...section5Defaults, noOp: true })
+    for (const rule of BREAKABLE_RULES) expect(opened.scenario.settings[rule]).toBe(false)
+  })
+
+  it('opens: a message that is selected', async () => {
+    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 8, 0, 0, 1, 2, 1, 12, 5, 0, 0)))
+    const selection = { kind: 'message', message: { from: 1, to: 12, n: 5, copy: 0 } }
+    expect(opened).toMatchObject({ ok: true, scenario: { view: { selection } } })
+  })
+})
+
+describe('a forged link with a right checksum', () => {
+  it('cannot inflate to more than 64 KiB', async () => {
+    const bomb = deflateRawSync(new Uint8Array(8_000_000))
+    expect(bomb.length).toBeLessThan(10_000)
+    expect(await decodeLink(forged(1, bomb))).toMatchObject({ problem: 'not a scenario' })
+  })
+
+  it.each([
+    ['what is not deflated', forged(1, Uint8Array.of(255, 1, 2, 3)), 'not a scenario'],
+    ['an empty payload, without a seed', forged(0, Uint8Array.of()), 'not a scenario'],
+    ['a list that claims to be endless', forged(0, Uint8Array.of(7, 255, 255, 255, 127)), 'not a scenario'],
+    ['a later engine', forged(0, Uint8Array.of(1, ENGINE + 1)), 'newer version'],
+    ['an unknown field', forged(0, Uint8Array.of(99)), 'newer version'],
+    ['an unknown setting', forged(0, Uint8Array.of(5, 1, 99, 1)), 'newer version'],
+    ['an unknown choice', forged(0, Uint8Array.of(5, 1, 15, 9)), 'newer version'],
+    ['an unknown intervention', forged(0, Uint8Array.of(7, 1, 0, 99)), 'newer version'],
+    ['a server that is not there', forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7)), 'not a scenario'],
+    ['a later tag', '#w2.AAAA', 'newer version'],
+  ])('and %s is refused', async (_, link, problem) => {
+    expect(await decodeLink(link)).toMatchObject({ ok: false, problem })
+  })
+
+  it('is opened or refused with a sentence, whatever it holds', async () => {
+    const payloads = LIBRARY.map(({ scenario }) => writePayload(scenario, 7))
+    const change = fc.tuple(fc.nat(), fc.constantFrom(0, 1, 2, 99, 127, 128, 255))
+    const damaged = fc
+      .tuple(fc.constantFrom(...payloads), fc.array(change, { minLength: 1, maxLength: 4 }))
+      .map(([payload, changes]) => {
+        const bytes = Uint8Array.from(payload)
+        for (const [i, byte] of changes) bytes[i % bytes.length] = byte
+        return bytes
+      })
+    await fc.assert(
+      fc.asyncProperty(fc.oneof(damaged, fc.uint8Array()), fc.boolean(), async (bytes, deflated) => {
+        const opened = await decodeLink(deflated ? forged(1, deflateRawSync(bytes)) : forged(0, bytes))
+        if (!opened.ok) expect(opened.sentence).toMatch(/^This link [^\p{C}]{10,250}\.$/u)
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  it('says what is wrong with the scenario in it', async () => {
+    const link = forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7))
+    expect(await decodeLink(link)).toMatchObject({
+      sentence: 'This link does not hold a scenario. Script line 1: there is no S7 in a cluster of 5.',
+    })
+  })
+})
+
+describe('the size of a link', () => {
+  it.each(LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
+    '%s: at most 300, and 800 with its story',
+    async (_, scenario) => {
+      const bare = await encodeLink({ ...scenario, stops: [] }, 0xdead_beef)
+      expect(bare.length).toBeLessThanOrEqual(300)
+      expect((await encodeLink(scenario, 0xdead_beef)).length).toBeLessThanOrEqual(800)
+    },
+  )
+
+  it('50 mixed interventions: at most 500', async () => {
+    const kinds = [
+      'Crash',
+      'Restart',
+      'TimeOut',
+      'Isolate',
+      'Heal',
+      'Command',
+      'Drop',
+      'Pause',
+      'Cut',
+      'Delay',
+    ]
+    const script = Array.from({ length: 50 }, (_, i) => {
+      const kind = kinds[i % kinds.length] as string
+      const server = 1 + ((i * 3) % 5)
+      const to = 1 + (server % 5)
+      const message = { from: server, to, n: 1 + i, copy: 0 }
+      const fields: Record<string, object> = {
+        Heal: {},
+        Command: { server: null, command: { kind: 'Put', key: 'xyz'[i % 3], value: `${i % 10}` } },
+        Drop: { message },
+        Cut: { from: server, to },
+        Delay: { message, by: 20_000 },
+      }
+      return { at: i * 83_121 + ((i * 7919) % 1000), skip: 0, act: { kind, ...(fields[kind] ?? { server }) } }
+    })
+    const checked = validate({ ...LIBRARY[0]?.scenario, script })
+    if (!checked.ok) throw new Error(checked.sentence)
+    const link = await encodeLink(checked.scenario, 0xdead_beef)
+    expect(link.length).toBeLessThanOrEqual(500)
+  })
+
+  it.each(BREAKABLE_RULES)('a broken rule, %s, costs at most 6', async (rule) => {
+    for (const entry of LIBRARY) {
+      // How well words are deflated depends on what stands before them.
+      const scenario = { ...entry.scenario, stops: [] }
+      const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }
+      const link = await encodeLink(broken, 1)
+      expect(link.length - (await encodeLink(scenario, 1)).length).toBeLessThanOrEqual(6)
+      expect(await decodeLink(link)).toEqual({ ok: true, scenario: broken, stateHash: 1 })
+    }
+  })
+
+  it('has a budget', () => {
+    expect([fitsLink('x'.repeat(LINK_BUDGET)), fitsLink('x'.repeat(LINK_BUDGET + 1))]).toEqual([true, false])
+  })
+})
+
+test('what links leave out never changes: raise the tag instead', () => {
+  expect(section5Defaults).toEqual({
+    electionTimeoutMin: 150_000,
+    electionTimeoutMax: 300_000,
+    heartbeatInterval: 50_000,
+    rpcTimeout: 80_000,
+    maxEntries: 10,
+    backUp: 'term',
+    latencyMin: 10_000,
+    latencyMax: 20_000,
+    loss: 0,
+    duplicate: 0,
+    reorder: 0,
+    clientRate: 0,
+    clientTimeout: 250_000,
+    clientBackoff: 60_000,
+    clientPatience: 10_000_000,
+    noOp: false,
+    preVote: false,
+    checkQuorum: false,
+    snapshotAt: 0,
+    snapshotChunk: 0,
+    membership: 'single',
+    changeAfterOwnEntry: true,
+    catchUp: true,
+    sessions: false,
+    mostSessions: 8,
+    reads: 'log',
+    batchDelay: 0,
+    pipeline: 0,
+    parallelWrite: false,
+    diskLatency: 0,
+    voteWithoutComparing: false,
+    voteTwice: false,
+    forgetVote: false,
+    forgetTerm: false,
+    commitOldTerms: false,
+    truncateAlways: false,
+    skipConsistencyCheck: false,
+    countMinority: false,
+    applyUncommitted: false,
+    readBeforeOwnEntry: false,
+    ignoreSnapshotBoundary: false,
+    acceptStaleSnapshot: false,
+    keepOldVotes: false,
+    ignoreTermsInReplies: false,
+  })
+})
+
+test('a link that replays differently says where', () => {
+  expect(replaysDifferently(micros(1_234_500))).toContain('1234.5 ms')
+})

@@ -1,0 +1,172 @@
+import { describe, expect, test, vi } from 'vitest'
+import { History, type Judge } from './history.ts'
+import type { Landmark } from './past.ts'
+import type { ScriptItem } from './script.ts'
+import { stateHash } from './state-hash.ts'
+import { at, firstLeader, put, setupOf } from './testing/test-kit.ts'
+import { World } from './world.ts'
+
+/** So little that a history of some thousand events is a long one. */
+const BUDGET = { keyframes: 300_000, records: 400 }
+const EVENTS = 12_000
+
+const script: readonly ScriptItem[] = [
+  ...firstLeader,
+  at(60, put('1')),
+  at(3000, { kind: 'Crash', server: 1 }),
+  at(5000, { kind: 'Restart', server: 1 }),
+  at(9000, { kind: 'Isolate', server: 2 }),
+  at(11_000, { kind: 'Heal' }),
+]
+const setup = setupOf({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
+
+/** Counts what it has seen, so that it notices if it is asked twice, or not at all. */
+function judge(): Judge<string> {
+  let seen = 0
+  return {
+    atStart: null,
+    after: (world: World) => (++seen === world.events ? null : `${seen} of ${world.events}`),
+    mark: () => seen,
+    backTo: (mark: unknown) => {
+      seen = mark as number
+    },
+  }
+}
+
+const long = () => {
+  const history = new History(setup, judge, BUDGET)
+  for (let events = 0; events <= EVENTS; events += 100) history.seek(events)
+  return history
+}
+/** The same, with everything on record. */
+const whole = new History(setup, judge)
+for (let events = 0; events <= EVENTS; events += 100) whole.seek(events)
+
+const hashAfter = (events: number): number => {
+  const world = new World(setup)
+  while (world.events < events) world.advance()
+  return stateHash(world)
+}
+
+describe('a long history', () => {
+  test('keeps no more than it may', () => {
+    const history = long()
+    const { recording } = history
+    const most = 2 * BUDGET.records
+    for (const { length } of [recording.messages, recording.facts]) {
+      expect(length).toBeGreaterThanOrEqual(BUDGET.records)
+      expect(length).toBeLessThan(most + 10)
+    }
+    const { made, remade } = history['keyframes'] as unknown as Record<'made' | 'remade', unknown[]>
+    expect(made.length).toBeGreaterThan(10)
+    expect(made.length).toBeLessThan(EVENTS / 256 / 1.5)
+    for (let events = EVENTS; events > 0; events -= 50) history.seek(events)
+    expect(remade.length).toBeLessThan(20)
+  })
+
+  test.each([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000])('is the same behind %i events', (events) => {
+    const history = long()
+    history.seek(5000)
+    expect(history.seek(events)).toBe(events)
+    expect(stateHash(history.world)).toBe(hashAfter(events))
+    whole.seek(events)
+    expect(history.happened).toEqual(whole.happened)
+    expect(history.until()).toBe(whole.until())
+  })
+
+  test.each([300, 2500, 6000, 6100, 5000, 11_900])('has on record what is around event %i', (place) => {
+    const history = long()
+    history.seek(place)
+    expect(history.record(place)).toBe(true)
+    const { recording } = history
+    const isNear = ({ event }: { readonly event: number }) => event >= place - 20 && event < place + 30
+    expect(recording.messages.filter(isNear)).toEqual(
+      whole.recording.messages
+        .filter(isNear)
+        .map((message) => recording.messages.find(({ serial }) => serial === message.serial)),
+    )
+    expect(recording.facts.filter(isNear)).toEqual(whole.recording.facts.filter(isNear))
+    expect(recording.facts.filter(isNear).length).toBeGreaterThan(20)
+    // What holds for each server is known, since whenever that is.
+    for (const server of [1, 2, 3]) {
+      const last = (one: typeof whole) =>
+        one.recording.conditions.findLast((it) => it.server === server && it.event < place)
+      expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
+    }
+  })
+
+  test('has the same landmarks', () => {
+    const history = long()
+    const isOver = () => whole.world.events > EVENTS
+    const events = (what: Landmark): number[] => {
+      const found: number[] = []
+      for (let from = 0; from <= EVENTS; ) {
+        const event = whole.next(what, from, isOver)
+        if (event < 0) break
+        found.push(event)
+        from = event + 1
+      }
+      return found
+    }
+    expect(events('act')).toEqual(whole.acts)
+    for (const what of ['beat', 'election', 'commit', 'act'] as const) {
+      const all = events(what)
+      for (const from of [EVENTS, 7777, 4000, 900, 1, 0]) {
+        expect(history.lastBefore(what, from)).toBe(all.findLast((event) => event < from - 1) ?? -1)
+        const next = all.find((event) => event >= from)
+        if (next !== undefined) expect(history.next(what, from, () => false)).toBe(next)
+      }
+    }
+  })
+
+  test('goes on from an edit long ago as if it had never been long', () => {
+    const history = long()
+    const edited = { ...setup, script: [...script.slice(0, 3), at(4000, { kind: 'Heal' })] }
+    history.rebase(edited)
+    const straight = new World(edited)
+    while (straight.events < 9000) straight.advance()
+    history.seek(9000)
+    expect(history.end).toBeNull()
+    expect(stateHash(history.world)).toBe(stateHash(straight))
+  })
+
+  test('passes what is on the way to a far moment without a record of it', () => {
+    const history = new History(setup, judge, BUDGET)
+    history.seek(EVENTS)
+    expect(history.recording.end).toBe(0)
+    history.record(EVENTS)
+    expect(history.recording.end).toBe(EVENTS)
+    expect(history.recording.complete).toBeGreaterThan(EVENTS / 2)
+  })
+
+  test('is come back to at once after something else was put on record', () => {
+    const history = new History(setup, judge, BUDGET)
+    history.seek(EVENTS - 100)
+    history.record(EVENTS - 100)
+    let events = 0
+    expect(history.goTo({ kind: 'events', events: EVENTS - 100 }, () => ++events > 0)).toBe(true)
+    expect(events).toBe(0)
+  })
+
+  test.each([100, 1500])(
+    'gets its end on record in turns of %i events, however few keyframes fit',
+    (turn) => {
+      const history = new History(setup, judge, { ...BUDGET, keyframes: 40_000 })
+      history.seek(EVENTS)
+      const executed = vi.spyOn(history.world, 'advance')
+      const isLate = () => executed.mock.calls.length % turn === 0
+      // Between two turns the moment is shown again.
+      for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
+      expect(history.hasOnRecord(EVENTS)).toBe(true)
+      expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
+    },
+  )
+
+  test('is gone through in steps, however far it is', () => {
+    const history = new History(setup, judge, BUDGET)
+    let steps = 1
+    while (!history.goTo({ kind: 'events', events: EVENTS }, () => true)) steps++
+    expect(steps).toBe(EVENTS)
+    expect(stateHash(history.world)).toBe(hashAfter(EVENTS))
+  })
+})

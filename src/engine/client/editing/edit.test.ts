@@ -1,0 +1,276 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+import { millis, serverId } from '../../../core/base/ids.ts'
+import { Watch } from '../../../core/check/watch.ts'
+import { fresh } from '../../../core/scenario/fresh.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { History } from '../../../core/simulation/history.ts'
+import type { Intervention } from '../../../core/simulation/script.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import { SlowPort } from '../../worker/testing/test-port.ts'
+import { goToEvents, goToTime, pause, play } from '../playback/navigate.ts'
+import { Run } from '../run/run.ts'
+import { holdFrames, tick } from '../run/testing/test-frames.ts'
+import { act, redo, rename, undo } from './edit.ts'
+
+let run: Run
+
+let port: SlowPort
+holdFrames()
+
+/** Lets the page play until it asks for a frame. */
+function playUntilAsked(): void {
+  play(run)
+  for (let i = 0; port.asked.length === 0 && i < 1000; i++) tick()
+  expect(port.asked.map(({ question }) => question.kind)).toEqual(['frame'])
+}
+
+async function show(ms: number): Promise<void> {
+  goToTime(run, millis(ms))
+  await port.answerAll()
+}
+
+async function perform(intervention: Intervention): Promise<void> {
+  act(run, intervention)
+  await port.answerAll()
+}
+
+const crash = (server: number): Intervention => ({ kind: 'Crash', server: serverId(server) })
+const restart = (server: number): Intervention => ({ kind: 'Restart', server: serverId(server) })
+const other: Scenario = { ...fresh, seed: 99, name: 'Other', view: { ...fresh.view, at: millis(250) } }
+
+const script = () => run.state.getState().scenario.script
+const frame = (): Frame => {
+  const { frame } = run.state.getState()
+  if (frame === null) throw new Error('nothing is shown')
+  return frame
+}
+/** What is seen of a moment. */
+const shown = () => ({ ...frame(), epoch: null, more: null, now: run.player.now })
+
+/** The page shows the same as a new simulation of the present scenario up to this moment. */
+function expectTrueRecords(): void {
+  const history = new History(run.state.getState().scenario, (world) => new Watch(world))
+  while (history.world.nextAt() <= run.records.knownTo && history.end === null)
+    history.seek(history.count + 1)
+  expect(run.records.messages).toEqual(history.recording.messages)
+  expect(run.records.facts).toEqual(history.recording.facts)
+  expect(run.records.conditions).toEqual(history.recording.conditions)
+}
+
+beforeEach(async () => {
+  run = new Run()
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(() => {
+    port = new SlowPort()
+    return port
+  })
+  void run.open(fresh)
+  run.state.setState({ slowdown: 1 })
+  await port.answerAll()
+})
+
+describe('an edit while a frame is on its way', () => {
+  test('undo ends at the moment of what it undid', async () => {
+    await show(1000)
+    await perform(crash(3))
+    await show(5000)
+    playUntilAsked()
+    undo(run)
+    // One question at a time: the moment to go back to waits for the answer to the first.
+    expect(port.asked.map(({ question }) => question.kind)).toEqual(['frame', 'load'])
+    await port.answer()
+    tick(8)
+    await port.answerAll()
+    expect(run.player.now).toBe(1_000_000)
+    expect(frame()).toMatchObject({ time: 1_000_000, scriptDone: 0 })
+    expect(script()).toEqual([])
+    expectTrueRecords()
+  })
+
+  test('another scenario opens at its own moment', async () => {
+    await show(9000)
+    playUntilAsked()
+    void run.open(other)
+    await port.answer()
+    tick(8)
+    await port.answerAll()
+    expect(run.state.getState().scenario.name).toBe('Other')
+    expect(run.player.now).toBe(250_000)
+    expect(frame().time).toBe(250_000)
+    expectTrueRecords()
+  })
+
+  test('what the frame tells of old messages is kept', async () => {
+    await show(1000)
+    await perform(crash(2))
+    const isDoomed = () => frame().flights.some(({ name, lost }) => name.to === 2 && lost === null)
+    for (let ms = 1000; !isDoomed(); ms += 5) await show(ms)
+    goToTime(run, 9_000_000)
+    rename(run, 'Mine')
+    await port.answerAll()
+    expect(run.records.knownTo).toBeGreaterThan(8_000_000)
+    expectTrueRecords()
+  })
+
+  test('playing goes on from there', async () => {
+    await show(1000)
+    await perform(crash(3))
+    await show(2000)
+    playUntilAsked()
+    undo(run)
+    await port.answerAll()
+    for (let i = 0; i < 30; i++) {
+      tick()
+      await port.answerAll()
+    }
+    expect(run.player.now).toBeGreaterThan(1_400_000)
+    expect(run.player.now).toBeLessThan(1_500_000)
+    pause(run)
+    expectTrueRecords()
+  })
+})
+
+describe('acts asked for faster than they are shown', () => {
+  test('each is made, in order, at the one moment', async () => {
+    await show(1000)
+    for (const server of [1, 2, 3]) act(run, crash(server))
+    await port.answerAll()
+    expect(script()).toEqual([1, 2, 3].map((server, i) => ({ at: 1_000_000, skip: i, act: crash(server) })))
+    expect(frame()).toMatchObject({ at: 1_000_000, eventsNow: 3, scriptDone: 3 })
+    expectTrueRecords()
+    for (const left of [2, 1, 0]) {
+      undo(run)
+      await port.answerAll()
+      expect(script()).toHaveLength(left)
+    }
+  })
+
+  test('a new name between them is kept', async () => {
+    await show(1000)
+    act(run, crash(1))
+    rename(run, 'Mine')
+    act(run, crash(2))
+    await port.answerAll()
+    expect(run.state.getState().scenario).toMatchObject({ name: 'Mine', script: [{ skip: 0 }, { skip: 1 }] })
+  })
+
+  test('a new name right after an act belongs to the moment behind it', async () => {
+    goToEvents(run, 10)
+    await port.answerAll()
+    act(run, crash(1))
+    rename(run, 'Mine')
+    await port.answerAll()
+    expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
+    undo(run)
+    await port.answerAll()
+    expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
+    expect(run.state.getState().scenario).toMatchObject({ name: fresh.name, script: [{ act: crash(1) }] })
+  })
+
+  test('one still waiting when another scenario is opened is dropped', async () => {
+    await show(1000)
+    act(run, crash(1))
+    act(run, crash(2))
+    void run.open(other)
+    await port.answerAll()
+    tick(3)
+    await port.answerAll()
+    expect(run.state.getState()).toMatchObject({
+      scenario: other,
+      edited: false,
+      undoable: [],
+      redoable: [],
+    })
+    expect(frame()).toMatchObject({ time: 250_000, scriptDone: 0 })
+  })
+})
+
+describe('undo and redo', () => {
+  /** Four acts, some with events between them at their moment, and what was seen before and after each. */
+  async function fourActs() {
+    const before: object[] = []
+    const after: object[] = []
+    for (const [ms, intervention] of [
+      [700, crash(3)],
+      [700, crash(1)],
+      [900, restart(3)],
+      [1500, { kind: 'Isolate', server: serverId(2) }],
+    ] as const) {
+      if (frame().time < millis(ms)) await show(ms)
+      before.push(shown())
+      await perform(intervention)
+      after.push(shown())
+    }
+    return { before, after }
+  }
+
+  test('all the way back and forth show the same frames', async () => {
+    const { before, after } = await fourActs()
+    const { scenario } = run.state.getState()
+    for (let round = 0; round < 2; round++) {
+      for (const seen of before.toReversed()) {
+        undo(run)
+        await port.answerAll()
+        expect(shown()).toEqual(seen)
+      }
+      expect(run.state.getState()).toMatchObject({ undoable: [], scenario: fresh })
+      expect(run.state.getState().redoable).not.toEqual([])
+      for (const seen of after) {
+        redo(run)
+        await port.answerAll()
+        expect(shown()).toEqual(seen)
+      }
+      expect(run.state.getState()).toMatchObject({ redoable: [], scenario })
+    }
+    expectTrueRecords()
+  })
+
+  test('all at once, with nothing answered in between, end at the same frames', async () => {
+    const { before, after } = await fourActs()
+    for (const _ of before) undo(run)
+    await port.answerAll()
+    expect(shown()).toEqual(before[0])
+    for (const _ of after) redo(run)
+    await port.answerAll()
+    expect(shown()).toEqual(after.at(-1))
+    expectTrueRecords()
+  })
+
+  test('at once make the worker tell again only what they changed', async () => {
+    await show(9000)
+    for (const server of [1, 2, 3]) await perform(crash(server))
+    const had = run.records.messages.length
+    // The first asks for a frame at once; those after it wait for its answer.
+    for (let i = 0; i < 3; i++) undo(run)
+    const resent: number[] = []
+    while (port.asked.length > 0) {
+      await port.answer()
+      const { more } = port.answered as Partial<Frame>
+      if (more !== undefined) resent.push(more.messages.length)
+    }
+    expect(resent.length).toBeGreaterThan(0)
+    // Those behind the last keyframe before the edit: without them all, it would be thousands.
+    expect(Math.max(...resent)).toBeLessThan(400)
+    expect(had).toBeGreaterThan(1000)
+    expectTrueRecords()
+  })
+
+  test('an act in the past replaces what came after it, and undo brings that back', async () => {
+    await fourActs()
+    const old = script()
+    await show(800)
+    await perform(crash(2))
+    expect(script()).toEqual([...old.slice(0, 2), { at: 800_000, skip: 0, act: crash(2) }])
+    await show(2000)
+    expect(frame().servers.map(({ state }) => state)).toEqual(['down', 'down', 'down', 'up', 'up'])
+    expectTrueRecords()
+    undo(run)
+    await port.answerAll()
+    expect(script()).toEqual(old)
+    expect(frame()).toMatchObject({ time: 800_000, scriptDone: 2 })
+    await show(2000)
+    expect(frame().servers.map(({ state }) => state)).toEqual(['down', 'up', 'up', 'up', 'up'])
+    expectTrueRecords()
+  })
+})

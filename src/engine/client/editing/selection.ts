@@ -1,0 +1,21 @@
+import { type ServerId, serverId } from '../../../core/base/ids.ts'
+import type { Selection } from '../../../core/scenario/scenario.ts'
+import { page } from '../../../services/ui-state/page.ts'
+import type { Run } from '../run/run.ts'
+import { pointAt } from './stops.ts'
+
+export function selectedServer(run: Run): ServerId | null {
+  const { selection } = run.state.getState()
+  return selection?.kind === 'server' ? selection.server : null
+}
+
+export function select(run: Run, id: number | null): void {
+  run.state.setState({ selection: id === null ? null : { kind: 'server', server: serverId(id) } })
+}
+
+/** Selects a server or a message, and opens its panel; or has the open stop point at it. */
+export function inspect(run: Run, selection: Selection): void {
+  if (run.state.getState().tool === 'point') return pointAt(run, selection)
+  run.state.setState({ selection })
+  page.setState({ panel: selection.kind })
+}

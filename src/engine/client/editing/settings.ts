@@ -1,0 +1,51 @@
+import { fresh } from '../../../core/scenario/fresh.ts'
+import type { Warning } from '../../../core/scenario/rule-warnings.ts'
+import type { SettingGroup, SettingKey, SettingRow } from '../../../core/scenario/setting-row.ts'
+import { SETTINGS } from '../../../core/scenario/settings-table.ts'
+import { warnings } from '../../../core/scenario/warnings.ts'
+import type { Settings } from '../../../core/simulation/settings.ts'
+import type { Run } from '../run/run.ts'
+import { act } from './edit.ts'
+
+export interface Group {
+  readonly name: SettingGroup
+  readonly rows: readonly SettingRow[]
+}
+
+const groupsOf = (...names: readonly SettingGroup[]): readonly Group[] =>
+  names.map((name) => ({ name, rows: SETTINGS.filter(({ group }) => group === name) }))
+
+/** Where and how fast the cluster runs. */
+export const surroundings = groupsOf('Timing', 'Network', 'Clients')
+
+/** Which of Raft's rules hold, by chapter. */
+export const rules = groupsOf(
+  'Elections',
+  'Log compaction',
+  'Membership',
+  'Sessions',
+  'Reads',
+  'Performance',
+  'Disks',
+  'Rules you can break',
+)
+
+/** What is usual. */
+export const usualSettings: Settings = fresh.settings
+
+export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly Warning[] =>
+  warnings(settings, clocks)
+
+/** The settings in which `wanted` differs from `present`. */
+export function changesTo(present: Settings, wanted: Partial<Settings>): Partial<Settings> {
+  const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== present[key])
+  return Object.fromEntries(keys.map((key) => [key, wanted[key]]))
+}
+
+/** Changes settings from the moment on the screen on: an intervention like any other. */
+export function changeSettings(run: Run, wanted: Partial<Settings>): void {
+  const { frame } = run.state.getState()
+  if (frame === null) return
+  const settings = changesTo(frame.settings, wanted)
+  if (Object.keys(settings).length > 0) act(run, { kind: 'Change', settings })
+}

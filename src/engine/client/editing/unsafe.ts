@@ -1,0 +1,15 @@
+import { brokenWays, unsafeRules } from '../../../core/scenario/unsafe-ways.ts'
+import type { RunState } from '../run/state.ts'
+
+/** How many settings, at the moment on the screen, break what Raft promises. */
+export const unsafeCount = ({ frame, scenario }: RunState): number =>
+  unsafeRules(
+    frame?.settings ?? scenario.settings,
+    frame?.servers.map(({ clockRate }) => clockRate),
+  ).length
+
+/** What the broken rules at the moment on the screen are called, a line each. */
+export const brokenNow = ({ frame, scenario }: RunState): string =>
+  brokenWays(frame?.settings ?? scenario.settings, frame?.servers.map(({ clockRate }) => clockRate) ?? [])
+    .map(({ label }) => label)
+    .join('\n')

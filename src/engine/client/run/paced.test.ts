@@ -1,0 +1,136 @@
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import { pacedOf } from './paced.ts'
+import { Run } from './run.ts'
+
+const run = new Run()
+
+// One clock for all tests: the throttle remembers when it last let a frame through.
+beforeAll(() => {
+  vi.useFakeTimers()
+})
+beforeEach(() => {
+  run.state.setState({ frame: frameOf(0) })
+  vi.advanceTimersByTime(1000)
+})
+afterAll(() => {
+  vi.useRealTimers()
+})
+
+const frameOf = (events: number) => ({ events }) as Frame
+const shown = () => pacedOf(run).calm.getState().frame?.events
+
+test('of many frames only ten a second are followed, and the last of all', () => {
+  let changes = 0
+  const stop = pacedOf(run).calm.subscribe(() => changes++)
+  for (let i = 1; i <= 60; i++) {
+    run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  vi.advanceTimersByTime(200)
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(9)
+  expect(changes).toBeLessThanOrEqual(12)
+  expect(shown()).toBe(60)
+})
+
+test('when more happens than anybody reads, frames come less often, but the clock does not run away', () => {
+  const times: number[] = []
+  const stop = pacedOf(run).calm.subscribe(() => times.push(performance.now()))
+  for (let i = 1; i <= 180; i++) {
+    run.records.facts.push({ event: i } as FactRecord)
+    run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  stop()
+  run.records.facts.length = 0
+  const gaps = times.slice(3).map((time, i) => time - (times[i + 2] ?? 0))
+  expect(Math.min(...gaps)).toBeGreaterThan(400)
+  expect(Math.max(...gaps)).toBeLessThan(550)
+})
+
+test.each([
+  { flightCount: 100, playing: true, least: 60, most: 60 },
+  { flightCount: 200, playing: false, least: 60, most: 60 },
+  { flightCount: 200, playing: true, least: 7, most: 12 },
+])('of 60 frames with $flightCount messages, playing: $playing, servers follow $most at most', (it) => {
+  const { flightCount, playing, least, most } = it
+  const { prompt } = pacedOf(run)
+  run.state.setState({ playing })
+  let changes = 0
+  const stop = prompt.subscribe(() => changes++)
+  for (let i = 1; i <= 60; i++) {
+    run.state.setState({ frame: { ...frameOf(i), flightCount } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(least)
+  expect(changes).toBeLessThanOrEqual(most)
+  run.state.setState({ playing: false })
+  expect(prompt.getState().frame?.events).toBe(60)
+})
+
+test('no part waits long for its turn, however many runs are shown', () => {
+  const runs = Array.from({ length: 4 }, () => new Run())
+  let lag = 0
+  for (let i = 1; i <= 120; i++) {
+    for (const one of runs) {
+      one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
+      lag = Math.max(lag, i - (pacedOf(one).prompt.getState().frame?.events ?? 0))
+    }
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  expect(lag).toBeLessThanOrEqual(11)
+})
+
+test('on the way to a far moment few frames are followed, and its end at once', () => {
+  const stores = [pacedOf(run).calm, pacedOf(run).brisk]
+  run.state.setState({ playing: false })
+  let changes = 0
+  const stops = stores.map((store) => store.subscribe(() => changes++))
+  for (let i = 1; i <= 300; i++) {
+    run.state.setState({ frame: { ...frameOf(i), reached: false } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  for (const stop of stops) stop()
+  expect(changes).toBeGreaterThanOrEqual(4)
+  expect(changes).toBeLessThanOrEqual(6)
+  run.state.setState({ frame: { ...frameOf(301), reached: true } })
+  expect(stores.map((store) => store.getState().frame?.events)).toEqual([301, 301])
+})
+
+test('a single step is followed at once', () => {
+  run.state.setState({ frame: frameOf(7) })
+  expect(shown()).toBe(7)
+})
+
+test('what the viewer does is followed at once, in the middle of a stream of frames', () => {
+  run.state.setState({ frame: frameOf(1) })
+  run.state.setState({ frame: frameOf(2) })
+  expect(shown()).toBe(1)
+  run.state.setState({ tool: 'crash' })
+  expect([pacedOf(run).calm.getState().tool, shown()]).toEqual(['crash', 2])
+})
+
+test('a turn that fails is not the last', () => {
+  run.state.setState({ frame: frameOf(1) })
+  run.state.setState({ frame: frameOf(2) })
+  vi.spyOn(run.records, 'factsUpTo').mockImplementationOnce(() => {
+    throw new Error('a planted fault')
+  })
+  expect(() => vi.advanceTimersByTime(200)).toThrow('a planted fault')
+  run.state.setState({ frame: frameOf(3) })
+  vi.advanceTimersByTime(200)
+  expect(shown()).toBe(3)
+})
+
+test('React takes over the first picture as it was drawn, however late a part has its turn', () => {
+  const run = new Run()
+  run.state.setState({ frame: frameOf(0) })
+  expect(run.state.getInitialState().frame?.events).toBe(0)
+  run.state.setState({ frame: frameOf(7) })
+  expect(run.state.getInitialState().frame?.events).toBe(0)
+  expect(pacedOf(run).calm.getInitialState().frame?.events).toBe(0)
+  expect(pacedOf(run).calm.getState().frame?.events).toBe(7)
+})

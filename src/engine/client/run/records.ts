@@ -1,0 +1,52 @@
+import { countWhile } from '../../../core/base/count-while.ts'
+import { Records } from '../../../core/simulation/records.ts'
+import type { News } from '../../protocol/protocol.ts'
+
+/**
+ * The page's mirror of what the worker has on record. It is changed in place, sixty times a second: whoever draws from it
+ * looks at `version`.
+ */
+export class Mirror extends Records {
+  /** Up to where the history is known, in µs. */
+  knownTo = 0
+  /** Rises with every change. */
+  version = 0
+  /** Rises when something that was known before is no longer so, or is another: nothing drawn of it may be kept. */
+  rewrites = 0
+  /** The number of the news that were taken last. */
+  private number = 0
+  /** The first event of which something may be missing here. */
+  private upTo = 0
+
+  have(): number {
+    return this.number
+  }
+
+  take(news: News): void {
+    const { from, changed } = news
+    if (from < this.upTo || changed.length > 0) this.rewrites++
+    this.cutTo(from)
+    for (const record of news.messages) this.messages.push(record)
+    for (const condition of news.conditions) this.conditions.push(condition)
+    for (const fact of news.facts) this.facts.push(fact)
+    for (const record of changed) {
+      const place = this.placeOf(record.serial)
+      if (place >= 0) this.messages[place] = record
+    }
+    this.forget()
+    this.number = news.number
+    this.upTo = news.upTo
+    this.knownTo = news.knownTo
+    this.version++
+  }
+
+  /** Whether facts that were told by the time `events` events are over may be missing here. */
+  lacksFactsUpTo(events: number): boolean {
+    return this.upTo < events
+  }
+
+  /** How many facts are told by the time `events` events are over. */
+  factsUpTo(events: number): number {
+    return countWhile(this.facts, (fact) => fact.event < events)
+  }
+}

@@ -1,0 +1,79 @@
+import { expect, test, vi } from 'vitest'
+import { millis, serverId } from '../../../core/base/ids.ts'
+import { fresh } from '../../../core/scenario/fresh.ts'
+import { SlowPort } from '../../worker/testing/test-port.ts'
+import { act } from '../editing/edit.ts'
+import { goToTime } from '../playback/navigate.ts'
+import { report } from './report.ts'
+import { Run } from './run.ts'
+
+vi.mock(import('./report.ts'), () => ({ report: vi.fn() }))
+
+let ticks: ((time: number) => void)[] = []
+vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))
+
+/** What the browser does before it paints. */
+function paint(time: number): void {
+  const due = ticks
+  ticks = []
+  for (const tick of due) tick(time)
+}
+
+async function started(): Promise<{ run: Run; port: SlowPort }> {
+  const [run, port] = [new Run(fresh), new SlowPort()]
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(() => port)
+  await port.answerAll()
+  return { run, port }
+}
+
+test('two runs stand side by side: what is done to one leaves the other as it is', async () => {
+  const [one, other] = [await started(), await started()]
+  goToTime(one.run, millis(250))
+  await one.port.answerAll()
+  act(one.run, { kind: 'Crash', server: serverId(2) })
+  await one.port.answerAll()
+  const states = ({ run }: typeof one) => run.state.getState().frame?.servers.map(({ state }) => state)
+  expect(states(one)).toEqual(['up', 'down', 'up', 'up', 'up'])
+  expect(states(other)).toEqual(['up', 'up', 'up', 'up', 'up'])
+  expect([one.run.player.now, other.run.player.now]).toEqual([250_000, 0])
+  expect(other.run.records.facts).toEqual([])
+})
+
+test('a drawer that throws ends neither the loop nor the others, and is told of', async () => {
+  const { run } = await started()
+  const drawn: number[] = []
+  run.player.onTick(() => {
+    throw new Error('a planted fault')
+  })
+  run.player.onTick((now) => drawn.push(now))
+  for (let i = 1; i <= 3; i++) paint(i * 16)
+  expect(drawn).toHaveLength(4)
+  expect(report).toHaveBeenCalledTimes(4)
+})
+
+test('a drawer that is done in its very first turn is not called again', async () => {
+  const { run } = await started()
+  let turns = 0
+  run.player.onTick(() => {
+    turns++
+    return 'done'
+  })
+  paint(16)
+  expect(turns).toBe(1)
+})
+
+test('a moment that makes no sense is told as a failure, and the run starts again where it was', async () => {
+  const { run, port } = await started()
+  goToTime(run, millis(250))
+  await port.answerAll()
+  goToTime(run, millis(260))
+  const { id } = port.asked.pop() ?? { id: 0 }
+  port.onmessage?.({ data: { id, kind: 'answer', answer: { epoch: 1 } } })
+  await new Promise((resolve) => setTimeout(resolve, 0))
+  expect(run.state.getState().status.kind).toBe('failed')
+  run.restart()
+  await port.answerAll()
+  expect(run.state.getState()).toMatchObject({ status: { kind: 'ready' }, frame: { time: 250_000 } })
+})

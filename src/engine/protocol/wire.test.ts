@@ -1,0 +1,87 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+import { micros } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { at } from '../../core/simulation/testing/test-kit.ts'
+import { Session } from '../worker/session.ts'
+import type { Frame, Reply } from './protocol.ts'
+import type { Delivery } from './sent-once.ts'
+import { Receiver, Sender } from './wire.ts'
+
+describe('frames that cross to the page', () => {
+  const session = new Session()
+  beforeEach(() => void session.answer({ kind: 'load', scenario: fresh, epoch: 1 }))
+  const frameAt = (ms: number): Reply => {
+    const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
+    const answer = session.answer({
+      kind: 'frame',
+      position,
+      window: { first: 'head', columns: 10 },
+      have: 0,
+    })
+    return (answer as Frame).reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
+  }
+
+  test('arrive as they were, forwards and backwards', () => {
+    const sender = new Sender()
+    const receiver = new Receiver()
+    let flights = 0
+    for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
+      const reply = frameAt(ms)
+      expect(receiver.unpack(structuredClone(sender.pack(reply)))).toEqual(reply)
+      flights += ((reply as { answer: Frame }).answer.flights ?? []).length
+    }
+    expect(flights).toBeGreaterThan(8)
+  })
+
+  test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
+    const settings = { ...fresh.settings, clientRate: 200 }
+    session.answer({ kind: 'load', scenario: { ...fresh, settings }, epoch: 2 })
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    let kept = 0
+    const crossed = (ms: number) => {
+      const sent = structuredClone(sender.pack(frameAt(ms)))
+      const { added, dropped } = (sent as { answer: { delivery: Delivery } }).answer.delivery
+      kept += added.length - dropped.length
+      const { flights, servers, clients } = (receiver.unpack(sent) as { answer: Frame }).answer
+      const entries = servers.flatMap((server) => server.entries)
+      const commands = clients.flatMap(({ open, done }) => [...open, ...done])
+      return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
+    }
+    const [before, after] = [crossed(400), crossed(405)]
+    expect(after.added).toBeGreaterThan(0)
+    expect(after.added).toBeLessThan(before.added / 2)
+    expect([...after.shown].filter((thing) => !before.shown.has(thing))).toHaveLength(after.added)
+    expect(crossed(3000).shown.size).toBe(kept)
+  })
+
+  test('keep what has not changed as the same object', () => {
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    const [before, after] = [1000, 2000].map(
+      (ms) => (receiver.unpack(structuredClone(sender.pack(frameAt(ms)))) as { answer: Frame }).answer,
+    )
+    expect(after?.servers[0]).not.toEqual(before?.servers[0])
+    expect(after?.servers[0]?.entries).toHaveLength(1)
+    expect(after?.servers[0]?.entries).toBe(before?.servers[0]?.entries)
+    expect(after?.settings).toBe(before?.settings)
+  })
+
+  test('arrive as they were while clients act, servers pause, and the cluster is replaced by another', () => {
+    const [sender, receiver] = [new Sender(), new Receiver()]
+    const settings = { ...fresh.settings, clientRate: 50, snapshotAt: 5, diskLatency: micros(3000) }
+    const script = [at(400, { kind: 'Pause', server: 2 }), at(600, { kind: 'Resume', server: 2 })]
+    for (const servers of [5, 3, 7]) {
+      session.answer({ kind: 'load', scenario: { ...fresh, servers, settings, script }, epoch: servers })
+      for (let ms = 0; ms < 1600; ms += 53) {
+        const reply = frameAt(ms % 800)
+        expect(receiver.unpack(structuredClone(sender.pack(reply)))).toEqual(reply)
+      }
+    }
+  })
+
+  test('other replies cross untouched', () => {
+    const reply: Reply = { id: 1, kind: 'answer', answer: { epoch: 3 } }
+    expect(new Receiver().unpack(new Sender().pack(reply))).toEqual(reply)
+    const failure: Reply = { id: 2, kind: 'failure', message: 'no' }
+    expect(new Receiver().unpack(new Sender().pack(failure))).toEqual(failure)
+  })
+})

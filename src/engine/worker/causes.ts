@@ -1,0 +1,20 @@
+import { type Caption, captionsOf } from '../../analysis/search/chain.ts'
+import { stopsOf } from '../../analysis/search/stops.ts'
+import type { Answers } from '../protocol/protocol.ts'
+import { type Judged, violationIn } from './safety-frame.ts'
+
+/** How what was broken in an event came about, as a chain and as stops; nothing if nothing was. */
+export function causesOf(history: Judged, event: number): Answers['causes'] {
+  const links = linksTo(history, event)
+  return { links, stops: stopsOf(links) }
+}
+
+function linksTo(history: Judged, event: number): readonly Caption[] {
+  const violation = violationIn(history, event)
+  if (violation !== null) return captionsOf(history, { ...violation, violation })
+  const { end } = history
+  if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
+  const { at } = end
+  const { server, what } = end.fact
+  return captionsOf(history, { kind: what.kind, at, event, servers: [server], violation: null })
+}

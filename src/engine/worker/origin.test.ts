@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest'
+import { logIndex, millis, type ServerId, serverId } from '../../core/base/ids.ts'
+import { Judges } from '../../core/check/judges.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { History } from '../../core/simulation/history.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { originOf } from './origin.ts'
+
+const S2 = serverId(2)
+const script: readonly ScriptItem[] = [
+  { at: millis(4000), skip: 0, act: { kind: 'Crash', server: S2 } },
+  { at: millis(9000), skip: 0, act: { kind: 'Restart', server: S2 } },
+]
+const settings = { ...fresh.settings, clientRate: 20, loss: 20_000 }
+const EVENTS = 9000
+
+/** Nearly all facts of this history are forgotten. */
+const historyOf = (snapshotAt: number) => {
+  const setup = { ...fresh, script, settings: { ...settings, snapshotAt } }
+  const history = new History(setup, (world) => new Judges(world), { keyframes: 400_000, records: 200 })
+  history.seek(EVENTS)
+  return history
+}
+
+describe('the event in which a server got', () => {
+  const history = historyOf(0)
+  const log = (server: ServerId) => history.world.hostOf(server)?.server.log
+
+  test.each([
+    [1, 1],
+    [1, 60],
+    [2, 5],
+    [2, 100],
+    [3, 300],
+  ])('S%i’s entry %i is the first behind which it has it', (id, at) => {
+    const [server, index] = [serverId(id), logIndex(at)]
+    const event = originOf(history, EVENTS, server, index)
+    expect(event).toBeGreaterThan(0)
+    history.seek(event)
+    expect(log(server)?.length).toBeLessThan(index)
+    history.seek(event + 1)
+    expect(log(server)?.length).toBeGreaterThanOrEqual(index)
+  })
+
+  test('a snapshot is that in which it took it, or was given it', () => {
+    const compacting = historyOf(40)
+    const snapshot = () => compacting.world.hostOf(S2)?.server.snapshot?.lastIncludedIndex
+    const index = snapshot()
+    if (index === undefined) throw new Error('S2 has no snapshot')
+    const event = originOf(compacting, EVENTS, S2, index)
+    compacting.seek(event)
+    expect(snapshot()).not.toBe(index)
+    compacting.seek(event + 1)
+    expect(snapshot()).toBe(index)
+  })
+
+  test('what was on its disk at the start is none', () => {
+    const log = [{ term: fresh.seed as never, command: { kind: 'Get', key: 'x' } as const }]
+    const disk = { currentTerm: fresh.seed as never, votedFor: null, log }
+    const setup = { ...fresh, servers: 1, initial: [disk] }
+    const started = new History(setup, (world) => new Judges(world))
+    started.seek(10)
+    expect(originOf(started, 10, serverId(1), logIndex(1))).toBe(-1)
+  })
+})

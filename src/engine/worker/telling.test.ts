@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { Mirror } from '../client/run/records.ts'
+import type { Frame } from '../protocol/protocol.ts'
+import { Session } from './session.ts'
+
+/** A page in front of a history that is long for its budget. */
+function longRun() {
+  const session = new Session(() => 0, { keyframes: 400_000, records: 300 })
+  const records = new Mirror()
+  session.answer({
+    kind: 'load',
+    scenario: { ...fresh, settings: { ...fresh.settings, clientRate: 20 } },
+    epoch: 1,
+  })
+  const show = (events: number, have = records.have()): Frame => {
+    const position = { kind: 'events', events } as const
+    const frame = session.answer({
+      kind: 'frame',
+      position,
+      window: { first: 'head', columns: 10 },
+      have,
+    }) as Frame
+    records.take(frame.more)
+    return frame
+  }
+  for (let events = 0; events <= 6000; events += 50) show(events)
+  return { records, show }
+}
+
+test('a leap is answered with the moment alone; what is around it follows for whoever stays', () => {
+  const { show } = longRun()
+  const leap = show(1000)
+  expect([leap.events, leap.reached, leap.more.unfinished]).toEqual([1000, true, true])
+  expect([leap.more.messages, leap.more.facts]).toEqual([[], []])
+  const { facts, unfinished } = show(1000).more
+  expect(unfinished).toBe(false)
+  expect(facts.filter(({ event }) => Math.abs(event - 1000) < 10).length).toBeGreaterThan(0)
+})
+
+test('a page that has missed an answer is told everything anew', () => {
+  const { records, show } = longRun()
+  const { facts } = records
+  const before = facts.slice(-100)
+  facts.length = 0
+  show(6000, -1)
+  expect(facts.slice(-100)).toEqual(before)
+})

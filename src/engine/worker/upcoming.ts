@@ -1,0 +1,99 @@
+import { type Micros, NEVER, type ServerId } from '../../core/base/ids.ts'
+import type { Server } from '../../core/raft/server.ts'
+import { toGlobal } from '../../core/simulation/clock.ts'
+import type { Flight } from '../../core/simulation/flight.ts'
+import type { Host } from '../../core/simulation/host.ts'
+import type { World } from '../../core/simulation/world.ts'
+import type { Upcoming } from '../protocol/protocol.ts'
+
+/** How many of the pending events are told. */
+const MOST = 24
+
+/** What happens next without an intervention, in order: timers, messages, clients, and the rest of the script. */
+export function upcomingOf(world: World, flights: readonly Flight[]): Upcoming[] {
+  const pending: Upcoming[] = []
+  for (const flight of flights.slice(0, MOST)) {
+    const { at, cause } = flight
+    pending.push({ kind: flight.lost === null ? 'Arrival' : 'Loss', at, cause, flight })
+  }
+  for (const host of world.hosts) {
+    if (!host.up || host.paused) continue
+    for (const timer of timersOf(host, world.now))
+      pending.push(mayWaitForDisk(timer, host, world) ? { ...timer, mayWaitForDisk: true } : timer)
+  }
+  for (const client of world.clients) {
+    const { id } = client
+    for (const operation of client.open) {
+      const { dueAt: at, cause } = operation
+      pending.push({ kind: 'ClientWait', at, cause, client: id, operation })
+    }
+    if (client.nextAt < NEVER)
+      pending.push({ kind: 'ClientCommand', at: client.nextAt, cause: -1, client: id })
+  }
+  const item = world.setup.script[world.scriptDone]
+  if (item !== undefined) pending.push({ kind: 'Act', at: item.at, cause: -1, index: world.scriptDone })
+  return pending.sort((a, b) => a.at - b.at).slice(0, MOST)
+}
+
+/** Predicts `holdForDisk` from the writes requested so far. What a message carries is only decided when its timer fires. */
+function mayWaitForDisk(timer: Upcoming, { server, writing }: Host, { settings }: World): boolean {
+  if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
+  const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0
+  if (writing.content === null || writing.doneAt + queuedWrite <= timer.at) return false
+  if (server.role !== 'leader') return server.role === 'candidate'
+  if (settings.parallelWrite) return false
+  if (timer.kind === 'Batch') return true
+  const recipients = timer.kind === 'Retry' ? [timer.peer] : timer.to
+  return server.peers.some(({ id, matchIndex }) => recipients.includes(id) && matchIndex < server.log.length)
+}
+
+function timersOf(host: Host, now: Micros): Upcoming[] {
+  const { server, clock } = host
+  // What ran out while the server was paused is due at once.
+  const dueAt = (local: Micros) => Math.max(now, toGlobal(clock, local)) as Micros
+  const timers = [...diskOf(host), ...snapshotOf(server, dueAt)]
+  if (server.electionDue < NEVER) {
+    const at = dueAt(server.electionDue)
+    timers.push({ kind: 'Election', at, cause: host.electionCause, server: server.id })
+  }
+  if (server.role === 'follower') return timers
+  if (server.role === 'leader') timers.push(...officeOf(server, dueAt))
+  const beats = new Map<Micros, ServerId[]>()
+  for (const { id, heartbeatDue, retryDue } of server.peers) {
+    const cause = host.sendCauses[id] ?? -1
+    if (retryDue < heartbeatDue) {
+      timers.push({ kind: 'Retry', at: dueAt(retryDue), cause, server: server.id, peer: id })
+    }
+    if (heartbeatDue < NEVER) beats.set(heartbeatDue, [...(beats.get(heartbeatDue) ?? []), id])
+  }
+  for (const [due, to] of beats) {
+    const cause = host.sendCauses[to[0] ?? 0] ?? -1
+    timers.push({ kind: 'Heartbeat', at: dueAt(due), cause, server: server.id, to })
+  }
+  return timers
+}
+
+function diskOf({ id: server, writing: { doneAt: at, cause } }: Host): Upcoming[] {
+  return at < NEVER ? [{ kind: 'Written', at, cause, server }] : []
+}
+
+type DueAt = (local: Micros) => Micros
+
+function snapshotOf({ id: server, compactDue }: Server, dueAt: DueAt): Upcoming[] {
+  return compactDue < NEVER ? [{ kind: 'Snapshot', at: dueAt(compactDue), cause: -1, server }] : []
+}
+
+/** A leader's other deadlines, in the order in which it looks at them. */
+function officeOf({ id: server, quorumDue, batchDue, transfer, change }: Server, dueAt: DueAt): Upcoming[] {
+  const due: Upcoming[] = []
+  const cause = -1
+  if (quorumDue < NEVER) due.push({ kind: 'QuorumCheck', at: dueAt(quorumDue), cause, server })
+  if (batchDue < NEVER) due.push({ kind: 'Batch', at: dueAt(batchDue), cause, server })
+  if (transfer !== null)
+    due.push({ kind: 'TransferEnd', at: dueAt(transfer.due), cause, server, to: transfer.to })
+  if (change !== null) {
+    const { learners } = change
+    due.push({ kind: 'CatchUpEnd', at: dueAt(change.due), cause, server, learners })
+  }
+  return due
+}

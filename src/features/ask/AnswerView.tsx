@@ -1,0 +1,107 @@
+import { Check, Play, X } from 'lucide-react'
+import type { Candidacy } from '../../analysis/search/elections.ts'
+import {
+  type AnswerWords,
+  commitWords,
+  futureTitle,
+  lossWords,
+  progressWords,
+  triedWords,
+  winnersWords,
+} from '../../content/narration/futures/asking.ts'
+import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { serverName } from '../../ui/components/format.ts'
+import { Section } from '../../ui/components/Section.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { type Answer, watch, watchElection } from './ask.ts'
+
+/** What the futures say, how many were tried, and one to watch. */
+export function AnswerView({ answer }: { answer: Answer | null }) {
+  switch (answer?.kind) {
+    case 'winners':
+      return <Winners candidacies={answer.candidacies} />
+    case 'loss':
+      return <Words words={lossWords(answer)} answer={answer} />
+    case 'commit':
+      return <Words words={commitWords(answer)} answer={answer} />
+    case 'progress':
+      return <Words words={progressWords(answer)} answer={answer} />
+    default:
+      return <p className="asking-answer">Trying futures…</p>
+  }
+}
+
+interface WordsProps {
+  readonly words: AnswerWords
+  readonly answer: Exclude<Answer, { kind: 'winners' | 'election' }>
+}
+
+function Words({ words, answer }: WordsProps) {
+  const run = useRun()
+  const { tried, found } = answer
+  const { why, rule } = words
+  return (
+    <div className="asking-answer" ref={bringIntoView}>
+      <p>
+        <b>{words.answer}</b> {why.join(' ')} {rule !== null && <Section rule={rule} />}
+      </p>
+      {tried > 0 && (
+        <p className="asking-foot">
+          {found !== null && (
+            <Button small onClick={() => watch(run, found.future, futureTitle(answer))}>
+              <Play aria-hidden="true" />
+              Watch it
+            </Button>
+          )}
+          <span>{triedWords(tried)}</span>
+        </p>
+      )}
+    </div>
+  )
+}
+
+function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
+  const run = useRun()
+  const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
+  return (
+    <div className="asking-answer" ref={bringIntoView}>
+      <p>
+        <b>{winnersWords(candidacies)}</b>
+      </p>
+      <ul className="asking-servers">
+        {candidacies.map((candidacy) => {
+          const { server, wins, instead } = candidacy
+          const name = serverName(server)
+          return (
+            <li key={server}>
+              <span className={wins ? 'asking-mark good' : 'asking-mark'}>
+                {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+              </span>
+              <span>
+                <b>{name}</b> {tellCandidacy(candidacy)}
+              </span>
+              {(instead === null || instead === 'waits') && (
+                <Button
+                  small
+                  look="quiet"
+                  label={`Watch ${name}`}
+                  onClick={() => void watchElection(run, server)}
+                >
+                  <Play aria-hidden="true" />
+                </Button>
+              )}
+            </li>
+          )
+        })}
+      </ul>
+      <p className="asking-foot">
+        <span>{triedWords(tried.length)}</span>
+      </p>
+    </div>
+  )
+}
+
+/** The panel can be low: the answer may be below what was asked. */
+const bringIntoView = (element: Element | null) =>
+  element?.closest('.asking-question')?.scrollIntoView({ block: 'nearest' })

@@ -1,0 +1,91 @@
+import type { Answered, Asked } from '../../analysis/ask/ask.ts'
+import type { Played } from '../../analysis/ask/future.ts'
+import type { EntryName } from '../../analysis/queries/entry.ts'
+import type { Candidacy } from '../../analysis/search/elections.ts'
+import { nameOf, type ServerId } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { createState } from '../../engine/client/run/create-state.ts'
+import { perRun, positionOf, type Run } from '../../engine/client/run/run.ts'
+import { viewNow } from '../../services/sharing/moment.ts'
+import { page } from '../../services/ui-state/page.ts'
+
+/** What can be asked of any cluster, and what can be asked about one of its entries. */
+export type Topic = 'winners' | 'progress' | 'loss' | 'commit'
+
+export type Answer = Answered | { readonly kind: 'winners'; readonly candidacies: readonly Candidacy[] }
+
+/** What the viewer asks about the moment on the screen. */
+export interface Asking {
+  readonly topic: Topic | null
+  /** `null` until the viewer chooses one. */
+  readonly entry: EntryName | null
+  /** `null` while futures are tried. */
+  readonly answer: Answer | null
+  /** The answer is about this moment: behind so many events of this scenario. */
+  readonly scenario: Scenario | null
+  readonly events: number
+}
+
+const NOTHING: Asking = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
+
+export const askingOf = perRun(() => createState<Asking>(NOTHING))
+
+/** Whether a click on an entry asks about it. */
+export const isAsking = (): boolean => {
+  const { panel, presenting, whatIf } = page.getState()
+  return panel === 'ask' && !presenting && whatIf === null
+}
+
+/** Asks about another entry; what was asked about the one before is asked again. */
+export function chooseEntry(run: Run, { index, term }: EntryName): void {
+  const entry = { index, term }
+  const asking = askingOf(run)
+  asking.setState({ entry })
+  const { topic } = asking.getState()
+  if (topic === 'loss' || topic === 'commit') void ask(run, topic, entry)
+}
+
+export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: null, answer: null })
+
+/** Stops time, and has the cluster answer. */
+export async function ask(run: Run, topic: Topic, entry: EntryName | null): Promise<void> {
+  run.state.setState({ playing: false })
+  const asking = askingOf(run)
+  asking.setState({ topic, answer: null, scenario: null })
+  await run.player.settled()
+  const { frame, scenario } = run.state.getState()
+  if (frame === null) return
+  asking.setState({ scenario, events: frame.events })
+  const answer = await answerOf(run, topic, entry)
+  const now = asking.getState()
+  if (now.topic === topic && now.scenario === scenario && now.events === frame.events)
+    asking.setState({ answer })
+}
+
+async function answerOf(run: Run, topic: Topic, entry: EntryName | null): Promise<Answer | null> {
+  const position = positionOf(viewNow(run))
+  if (topic === 'winners') {
+    const found = await run.ask({ kind: 'winners', position })
+    return found && { kind: 'winners', ...found }
+  }
+  if (topic === 'progress') return futures(run, { kind: 'progress' })
+  return entry && futures(run, { kind: topic, entry })
+}
+
+const futures = (run: Run, asked: Asked): Promise<Answered | null> =>
+  run.ask({ kind: 'futures', position: positionOf(viewNow(run)), asked })
+
+/** Plays a future beside the cluster as it is. */
+export function watch(run: Run, { script, until }: Played, title: string): void {
+  const { scenario, frame } = run.state.getState()
+  if (frame === null) return
+  const past = scenario.script.slice(0, frame.scriptDone)
+  const future = { ...scenario, script: [...past, ...script], stops: [] }
+  page.setState({ dialog: null, whatIf: { scenario: future, title, until } })
+}
+
+/** Plays a future in which a server starts an election. */
+export async function watchElection(run: Run, server: ServerId): Promise<void> {
+  const answer = await futures(run, { kind: 'election', server })
+  if (answer?.kind === 'election') watch(run, answer.future, `${nameOf(server)} starts an election`)
+}

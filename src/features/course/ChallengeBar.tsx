@@ -1,0 +1,44 @@
+import { Check, X } from 'lucide-react'
+import { useStore } from 'zustand'
+import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { page } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { attemptOf, leaveChallenge, showHint } from './state/challenge.ts'
+
+/** What is to be brought about; hints, one by one; and once it is done, the ways on. */
+export function ChallengeBar() {
+  const run = useRun()
+  const { challenge, isSolved, hints } = useStore(attemptOf(run))
+  if (challenge === null) return null
+  const shown = challenge.hints.slice(0, hints)
+  return (
+    <aside className={isSolved ? 'now-challenge solved' : 'now-challenge'} aria-label="Challenge">
+      <div role="status">
+        {isSolved ? (
+          <p>
+            <Check aria-hidden="true" /> <b>Solved!</b> Pause, and look at how it came about.
+          </p>
+        ) : (
+          <p>
+            <b>Challenge:</b> {challenge.task}
+          </p>
+        )}
+        {!isSolved && shown.length > 0 && <p className="now-hint">{shown.at(-1)}</p>}
+      </div>
+      {isSolved ? (
+        <>
+          <Button onClick={() => page.setState({ dialog: 'share' })}>Share it</Button>
+          <Button look="primary" onClick={() => visit(`${COURSE_ADDRESS}/challenges`)}>
+            Next challenge
+          </Button>
+        </>
+      ) : (
+        hints < challenge.hints.length && <Button onClick={() => showHint(run)}>Hint</Button>
+      )}
+      <Button look="quiet" small label="Leave the challenge" onClick={() => leaveChallenge(run)}>
+        <X aria-hidden="true" />
+      </Button>
+    </aside>
+  )
+}

@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react'
+import { LECTURES_ADDRESS } from '../../services/routing/lecture-routes.ts'
+import { BOARD_ADDRESS, COURSE_ADDRESS, TRACE_ADDRESS } from '../../services/routing/routes.ts'
+import { Notice } from '../../ui/components/Notice.tsx'
+import './learn.css'
+
+const PARTS = {
+  Lessons: COURSE_ADDRESS,
+  Challenges: `${COURSE_ADDRESS}/challenges`,
+  Lectures: LECTURES_ADDRESS,
+  'Log board': BOARD_ADDRESS,
+  'Check your own Raft': TRACE_ADDRESS,
+} as const
+
+/** What all pages around the course have in common: the way to the cluster, and the ways to each other. */
+export function CourseFrame({
+  part,
+  title,
+  children,
+}: {
+  readonly part: keyof typeof PARTS
+  readonly title: string
+  readonly children: ReactNode
+}) {
+  return (
+    <div className="learn">
+      <header className="learn-head">
+        <a href="#/" className="learn-home">
+          Whitewater
+        </a>
+        <Notice />
+        <a href="#/">To the cluster</a>
+      </header>
+      <main>
+        <div className="learn-top">
+          <h1>{title}</h1>
+          <nav aria-label="Course">
+            {Object.entries(PARTS).map(([name, address]) => (
+              <a key={name} href={address} aria-current={part === name ? 'page' : undefined}>
+                {name}
+              </a>
+            ))}
+          </nav>
+        </div>
+        {children}
+      </main>
+    </div>
+  )
+}

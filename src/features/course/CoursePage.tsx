@@ -1,0 +1,164 @@
+import { Check, Printer, Search } from 'lucide-react'
+import { useId, useState } from 'react'
+import { useStore } from 'zustand'
+import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
+import { COURSE } from '../../content/lessons/course.ts'
+import { CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
+import { QUESTIONS } from '../../content/lessons/questions.ts'
+import { handoutAddress, lessonAddress } from '../../services/routing/routes.ts'
+import { CourseFrame } from './CourseFrame.tsx'
+import { progress } from './state/progress.ts'
+import { Vignette } from './Vignette.tsx'
+
+interface Props {
+  readonly part: 'lessons' | 'challenges'
+  readonly onTry: (challenge: Challenge) => void
+}
+
+/** All there is to learn by: lessons by chapter, challenges, and an answer to what somebody asks. */
+export function CoursePage({ part, onTry }: Props) {
+  const done = useStore(progress, (state) => state.done)
+  const isLessons = part === 'lessons'
+  return (
+    <CourseFrame part={isLessons ? 'Lessons' : 'Challenges'} title="Learn Raft by running it">
+      {isLessons ? <Lessons done={done} /> : <Challenges done={done} onTry={onTry} />}
+    </CourseFrame>
+  )
+}
+
+function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['onTry'] }) {
+  return (
+    <>
+      <p className="learn-about">
+        You have a cluster and every tool to break it. Can you bring these about? Ask for a hint at any time.
+      </p>
+      <div className="learn-cards">
+        {CHALLENGES.map((challenge) => (
+          <button key={challenge.id} type="button" className="learn-card" onClick={() => onTry(challenge)}>
+            <b>{challenge.title}</b>
+            <span>{challenge.task}</span>
+            <span className="learn-foot">
+              {done.includes(challenge.id) ? (
+                <>
+                  <Check aria-hidden="true" /> solved
+                </>
+              ) : (
+                'Try it'
+              )}
+            </span>
+          </button>
+        ))}
+      </div>
+    </>
+  )
+}
+
+function Lessons({ done }: { done: readonly string[] }) {
+  const [wanted, setWanted] = useState('')
+  const field = useId()
+  const [first, ...others] = COURSE
+  return (
+    <>
+      <p className="learn-about">
+        Every lesson is a real cluster. Predict what it will do, watch it happen, then take over and try to
+        prove it wrong.
+      </p>
+      <label className="learn-search" htmlFor={field}>
+        <Search aria-hidden="true" />
+        <span className="unseen">Search questions</span>
+        <input
+          id={field}
+          type="search"
+          placeholder="What do you want to know?"
+          value={wanted}
+          onChange={(event) => setWanted(event.target.value)}
+        />
+      </label>
+      {wanted.trim() !== '' && <Answers wanted={wanted} />}
+      {first !== undefined && (
+        <a className="learn-first" href={lessonAddress(first.id)}>
+          <Vignette picture={first.picture} />
+          <span>
+            <b>{first.title}</b>
+            <span>{first.about}</span>
+          </span>
+          <span className="learn-start">{done.includes(first.id) ? 'Again' : 'Start'}</span>
+        </a>
+      )}
+      {CHAPTERS.map((chapter) => (
+        <Chapter
+          key={chapter}
+          name={chapter}
+          done={done}
+          lessons={others.filter((one) => one.chapter === chapter)}
+        />
+      ))}
+    </>
+  )
+}
+
+interface ChapterProps {
+  readonly name: string
+  readonly lessons: readonly Lesson[]
+  readonly done: readonly string[]
+}
+
+function Chapter({ name, lessons, done }: ChapterProps) {
+  if (lessons.length === 0) return null
+  const finished = lessons.filter(({ id }) => done.includes(id)).length
+  const count = `${lessons.length} ${lessons.length === 1 ? 'lesson' : 'lessons'}`
+  return (
+    <section aria-label={name}>
+      <h2>
+        {name} <span>{finished === 0 ? count : `${finished} of ${lessons.length} done`}</span>
+      </h2>
+      <div className="learn-cards">
+        {lessons.map((lesson) => (
+          <div key={lesson.id} className="learn-lesson">
+            <a className="learn-card" href={lessonAddress(lesson.id)}>
+              <Vignette picture={lesson.picture} />
+              <b>{lesson.title}</b>
+              <span>{lesson.about}</span>
+              <span className="learn-foot">
+                {done.includes(lesson.id) ? (
+                  <>
+                    <Check aria-hidden="true" /> done
+                  </>
+                ) : (
+                  `${lesson.minutes} min`
+                )}
+              </span>
+            </a>
+            <a
+              className="learn-print"
+              href={handoutAddress(lessonAddress(lesson.id))}
+              aria-label={`Hand-out: ${lesson.title}`}
+              title="Print as a hand-out"
+            >
+              <Printer aria-hidden="true" />
+            </a>
+          </div>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+/** The questions that have all the words, each with the stop that answers it. */
+function Answers({ wanted }: { wanted: string }) {
+  const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
+  const found = QUESTIONS.filter(({ text, lesson }) => {
+    const all = `${text} ${COURSE.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
+    return words.every((word) => all.includes(word))
+  })
+  return (
+    <ul className="learn-answers" aria-label="Answers" aria-live="polite">
+      {found.length === 0 && <li>No question has these words. Try fewer.</li>}
+      {found.map(({ text, lesson, stop }) => (
+        <li key={text}>
+          <a href={lessonAddress(lesson, stop)}>{text}</a>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,43 @@
+import { createStore } from 'zustand/vanilla'
+import type { Challenge } from '../../../content/lessons/challenges.ts'
+import { perRun, type Run } from '../../../engine/client/run/run.ts'
+import { openAnother } from '../../../services/persistence/current.ts'
+import { GOALS } from './goals.ts'
+import { finish } from './progress.ts'
+
+/** The challenge that a run is at. */
+export interface Attempt {
+  readonly challenge: Challenge | null
+  readonly isSolved: boolean
+  /** How many hints have been shown. */
+  readonly hints: number
+}
+
+const NONE: Attempt = { challenge: null, isSolved: false, hints: 0 }
+
+export const attemptOf = perRun((run) => {
+  const attempt = createStore<Attempt>()(() => NONE)
+  run.state.subscribe(({ frame, scenario }) => {
+    const { challenge, isSolved } = attempt.getState()
+    if (challenge === null) return
+    // Opening another scenario ends the challenge.
+    if (scenario.name !== challenge.scenario.name) return attempt.setState(NONE)
+    if (isSolved || frame === null || !run.isPresent(frame)) return
+    const isReached = GOALS[challenge.id]?.({ frame, facts: run.records.facts, script: scenario.script })
+    if (isReached !== true) return
+    attempt.setState({ isSolved: true })
+    finish(challenge.id)
+  })
+  return attempt
+})
+
+/** Opens a challenge in place of what is on the screen; the viewer's own work is kept. */
+export function tryChallenge(run: Run, challenge: Challenge): void {
+  void openAnother(run, challenge.scenario)
+  attemptOf(run).setState({ challenge, isSolved: false, hints: 0 })
+  run.state.setState({ playing: true })
+}
+
+export const showHint = (run: Run): void => attemptOf(run).setState(({ hints }) => ({ hints: hints + 1 }))
+
+export const leaveChallenge = (run: Run): void => attemptOf(run).setState(NONE)

@@ -1,0 +1,79 @@
+import {
+  commitStatus,
+  countQuorum,
+  currentLeader,
+  isQuorum,
+  runningLeaders,
+} from '../../../analysis/queries/cluster.ts'
+import { logIndex, type ServerId } from '../../../core/base/ids.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+
+/** What a challenge is checked against. */
+interface Situation {
+  readonly frame: Frame
+  readonly facts: Run['records']['facts']
+  readonly script: readonly { readonly act: object }[]
+}
+
+const HALF_A_SECOND = 500_000
+
+/** For each challenge, whether it is solved at the moment on the screen. */
+export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
+  'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
+  'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
+  'race-ahead': ({ frame }) =>
+    runningLeaders(frame.servers).some((leader) =>
+      frame.servers.some(({ currentTerm }) => currentTerm >= leader.currentTerm + 3),
+    ),
+  'hands-off': ({ frame, facts, script }) =>
+    facts.some(
+      ({ event, fact }) =>
+        event < frame.events &&
+        fact.kind === 'TermAdopted' &&
+        fact.role === 'leader' &&
+        !script.some(({ act }) => 'server' in act && act.server === fact.server),
+    ),
+  'stop-all-commits': ({ frame, facts }) =>
+    frame.clients.some(({ open }) => open.some(({ issuedAt }) => frame.time - issuedAt >= HALF_A_SECOND)) &&
+    runningLeaders(frame.servers).length > 0 &&
+    crashedIn(frame, facts).size === 0 &&
+    frame.servers.every(({ state }) => state === 'up'),
+  'three-crashes': ({ frame, facts }) => {
+    const operations = frame.clients.flatMap(({ done }) => done)
+    const answered = operations.filter(({ state }) => state === 'answered').length
+    const isWell =
+      runningLeaders(frame.servers).length === 1 && frame.clients.every(({ open }) => open.length === 0)
+    return crashedIn(frame, facts).size >= 3 && answered >= 3 && answered === operations.length && isWell
+  },
+  'longer-than-the-leader': ({ frame }) => {
+    const leader = currentLeader(frame.servers)
+    return frame.servers.some(
+      ({ role, state, lastIndex }) =>
+        role === 'follower' && state === 'up' && leader !== null && lastIndex >= leader.lastIndex + 3,
+    )
+  },
+  'build-figure-8': ({ frame }) =>
+    runningLeaders(frame.servers).some((leader) => hasOldEntryOnMajority(frame, leader)),
+  'read-the-past': ({ frame }) => frame.safety.broken.includes('Linearizability'),
+}
+
+const crashedIn = ({ events }: Frame, facts: Situation['facts']): ReadonlySet<ServerId> =>
+  new Set(
+    facts.flatMap(({ event, fact }) =>
+      event < events && fact.kind === 'ServerCrashed' ? [fact.server] : [],
+    ),
+  )
+
+/** §5.4.2: an entry of an earlier term that a majority has, and that is not committed. */
+function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
+  return leader.tail.some((term, i) => {
+    const index = leader.lastIndex - leader.tail.length + 1 + i
+    const isOld = term < leader.currentTerm && !commitStatus(frame, logIndex(index)).isCommitted
+    const stores = (id: ServerId) => frame.servers.some((one) => one.id === id && termAt(one, index) === term)
+    return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
+  })
+}
+
+const termAt = ({ tail, lastIndex }: ServerFrame, index: number): number | undefined =>
+  tail[index - (lastIndex - tail.length + 1)]

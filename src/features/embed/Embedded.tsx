@@ -1,0 +1,98 @@
+import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
+import { lazy, type ReactNode, Suspense } from 'react'
+import { Now } from '../../app/caption-bar/NowBar.tsx'
+import { stepEvent, togglePlay } from '../../engine/client/playback/navigate.ts'
+import { Logs } from '../../ui/cluster/logs/Logs.tsx'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { Area } from '../../ui/errors/Area.tsx'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
+import { StopWords } from '../../ui/tour/StopWords.tsx'
+import { Ways } from '../../ui/tour/Ways.tsx'
+import type { Told } from './find-told.ts'
+import type { EmbedOptions } from './options.ts'
+
+const WhatIf = lazy(() => import('../what-if/WhatIf.tsx').then((it) => ({ default: it.WhatIf })))
+
+interface Props {
+  readonly told: Told
+  readonly options: EmbedOptions
+  /** Where all of it can be seen, and changed. */
+  readonly address: string
+}
+
+/** The cluster, its logs, what happens in words, and the little that it takes to follow it. */
+export function Embedded({ told, options, address }: Props) {
+  const hasStory = useTour((tour) => tour.legs.length > 0)
+  if (told.other !== null)
+    return (
+      <div className="embed-pair">
+        <Suspense>
+          <WhatIf whatIf={told.other} onExplore={null} />
+        </Suspense>
+      </div>
+    )
+  return (
+    <main className={options.hasLogs ? 'embed with-logs' : 'embed'}>
+      <div className="embed-stage">
+        <Area name="The cluster">
+          <Stage isLesson />
+        </Area>
+      </div>
+      {options.hasLogs && (
+        <div className="embed-logs">
+          <Area name="The log view">
+            <Logs plain />
+          </Area>
+        </div>
+      )}
+      <Words />
+      {options.hasControls && (
+        <footer className="embed-foot">
+          {hasStory ? <Ways onward={null} /> : <Steps />}
+          <a
+            className="button quiet icon"
+            href={address}
+            target="_blank"
+            rel="noreferrer"
+            title="Open in full"
+          >
+            <ExternalLink aria-hidden="true" />
+            <span className="unseen">Open in full</span>
+          </a>
+        </footer>
+      )}
+    </main>
+  )
+}
+
+function Words(): ReactNode {
+  const isAtStop = useIsAtStop()
+  const isComing = useRunState(({ frame }) => frame === null || frame.epoch < 0)
+  return (
+    <section className="embed-words" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
+      {isAtStop ? <StopWords /> : !isComing && <Now />}
+    </section>
+  )
+}
+
+function Steps() {
+  const run = useRun()
+  const playing = useRunState((state) => state.playing)
+  const isFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
+  const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
+  return (
+    <div className="embed-steps">
+      <Button look="quiet" label="Previous event" disabled={isFirst} onClick={() => stepEvent(run, -1)}>
+        <ChevronLeft />
+      </Button>
+      <Button look="primary" disabled={isLast && !playing} onClick={() => togglePlay(run)}>
+        {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />} {playing ? 'Pause' : 'Play'}
+      </Button>
+      <Button look="quiet" label="Next event" disabled={isLast} onClick={() => stepEvent(run, 1)}>
+        <ChevronRight />
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,95 @@
+import { tellViolation } from '../../content/narration/safety/safety.ts'
+import { plain } from '../../content/narration/sentence.ts'
+import { tell } from '../../content/narration/tell.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import { pause, play, stepEvent } from '../../engine/client/playback/navigate.ts'
+import { isAtStop, tourOf } from '../../engine/client/playback/tour.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+
+/** What the page around a frame is told. docs/embed.md describes every message. */
+type Tell = (what: string, about?: Readonly<Record<string, unknown>>) => void
+
+/** Of a leap over more events than anybody reads, the last ones are told. */
+const MOST_EVENTS = 200
+
+/** Tells the page around the frame what happens in a run. Returns how to end that. */
+export function report(run: Run, tell: Tell): () => void {
+  const tour = tourOf(run)
+  let isReady = false
+  let lastStop = -1
+  const tellStop = () => {
+    const now = tour.getState()
+    const stop = isAtStop(run, now) ? now.index : -1
+    if (stop !== lastStop && stop >= 0) tell('stop', { number: stop + 1, of: now.legs.length })
+    lastStop = stop
+  }
+  const follow = ({ frame, scenario, playing }: RunState, before: Pick<RunState, 'frame' | 'playing'>) => {
+    if (frame === null || frame.epoch < 0) return
+    if (!isReady)
+      tell('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
+    if (isReady && frame !== before.frame) tellEvents(run, frame, before.frame, tell)
+    isReady = true
+    if (playing !== before.playing) tell(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
+    tellStop()
+  }
+  const stops = [run.state.subscribe(follow), tour.subscribe(tellStop)]
+  follow(run.state.getState(), { frame: null, playing: run.state.getState().playing })
+  return () => {
+    for (const stop of stops) stop()
+  }
+}
+
+function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: Tell): void {
+  if (before === null || before.epoch !== frame.epoch || frame.events <= before.events) return
+  const facts = records.facts.slice(records.factsUpTo(before.events), records.factsUpTo(frame.events))
+  for (const { at, fact } of facts.slice(-MOST_EVENTS)) {
+    const sentence = tell(fact)
+    say('event', { ms: at / 1000, who: sentence.who, sentence: plain(sentence), section: sentence.rule })
+  }
+  if (frame.violation !== null)
+    say('violation', { ms: frame.at / 1000, sentence: tellViolation(frame.violation)[0] })
+  if (frame.end !== null && before.end === null) say('ended', { ms: frame.end.at / 1000 })
+}
+
+/** Does what the page around the frame asks for. Returns what is wrong with it, or `null`. */
+export function obey(run: Run, order: Readonly<Record<string, unknown>>, tell: Tell): string | null {
+  switch (order['whitewater']) {
+    case 'play':
+      play(run)
+      return null
+    case 'pause':
+      pause(run)
+      return null
+    case 'step':
+      if (order['by'] !== 1 && order['by'] !== -1) return '“step” needs “by”: 1 or -1.'
+      stepEvent(run, order['by'])
+      return null
+    case 'seek': {
+      const { ms } = order
+      if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) return '“seek” needs “ms”: a time from 0 on.'
+      pause(run)
+      void run.player.show({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
+      return null
+    }
+    case 'state':
+      tell('state', { ...stateOf(run), id: order['id'] })
+      return null
+    default:
+      return `There is no “${order['whitewater']}”. Ask for load, play, pause, step, seek or state.`
+  }
+}
+
+function stateOf(run: Run) {
+  const { frame, playing } = run.state.getState()
+  const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({
+    name: `S${id}`,
+    state,
+    role,
+    term: currentTerm,
+    entries: lastIndex,
+    committed: commitIndex,
+  }))
+  return { ms: run.player.now / 1000, playing, servers }
+}

@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react'
+import { startTour } from '../../engine/client/playback/tour.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { background } from '../../engine/client/workers/background.ts'
+import { findTold, type Told } from './find-told.ts'
+import type { EmbedOptions } from './options.ts'
+
+export interface Shown {
+  readonly run: Run
+  readonly told: Told
+}
+
+/** A run of its own for what the address names, at rest; a sentence if that is nothing; `null` until it is known. */
+export function useEmbeddedRun(fragment: string, options: EmbedOptions): Shown | string | null {
+  const [shown, setShown] = useState<Shown | string | null>(null)
+  useEffect(() => {
+    let run: Run | null = null
+    let gone = false
+    void findTold(fragment, options)
+      .catch(() => 'This could not be loaded. Check the connection, then reload the page.')
+      .then((told) => {
+        if (gone) return
+        if (typeof told === 'string') return setShown(told)
+        run = begin(told)
+        setShown({ run, told })
+      })
+    return () => {
+      gone = true
+      setShown(null)
+      run?.close()
+    }
+  }, [fragment, options])
+  return shown
+}
+
+function begin({ scenario, lesson }: Told): Run {
+  const run = new Run(scenario)
+  run.state.setState({ playing: false })
+  run.player.start()
+  if (background.engine !== null) run.start(background.engine)
+  if (lesson !== null) void startTour(run, [lesson.act], lesson.stop)
+  return run
+}

@@ -1,0 +1,27 @@
+import { useEffect, useRef } from 'react'
+import type { Micros } from '../../core/base/ids.ts'
+import { pause, play } from '../../engine/client/playback/navigate.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { EmbedOptions } from './options.ts'
+
+/** Time stands while nobody sees the frame, and goes on afterwards; at the end of the part that is shown, it rests. */
+export function usePlayWhileSeen(run: Run | null, isSeen: boolean, { autoplay, to }: EmbedOptions): void {
+  const goesOn = useRef(autoplay)
+  useEffect(() => {
+    if (run === null || !isSeen) return
+    if (goesOn.current) void run.player.settled().then(() => play(run))
+    return () => {
+      goesOn.current = run.state.getState().playing
+      pause(run)
+    }
+  }, [run, isSeen])
+  useEffect(() => {
+    if (run === null || to === null) return
+    const end = (to * 1000) as Micros
+    return run.player.onTick((now) => {
+      if (now < end || !run.state.getState().playing) return
+      pause(run)
+      void run.player.show({ kind: 'time', at: end, skip: null })
+    })
+  }, [run, to])
+}

@@ -1,0 +1,189 @@
+import { Copy, Download } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { pause } from '../../engine/client/playback/navigate.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { fileName, titleOf } from '../../services/persistence/names.ts'
+import { download } from '../../services/sharing/files.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { msText } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { Choice, Choices } from './Choices.tsx'
+import { arrange, Easel, INKS, type Ink, type Moment, PARTS, type Part, type Picture } from './draw.tsx'
+import { addressOf, asPng, copyPicture } from './files.ts'
+import { fontsAreHere } from './letters.ts'
+import { canMakeVideo } from './reels.ts'
+import { type Span, SpanFields, usualSpan, whyNoFilm } from './SpanFields.tsx'
+import { useFilm } from './use-film.ts'
+import './picture-dialog.css'
+
+const PART_NAMES = { stage: 'Servers', logs: 'Logs', timeline: 'Timeline' } as const
+const INK_NAMES = { light: 'Light', dark: 'Dark', black: 'Black on white' } as const
+const FORMS = ['svg', 'png', 'video', 'gif'] as const
+const FORM_NAMES = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as const
+const SCALES = [1, 2, 4] as const
+
+interface Wanted {
+  readonly parts: readonly Part[]
+  readonly ink: Ink
+  readonly form: (typeof FORMS)[number]
+  /** Pixels of a PNG to each of the picture's own. */
+  readonly scale: (typeof SCALES)[number]
+}
+
+/** Pictures for one text are made alike. */
+let last: Wanted = { parts: ['stage', 'logs'], ink: 'light', form: 'svg', scale: 2 }
+
+/** As many entries as a picture has room for. */
+const COLUMNS = 24
+
+/** The moment on the screen as a picture, or the way to it as a film: for slides, papers and bug reports. */
+export function PictureDialog() {
+  const run = useRun()
+  const moment = useMoment(run)
+  const [wanted, setWanted] = useState(last)
+  const [chosenSpan, setSpan] = useState<Span | null>(null)
+  const { parts, ink, form, scale } = wanted
+  const want = (change: Partial<Wanted>) => {
+    last = { ...wanted, ...change }
+    setWanted(last)
+  }
+  const picture = usePicture(run, moment, parts, ink)
+  const { making, make } = useFilm(run, COLUMNS)
+  const name = fileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
+  const isFilm = form === 'video' || form === 'gif'
+  const span = chosenSpan ?? usualSpan(run, moment?.now ?? 0)
+  const save = () => {
+    if (picture === null) return
+    if (isFilm) void make({ ...span, parts, ink, form }, name)
+    else void savePicture(picture, `${name}.${form}`, form === 'png' ? scale : null)
+  }
+  // The focus stays on the one button that starts a film and cancels it.
+  const ways = (
+    <div className="picture-ways">
+      {making !== null && <progress value={making.done} aria-label="Making the film" />}
+      <Button
+        key="main"
+        look={making === null ? 'primary' : 'plain'}
+        whyNot={isFilm && making === null ? whyNoFilm(span) : null}
+        onClick={making?.cancel ?? save}
+      >
+        {making === null && <Download aria-hidden="true" />}
+        {making === null ? 'Save' : 'Cancel'}
+      </Button>
+      {!isFilm && (
+        <Button onClick={() => picture !== null && void copyPicture(picture, scale)}>
+          <Copy aria-hidden="true" /> Copy
+        </Button>
+      )}
+    </div>
+  )
+  return (
+    <DialogFrame title="Save picture or film" shape="wide" foot={ways}>
+      <div className="picture-desk">
+        <div className="picture-preview">
+          {making !== null ? (
+            <Unfinished canvas={making.canvas} />
+          ) : (
+            picture !== null && <img src={addressOf(picture.svg)} alt="As it will be saved" />
+          )}
+        </div>
+        <fieldset className="picture-choices" disabled={making !== null}>
+          <Choices
+            title="Show"
+            all={PARTS}
+            names={PART_NAMES}
+            chosen={parts}
+            onChoose={(chosen) => chosen.length > 0 && want({ parts: chosen })}
+          />
+          <Choice
+            title="Colours"
+            all={INKS}
+            names={INK_NAMES}
+            chosen={ink}
+            onChoose={(one) => want({ ink: one })}
+          />
+          <Choice
+            title="File"
+            all={FORMS.filter((one) => one !== 'video' || canMakeVideo())}
+            names={FORM_NAMES}
+            chosen={form}
+            onChoose={(one) => want({ form: one })}
+          />
+          {form === 'png' && picture !== null && (
+            <Choice
+              title="Size in pixels"
+              all={SCALES}
+              names={sizesOf(picture)}
+              chosen={scale}
+              onChoose={(one) => want({ scale: one })}
+            />
+          )}
+          {isFilm && moment !== null && <SpanFields span={span} onChange={setSpan} />}
+        </fieldset>
+      </div>
+    </DialogFrame>
+  )
+}
+
+const sizesOf = ({ width, height }: Picture): Readonly<Record<(typeof SCALES)[number], string>> => {
+  const size = (scale: number) => `${width * scale} × ${height * scale}`
+  return { 1: size(1), 2: size(2), 4: size(4) }
+}
+
+/** The film as far as it is. */
+function Unfinished({ canvas }: { canvas: HTMLCanvasElement }) {
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => box.current?.replaceChildren(canvas), [canvas])
+  return <div ref={box} className="picture-unfinished" />
+}
+
+/** As SVG, or in pixels at a scale. */
+async function savePicture(picture: Picture, name: string, scale: number | null): Promise<void> {
+  try {
+    if (scale === null) download(name, picture.svg, 'image/svg+xml')
+    else download(name, await asPng(picture, scale), 'image/png')
+    say(`Saved as ${name}`)
+  } catch {
+    say('The picture could not be made. Try SVG instead.', 'bad')
+  }
+}
+
+/** The moment on the screen, which rests meanwhile, with more of its logs than the page has room for. */
+function useMoment(run: Run): Moment | null {
+  const [moment, setMoment] = useState<Moment | null>(null)
+  useEffect(() => {
+    let gone = false
+    const look = async () => {
+      pause(run)
+      await Promise.all([run.player.settled(), fontsAreHere()])
+      const { frame } = run.state.getState()
+      const { now } = run.player
+      if (frame === null) return
+      const whole = await run.frameAt(run.player.here(frame), { first: 'head', columns: COLUMNS })
+      if (!gone) setMoment({ frame: whole ?? frame, now })
+    }
+    void look()
+    return () => {
+      gone = true
+    }
+  }, [run])
+  return moment
+}
+
+function usePicture(run: Run, moment: Moment | null, parts: readonly Part[], ink: Ink): Picture | null {
+  const [picture, setPicture] = useState<Picture | null>(null)
+  useEffect(() => {
+    if (moment === null) return
+    // React can draw this only when it has drawn the page.
+    const timer = setTimeout(() => {
+      const easel = new Easel(run, ink)
+      const title = `${titleOf(run.state.getState().scenario.name)}, ${msText(moment.now)} ms`
+      setPicture(easel.draw(arrange(parts, moment.frame), moment, title))
+      easel.remove()
+    })
+    return () => clearTimeout(timer)
+  }, [run, moment, parts, ink])
+  return picture
+}

@@ -1,0 +1,173 @@
+import { flushSync } from 'react-dom'
+import { createRoot, type Root } from 'react-dom/client'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { clientWords } from '../../ui/cluster/stage/Clients.tsx'
+import { momentOf } from '../../ui/cluster/stage/flight-canvas.ts'
+import { layOut } from '../../ui/cluster/stage/geometry.ts'
+import { paintBursts, paintFlights, paintTimers } from '../../ui/cluster/stage/paint.ts'
+import { readPalette } from '../../ui/cluster/stage/palette.ts'
+import type { View } from '../../ui/cluster/timeline/view.ts'
+import { asSeen } from './as-seen.ts'
+import { painted } from './ink.ts'
+import { type LogsLayout, LogsPicture, layOutLogs } from './LogsPicture.tsx'
+import { StagePicture } from './StagePicture.tsx'
+import { drawn } from './svg-pen.ts'
+import { escaped } from './text.ts'
+import { TimelinePicture, timelineHeight, viewUpTo } from './timeline-picture.ts'
+import './picture.css'
+
+/** What there is to see, from top to bottom. */
+export const PARTS = ['stage', 'logs', 'timeline'] as const
+export type Part = (typeof PARTS)[number]
+/** Black is for paper: it says with shapes, numbers and words what colours say elsewhere. */
+export const INKS = ['light', 'dark', 'black'] as const
+export type Ink = (typeof INKS)[number]
+
+export interface Picture {
+  readonly svg: string
+  readonly width: number
+  readonly height: number
+}
+
+export interface Moment {
+  readonly frame: Frame
+  /** In µs. */
+  readonly now: number
+  /** Simulated time runs at 1/slowdown of real time; what is lost bursts as long as it is seen to. */
+  readonly slowdown?: number
+}
+
+const EDGE = 16
+/** The width of a part that stands alone. */
+const ALONE = 904
+const STAGE = 560
+/** The size of the stage beside the logs, and the room that they have. */
+const BESIDE = { width: 640, height: 460, logs: 670 }
+const INSETS = { top: 14, bottom: 14 }
+
+interface Place {
+  readonly part: Part
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** Where the parts of a picture are: in a film, all through it. */
+export interface Arrangement {
+  readonly places: readonly Place[]
+  readonly logs: LogsLayout
+  readonly width: number
+  readonly height: number
+}
+
+/** Draws moments of a run as pictures that need nothing of this page. */
+export class Easel {
+  private readonly run: Run
+  private readonly ink: Ink
+  private readonly timeline: TimelinePicture
+  private readonly box = document.createElement('div')
+  private readonly root: Root
+
+  constructor(run: Run, ink: Ink) {
+    this.run = run
+    this.ink = ink
+    this.timeline = new TimelinePicture(run)
+    this.box.className = 'picture-easel stage'
+    this.box.dataset['theme'] = ink
+    this.box.inert = true
+    this.box.translate = false
+    document.body.append(this.box)
+    this.root = createRoot(this.box)
+  }
+
+  remove(): void {
+    this.root.unmount()
+    this.box.remove()
+  }
+
+  draw({ places, logs, width, height }: Arrangement, moment: Moment, title: string, view?: View): Picture {
+    const ground = painted('fill', getComputedStyle(this.box).getPropertyValue('--bg'))
+    const drawn = places.map((place) => {
+      const inside = this.part(place, moment, logs, view)
+      return `<g transform="translate(${place.x} ${place.y})">${inside}</g>`
+    })
+    const svg = [
+      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
+      title === '' ? '' : `<title>${escaped(title)}</title>`,
+      `<rect width="${width}" height="${height}"${ground}/>`,
+      ...drawn,
+      '</svg>',
+    ].join('\n')
+    return { svg, width, height }
+  }
+
+  private part({ part, width, height }: Place, moment: Moment, logs: LogsLayout, view?: View): string {
+    const { frame, now } = moment
+    switch (part) {
+      case 'stage':
+        return this.stage(moment, width, height)
+      case 'logs':
+        flushSync(() => this.root.render(<LogsPicture frame={frame} layout={logs} />))
+        return this.seen()[0] ?? ''
+      case 'timeline': {
+        const shown = view ?? viewUpTo(now, width)
+        return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.box)
+      }
+    }
+  }
+
+  private stage({ frame, now, slowdown }: Moment, width: number, height: number): string {
+    const layout = layOut(frame.servers.length, width, height, INSETS)
+    const clients = clientWords(this.run, frame.clients)
+    const isBlack = this.ink === 'black'
+    flushSync(() =>
+      this.root.render(<StagePicture frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
+    )
+    const [servers = '', roles = ''] = this.seen()
+    const moving = drawn((pen) => {
+      const easel = {
+        pen,
+        palette: readPalette(this.box),
+        sprites: null,
+        layout,
+        ratio: 1,
+        trails: true,
+        steps: false,
+      }
+      const what = { ...momentOf(this.run, frame, now, slowdown), selected: -1 }
+      paintTimers(easel, what, now)
+      paintFlights(easel, what, now)
+      paintBursts(easel, what, now)
+    })
+    return servers + moving + roles
+  }
+
+  private seen(): string[] {
+    return [...this.box.children].map((child) => asSeen(child))
+  }
+}
+
+/** The stage and the logs side by side, with time below. */
+export function arrange(parts: readonly Part[], frame: Frame): Arrangement {
+  const has = (part: Part) => parts.includes(part)
+  const isBeside = has('stage') && has('logs')
+  const logs = layOutLogs(frame, isBeside ? BESIDE.logs : ALONE)
+  const stage = isBeside ? BESIDE : { width: ALONE, height: STAGE }
+  const high = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
+  const places: Place[] = []
+  if (has('stage')) places.push({ part: 'stage', x: EDGE, y: EDGE, width: stage.width, height: high })
+  if (has('logs')) {
+    const x = isBeside ? 2 * EDGE + stage.width : EDGE
+    places.push({ part: 'logs', x, y: EDGE + Math.round((high - logs.height) / 2), ...logs })
+  }
+  if (has('timeline')) {
+    const width = Math.max(ALONE, ...places.map((place) => place.x + place.width - EDGE))
+    const height = timelineHeight(frame.servers.length)
+    places.push({ part: 'timeline', x: EDGE, y: high === 0 ? EDGE : high + 2 * EDGE, width, height })
+  }
+  const width = Math.max(...places.map((place) => place.x + place.width)) + EDGE
+  const height = Math.max(...places.map((place) => place.y + place.height)) + EDGE
+  return { places, logs, width, height }
+}

@@ -1,0 +1,107 @@
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Pen } from '../../ui/canvas/painting.ts'
+import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { ConditionIndex } from '../../ui/cluster/timeline/condition-index.ts'
+import { drawAxis } from '../../ui/cluster/timeline/draw-axis.ts'
+import { drawBand, drawGuides, drawLanes } from '../../ui/cluster/timeline/draw-lanes.ts'
+import { drawMarks } from '../../ui/cluster/timeline/draw-marks.ts'
+import { drawMessages } from '../../ui/cluster/timeline/draw-messages.ts'
+import { drawSigns } from '../../ui/cluster/timeline/draw-signs.ts'
+import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
+import { marksOf } from '../../ui/cluster/timeline/marks.ts'
+import { MessageIndex } from '../../ui/cluster/timeline/message-index.ts'
+import { linesIn } from '../../ui/cluster/timeline/message-lines.ts'
+import { readPalette } from '../../ui/cluster/timeline/palette.ts'
+import { SignIndex } from '../../ui/cluster/timeline/signs.ts'
+import type { View } from '../../ui/cluster/timeline/view.ts'
+import { serverName } from '../../ui/components/format.ts'
+import { number } from './numbers.ts'
+import { drawn } from './svg-pen.ts'
+
+/** The width of the servers' names. */
+const NAMES = 46
+/** Free space before the start of a run and behind the present, as a part of the time that is shown. */
+const SPARE = 0.02
+/** The least time that is shown, in µs. */
+const SHORTEST = 100_000
+/** The number of a tick is not nearer to an edge than this. */
+const INSET = 65
+
+/** High enough for lanes that can be told apart. */
+export const timelineHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
+
+/** The time that a timeline shows up to a moment: as much as the page's own, which may be looking elsewhere. */
+export function viewUpTo(now: number, width: number): View {
+  const { start, span } = camera
+  const isInView = now > start && now <= start + span
+  return viewBetween(Math.max(0, isInView ? start : now - span), now, width)
+}
+
+export function viewBetween(from: number, to: number, width: number): View {
+  const length = Math.max(SHORTEST, to - from)
+  const plot = width - NAMES
+  return { start: from - SPARE * length, perPixel: ((1 + 2 * SPARE) * length) / plot, width: plot }
+}
+
+/** Draws what is on record, up to a moment. */
+export class TimelinePicture {
+  private readonly run: Run
+  private readonly messages = new MessageIndex()
+  private readonly conditions = new ConditionIndex()
+  private readonly signs = new SignIndex()
+
+  constructor(run: Run) {
+    this.run = run
+  }
+
+  draw(
+    now: number,
+    servers: number,
+    { view, height }: { view: View; height: number },
+    themed: Element,
+  ): string {
+    const { records, state } = this.run
+    this.messages.update(records, () => undefined)
+    this.conditions.update(records.conditions)
+    this.signs.update(records.facts)
+    const layout = layoutOf(height, servers)
+    const palette = readPalette(themed)
+    const end = view.start + view.width * view.perPixel
+    const script = state.getState().scenario.script.filter(({ at }) => at <= now)
+    const { lanes, reigns } = this.conditions.within(view.start, end, servers)
+    const part = {
+      lanes,
+      // A term that began before is named where the picture begins.
+      reigns: reigns.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
+      signs: this.signs.within(view.start, Math.min(end, now)),
+    }
+    const ground = (pen: Pen) => {
+      drawGuides(pen, layout, palette, view)
+      const { start, perPixel, width } = view
+      pen.translate(INSET, 0)
+      drawAxis(pen, layout, palette, { start: start + INSET * perPixel, perPixel, width: width - 2 * INSET })
+    }
+    const past = (pen: Pen) => {
+      drawMessages(pen, linesIn(this.messages, layout, view), layout, palette)
+      drawMarks(pen, marksOf(pen, script, view.perPixel, layout, palette), layout, palette, view)
+      drawLanes(pen, part, layout, palette, view)
+      drawBand(pen, part, layout, palette, view)
+      drawSigns(pen, part.signs, layout, palette, view)
+    }
+    const names = (pen: Pen) => {
+      pen.font = `650 12px ${palette['font-ui']}`
+      pen.textBaseline = 'middle'
+      pen.fillStyle = palette.ink
+      for (let server = 1; server <= servers; server++)
+        pen.fillText(serverName(server), 4, laneY(layout, server))
+      pen.font = `500 10.5px ${palette['font-ui']}`
+      pen.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
+    }
+    const known = number(Math.max(0, Math.min(view.width, (now - view.start) / view.perPixel)))
+    return [
+      `<clipPath id="past"><path d="M0 0h${known}v${height}h-${known}z"/></clipPath>`,
+      drawn(names),
+      `<g transform="translate(${NAMES} 0)">${drawn(ground)}<g clip-path="url(#past)">${drawn(past)}</g></g>`,
+    ].join('')
+  }
+}

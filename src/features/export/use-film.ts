@@ -1,0 +1,43 @@
+import { useCallback, useEffect, useRef, useState } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import { download } from '../../services/sharing/files.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { type Film, makeFilm } from './film.ts'
+
+export interface InTheMaking {
+  /** Which part of it is done, from 0 to 1. */
+  readonly done: number
+  /** What it looks like now. */
+  readonly canvas: HTMLCanvasElement
+  cancel(): void
+}
+
+/** Makes films, one at a time, and saves them. One that is not done when the view goes is cancelled. */
+export function useFilm(run: Run, columns: number) {
+  const [making, setMaking] = useState<InTheMaking | null>(null)
+  const control = useRef<AbortController | null>(null)
+  useEffect(() => () => control.current?.abort(), [])
+  const make = useCallback(
+    async (film: Film, name: string) => {
+      const controller = new AbortController()
+      const { signal } = controller
+      control.current = controller
+      const cancel = () => controller.abort()
+      const canvas = document.createElement('canvas')
+      const onProgress = (done: number) => !signal.aborted && setMaking({ done, canvas, cancel })
+      onProgress(0)
+      try {
+        const made = await makeFilm(run, film, { columns, canvas, signal, onProgress })
+        if (made === null) return
+        download(name + made.ending, made.blob, made.blob.type)
+        say(`Saved as ${name}${made.ending}`)
+      } catch {
+        if (!signal.aborted) say('The film could not be made. Try a GIF, or less time.', 'bad')
+      } finally {
+        setMaking(null)
+      }
+    },
+    [run, columns],
+  )
+  return { making, make }
+}

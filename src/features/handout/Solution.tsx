@@ -1,0 +1,75 @@
+import type { Candidacy } from '../../analysis/search/elections.ts'
+import { tellCandidacy, winnersHeading } from '../../content/narration/futures/candidacy.ts'
+import type { Question } from '../../core/scenario/stops.ts'
+import { serverName } from '../../ui/components/format.ts'
+import { Marked } from '../../ui/tour/Marked.tsx'
+import { Still } from './Still.tsx'
+import type { Pictured } from './take-pictures.ts'
+
+/** What is right, and why. */
+export function Solution({ stop: { question }, candidacies, tried }: Pictured) {
+  if (question === null || question.kind === 'do') return null
+  const right = rightIn(question, candidacies ?? [])
+  return (
+    <>
+      <h3>{question.text}</h3>
+      <p>
+        {right !== '' && <b>{right}. </b>}
+        <Marked text={reasonIn(question)} />
+      </p>
+      <ul>
+        {question.kind === 'choice' &&
+          mistakesIn(question).map(([reply, texts]) => (
+            <li key={reply}>
+              Not {texts.map((text) => `“${text}”`).join(' or ')}: <Marked text={reply} />
+            </li>
+          ))}
+        {candidacies
+          ?.filter(({ instead }) => instead !== 'down')
+          .map((candidacy) => (
+            <li key={candidacy.server}>
+              <b>{serverName(candidacy.server)}</b> {tellCandidacy(candidacy)}
+            </li>
+          ))}
+      </ul>
+      {tried !== null && <Still still={tried} hasLogs />}
+    </>
+  )
+}
+
+function rightIn(question: Question, candidacies: readonly Candidacy[]): string {
+  switch (question.kind) {
+    case 'choice':
+      return question.right === null ? '' : (question.options[question.right]?.text ?? '')
+    case 'servers':
+      return namesOf(question.right)
+    case 'winners':
+      if (!candidacies.some(({ wins }) => wins)) return winnersHeading(candidacies)
+      return namesOf(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
+    case 'number':
+      return `${question.right}`
+    default:
+      return ''
+  }
+}
+
+const namesOf = (servers: readonly number[]): string =>
+  servers.length === 0 ? 'None of them' : servers.map(serverName).join(', ')
+
+type Choice = Extract<Question, { readonly kind: 'choice' }>
+
+/** Where an answer stays open, all options have the same reply. */
+const reasonIn = (question: Question): string =>
+  question.kind === 'choice'
+    ? (question.options[question.right ?? 0]?.reply ?? '')
+    : 'reply' in question
+      ? question.reply
+      : ''
+
+/** The reasons against wrong options, each with those that it speaks of. */
+function mistakesIn({ options, right }: Choice): readonly (readonly [reply: string, texts: string[]])[] {
+  const texts = new Map<string, string[]>()
+  for (const { text, reply } of options) texts.set(reply, [...(texts.get(reply) ?? []), text])
+  texts.delete(options[right ?? 0]?.reply ?? '')
+  return [...texts]
+}

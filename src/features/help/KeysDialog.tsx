@@ -1,0 +1,81 @@
+import { Fragment, useId } from 'react'
+import { useStore } from 'zustand'
+import { caps, HALL_HELP, KEY_HELP, type KeyGroup } from '../../services/commands/key-help.ts'
+import { KEYS } from '../../services/commands/keys.ts'
+import { preferences, setSingleKeys } from '../../services/ui-state/preferences.ts'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { Switch } from '../settings/SettingField.tsx'
+import './keys-dialog.css'
+
+interface Row {
+  readonly group: KeyGroup
+  readonly does: string
+  /** Every way to press it, key by key. */
+  readonly ways: readonly (readonly string[])[]
+}
+
+function allRows(): readonly Row[] {
+  const mac = /Mac|iP(hone|ad)/.test(navigator.platform)
+  return [
+    ...KEYS.map(({ name, keys }) => ({ ...KEY_HELP[name], ways: keys.map((one) => caps(one, mac)) })),
+    ...HALL_HELP.map((row) => ({ ...row, group: 'Present mode' as const })),
+  ]
+}
+
+/** What each key does, and the switch for those that act alone. */
+export function KeysDialog() {
+  const rows = allRows()
+  const groups = [...new Set(rows.map(({ group }) => group))]
+  return (
+    <DialogFrame title="Keys" shape="wide">
+      <SingleKeys />
+      <div className="keys">
+        {groups.map((group) => (
+          <section key={group}>
+            <h3>{group}</h3>
+            <dl>
+              {rows
+                .filter((row) => row.group === group)
+                .map((row) => (
+                  <div key={row.does}>
+                    <dt>
+                      <Ways ways={row.ways} />
+                    </dt>
+                    <dd>{row.does}</dd>
+                  </div>
+                ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </DialogFrame>
+  )
+}
+
+function SingleKeys() {
+  const id = useId()
+  const isOn = useStore(preferences, (state) => state.singleKeys)
+  return (
+    <div className="keys-single">
+      <div>
+        <b id={id}>Single-key shortcuts</b>
+        <p>Turn them off if you dictate, or if you press keys by accident. The other keys still work.</p>
+      </div>
+      <Switch labelId={id} value={isOn} fixed={false} onCommit={setSingleKeys} />
+    </div>
+  )
+}
+
+function Ways({ ways }: Pick<Row, 'ways'>) {
+  const shown = ways.length > 3 ? [ways[0], ways.at(-1)].filter((one) => one !== undefined) : ways
+  return shown.map((way, i) => (
+    <Fragment key={way.join()}>
+      {i > 0 && <span className="keys-or">{ways.length > 3 ? 'to' : 'or'}</span>}
+      {way.map((cap) => (
+        <kbd className="keys-cap" key={cap}>
+          {cap}
+        </kbd>
+      ))}
+    </Fragment>
+  ))
+}

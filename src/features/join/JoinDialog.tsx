@@ -1,0 +1,136 @@
+import { Dialog } from '@base-ui/react/dialog'
+import { X } from 'lucide-react'
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { pause } from '../../engine/client/playback/navigate.ts'
+import { invitationAddress, type Meeting, meetHere } from '../../services/sharing/join.ts'
+import { page, sayMissing } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import type { Invitation } from './invitation.ts'
+import { isForHalls, type QrCode, qrCode } from './qr.ts'
+import { TooLong } from './TooLong.tsx'
+import { useInvitation } from './use-invitation.ts'
+import './join-dialog.css'
+
+/** In characters: a longer address is not read, and nobody types it. */
+const LONGEST_TYPED = 100
+/** A clicker has no Escape: each of its keys takes the code away, and the next one goes on. */
+const CLOSING = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
+
+const close = () => page.setState({ dialog: null })
+
+/** A QR code of where one is, as large as the screen allows. */
+export function JoinDialog() {
+  const meeting = useMeeting()
+  // What the viewer chose where the code would be too fine.
+  const [instead, setInstead] = useState<string | null>(null)
+  const [isWanted, setWanted] = useState(false)
+  const popup = useRef<HTMLDivElement>(null)
+  const to = instead ?? meeting?.to ?? null
+  const invitation = useInvitation(to)
+  const address = to === null ? '' : invitationAddress(to)
+  const code = to === null ? null : qrCode(address)
+  const isShown = code !== null && (isWanted || isForHalls(code))
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!CLOSING.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
+    event.preventDefault()
+    close()
+  }
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && close()}>
+      <Dialog.Portal>
+        <Dialog.Popup
+          className="join"
+          ref={popup}
+          initialFocus={popup}
+          // The page gives it back when this is gone.
+          finalFocus={false}
+          onKeyDown={onKeyDown}
+        >
+          {isShown && <Code code={code} address={address} />}
+          <div className="join-words">
+            <Words invitation={invitation} />
+            {isShown && <p>Scan the code with your phone’s camera.</p>}
+            {meeting !== null && !isShown && (
+              <TooLong
+                length={address.length}
+                onOriginal={meeting.original === null ? null : () => setInstead(meeting.original)}
+                onAnyway={code === null ? null : () => setWanted(true)}
+              />
+            )}
+          </div>
+          <Dialog.Close
+            render={
+              <Button look="quiet" label="Close" hotkey="Esc" className="join-close">
+                <X aria-hidden="true" />
+              </Button>
+            }
+          />
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+/** Where the viewer is. Time stands still while the code is shown. */
+function useMeeting(): Meeting | null {
+  const run = useRun()
+  const [meeting, setMeeting] = useState<Meeting | null>(null)
+  useEffect(() => {
+    pause(run)
+    let gone = false
+    meetHere(run).then(
+      (found) => !gone && setMeeting(found),
+      () => {
+        close()
+        sayMissing()
+      },
+    )
+    // Back leads to another page, to which the code does not belong.
+    addEventListener('popstate', close)
+    return () => {
+      gone = true
+      removeEventListener('popstate', close)
+    }
+  }, [run])
+  return meeting
+}
+
+function Words({ invitation }: { invitation: Invitation | string | null }) {
+  const { title, step } = typeof invitation === 'object' && invitation !== null ? invitation : NOTHING
+  return (
+    <>
+      <Dialog.Title className="join-title">{title}</Dialog.Title>
+      {step !== null && (
+        <p className="join-step">
+          Step {step.at} of {step.of}
+        </p>
+      )}
+    </>
+  )
+}
+
+const NOTHING = { title: 'Join', step: null } as const
+
+function Code({ code: { path, width }, address }: { code: QrCode; address: string }) {
+  const plain = address.replace(/^https?:\/\//, '')
+  const isTyped = plain.length <= LONGEST_TYPED && !/#.*\./.test(plain)
+  return (
+    <>
+      <svg
+        className="join-code"
+        viewBox={`0 0 ${width} ${width}`}
+        shapeRendering="crispEdges"
+        role="img"
+        aria-label="QR code"
+      >
+        <path d={path} />
+      </svg>
+      {isTyped && (
+        <p className="join-address" style={{ '--length': plain.length } as CSSProperties}>
+          {plain}
+        </p>
+      )}
+    </>
+  )
+}

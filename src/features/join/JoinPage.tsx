@@ -1,0 +1,61 @@
+import { useEffect } from 'react'
+import { lessonAddress } from '../../services/routing/routes.ts'
+import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
+import { Vignette } from '../course/Vignette.tsx'
+import type { Invitation } from './invitation.ts'
+import { useInvitation } from './use-invitation.ts'
+import './join-page.css'
+
+const FIRST_LESSON = lessonAddress('raft-in-three-minutes')
+
+/** What people see who scan the code: what it is, and one button that leads there. */
+export function JoinPage({ to }: { to: string }) {
+  const invitation = useInvitation(to)
+  const title = typeof invitation === 'string' ? 'This address does not work' : invitation?.title
+  useEffect(() => {
+    if (title !== undefined) document.title = `${title} — Whitewater`
+  }, [title])
+  return (
+    <main className="join-page" aria-busy={invitation === null}>
+      {typeof invitation === 'string' ? (
+        <>
+          <h1>{title}</h1>
+          <p>{invitation}</p>
+          <ReloadButton />
+          <p>Scan the code once more, or see first what this is about.</p>
+          <a className="button primary" href={FIRST_LESSON}>
+            Raft in three minutes
+          </a>
+        </>
+      ) : (
+        invitation !== null && <Invited invitation={invitation} to={to} />
+      )}
+    </main>
+  )
+}
+
+function Invited({ invitation: { title, about, picture, step, start }, to }: InvitedProps) {
+  const isLater = step !== null && step.at > 1
+  return (
+    <>
+      <Vignette picture={picture} />
+      <h1>{title}</h1>
+      {about.map((words) => (
+        <p key={words}>{words}</p>
+      ))}
+      <a className="button primary" href={to}>
+        {isLater ? `Join at step ${step.at} of ${step.of}` : 'Start'}
+      </a>
+      {isLater && start !== null && (
+        <a className="join-start" href={start}>
+          Or start at the beginning
+        </a>
+      )}
+    </>
+  )
+}
+
+interface InvitedProps {
+  readonly invitation: Invitation
+  readonly to: string
+}

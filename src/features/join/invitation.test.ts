@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { LIBRARY } from '../../content/library/library.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { encodeLink } from '../../core/scenario/link.ts'
+import { type Invitation, invitationTo } from './invitation.ts'
+
+const invited = async (address: string): Promise<Invitation> => {
+  const invitation = await invitationTo(address)
+  if (typeof invitation === 'string') throw new Error(invitation)
+  return invitation
+}
+
+test('to a stop of a lesson', async () => {
+  expect(await invited('#/learn/is-a-majority-enough/5')).toMatchObject({
+    title: 'Is a majority enough?',
+    step: { at: 5, of: 7 },
+    start: '#/learn/is-a-majority-enough',
+  })
+  expect((await invited('#/learn/is-a-majority-enough/99')).step).toEqual({ at: 7, of: 7 })
+})
+
+test('to a stop of the library', async () => {
+  const { about, ...others } = await invited('#/scenario/leader-crash/3')
+  expect(others).toMatchObject({
+    title: 'The leader crashes',
+    step: { at: 3, of: 6 },
+    start: '#/scenario/leader-crash',
+  })
+  expect(about[1]).toBe('S3 leads, then crashes. A follower notices the silence and takes over.')
+})
+
+test('to a scenario’s link, with a story and without', async () => {
+  const told = LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? fresh
+  expect(await invited(await encodeLink({ ...told, name: 'My talk' }, null))).toMatchObject({
+    title: 'My talk',
+    step: { at: 1, of: 5 },
+    start: null,
+  })
+  const plain = await invited(await encodeLink({ ...fresh, name: '' }, null))
+  expect(plain).toMatchObject({ title: 'A Raft cluster', step: null })
+  expect(plain.about[1]).toContain('cluster of 5 servers')
+})
+
+test('the words are plain: no marks, no sections of the paper, and short', async () => {
+  for (const { id } of LIBRARY) {
+    const words = (await invited(`#/scenario/${id}`)).about.join(' ')
+    expect(words).not.toMatch(/\*\*|§|\bD \d/)
+    expect(words.length).toBeLessThan(330)
+  }
+})
+
+test.for([
+  ['#/', /not complete/],
+  ['#/elsewhere/3', /not complete/],
+  ['#/learn/no-such-lesson/2', /no lesson/],
+  ['#/scenario/no-such-one', /no scenario/],
+  ['#w1.abc', /cut short/],
+] as const)('%s: a sentence', async ([address, words]) => {
+  expect(await invitationTo(address)).toMatch(words)
+})

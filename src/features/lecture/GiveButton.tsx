@@ -1,0 +1,21 @@
+import { Presentation } from 'lucide-react'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { talkAddress } from '../../services/routing/lecture-routes.ts'
+import { visit } from '../../services/routing/routes.ts'
+import { page } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { programmeOf, stopsIn } from './programme.ts'
+
+/** Shows a lecture on the whole screen, from its first stop. */
+export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
+  const isEmpty = programmeOf(lecture).every((act) => stopsIn(act) === 0)
+  const give = () => {
+    page.setState({ presenting: true })
+    visit(talkAddress(id))
+  }
+  return (
+    <Button look="primary" whyNot={isEmpty ? 'Add a lesson or a scenario first.' : null} onClick={give}>
+      <Presentation aria-hidden="true" /> Give it
+    </Button>
+  )
+}

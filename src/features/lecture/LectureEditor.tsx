@@ -1,0 +1,143 @@
+import { Download, Printer, Redo2, Undo2 } from 'lucide-react'
+import { useEffect, useId } from 'react'
+import { useStore } from 'zustand'
+import { type Lecture, LONGEST_ABOUT } from '../../core/scenario/lecture.ts'
+import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+import { keyPressed } from '../../services/commands/keys.ts'
+import { typedLines } from '../../services/persistence/names.ts'
+import { LECTURES_ADDRESS, talkAddress } from '../../services/routing/lecture-routes.ts'
+import { handoutAddress, visit } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { CourseFrame } from '../course/CourseFrame.tsx'
+import { AddParts } from './AddParts.tsx'
+import { GiveButton } from './GiveButton.tsx'
+import { PartRow } from './PartRow.tsx'
+import { sizeOf } from './programme.ts'
+import { ShareLecture } from './ShareLecture.tsx'
+import { StorageStatus } from './StorageStatus.tsx'
+import type { KeptLecture } from './state/kept-lectures.ts'
+import { changeLecture, lectures, stepHistory, watchLectures } from './state/lectures.ts'
+import { saveLecture } from './state/save-lecture.ts'
+import '../../ui/components/field.css'
+import './lectures.css'
+
+/** One lecture: what it is called, its parts in order, and beside them all that can be added. */
+export function LectureEditor({ id }: { id: string }) {
+  const { all, isPartial, unreadable } = useStore(lectures)
+  const kept = all?.find((one) => one.id === id)
+  useEffect(watchLectures, [])
+  if (all === null) return null
+  if (kept === undefined) {
+    const isAbsent = !isPartial && !unreadable.some((one) => one.id === id)
+    return (
+      <CourseFrame
+        part="Lectures"
+        title={isAbsent ? 'This lecture is not in this browser' : 'This lecture could not be loaded'}
+      >
+        {isAbsent ? (
+          <p className="learn-about">
+            Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
+          </p>
+        ) : (
+          <StorageStatus />
+        )}
+        <div className="lectures-ways">
+          <Button look="primary" onClick={() => visit(LECTURES_ADDRESS)}>
+            Your lectures
+          </Button>
+        </div>
+      </CourseFrame>
+    )
+  }
+  const { lecture } = kept
+  return (
+    <CourseFrame part="Lectures" title="Your lecture">
+      <div className="lecture-editor">
+        <section aria-label="The lecture">
+          <Names id={id} lecture={lecture} />
+          <div className="lecture-bar">
+            <p>{sizeOf(lecture)}</p>
+            <HistoryButtons kept={kept} />
+            <Button onClick={() => saveLecture(lecture)}>
+              <Download aria-hidden="true" /> Save to file
+            </Button>
+            <ShareLecture lecture={lecture} />
+            <Button onClick={() => visit(handoutAddress(talkAddress(id)))}>
+              <Printer aria-hidden="true" /> Hand-out
+            </Button>
+            <GiveButton id={id} lecture={lecture} />
+          </div>
+          <ol className="lecture-parts" aria-label="Parts">
+            {lecture.parts.map((part, i) => (
+              <PartRow
+                key={`${i} ${part.kind === 'own' ? part.scenario.name : part.id}`}
+                lecture={id}
+                index={i}
+                part={part}
+                count={lecture.parts.length}
+              />
+            ))}
+          </ol>
+          {lecture.parts.length === 0 && (
+            <p className="lecture-empty">Choose the first part from the list.</p>
+          )}
+        </section>
+        <AddParts lecture={id} parts={lecture.parts} />
+      </div>
+    </CourseFrame>
+  )
+}
+
+/** The shortcuts also apply in text fields, whose edits are part of the same history. */
+function HistoryButtons({ kept: { id, undo, redo } }: { kept: KeptLecture }) {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const name = keyPressed(event)
+      if (name !== 'undo' && name !== 'redo') return
+      event.preventDefault()
+      stepHistory(id, name)
+    }
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  }, [id])
+  return (
+    <>
+      <Button look="quiet" label="Undo" disabled={undo.length === 0} onClick={() => stepHistory(id, 'undo')}>
+        <Undo2 aria-hidden="true" />
+      </Button>
+      <Button look="quiet" label="Redo" disabled={redo.length === 0} onClick={() => stepHistory(id, 'redo')}>
+        <Redo2 aria-hidden="true" />
+      </Button>
+    </>
+  )
+}
+
+/** Every letter is kept at once. */
+function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture }) {
+  const field = useId()
+  return (
+    <div className="lecture-names">
+      <label htmlFor={`${field} name`}>What is it called?</label>
+      <input
+        id={`${field} name`}
+        className="field"
+        maxLength={LONGEST_NAME}
+        autoComplete="off"
+        placeholder="Distributed systems, week 5"
+        value={name}
+        onChange={({ currentTarget }) => changeLecture(id, { name: currentTarget.value }, 'name')}
+      />
+      <label htmlFor={`${field} about`}>What is it about? Two sentences for those who open the link.</label>
+      <textarea
+        id={`${field} about`}
+        className="field"
+        rows={2}
+        maxLength={LONGEST_ABOUT}
+        value={about}
+        onChange={({ currentTarget }) =>
+          changeLecture(id, { about: typedLines(currentTarget.value, LONGEST_ABOUT) }, 'about')
+        }
+      />
+    </div>
+  )
+}

@@ -1,0 +1,100 @@
+import { FolderOpen, Plus, Trash2 } from 'lucide-react'
+import { useEffect } from 'react'
+import { useStore } from 'zustand'
+import { chooseFile } from '../../app/open-file.ts'
+import { lectureAddress } from '../../services/routing/lecture-routes.ts'
+import { visit } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { CourseFrame } from '../course/CourseFrame.tsx'
+import { GiveButton } from './GiveButton.tsx'
+import { sizeOf } from './programme.ts'
+import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
+import { StorageStatus } from './StorageStatus.tsx'
+import type { KeptLecture } from './state/kept-lectures.ts'
+import {
+  addLecture,
+  lectures,
+  lectureTitle,
+  removeLecture,
+  restoreLecture,
+  watchLectures,
+} from './state/lectures.ts'
+import './lectures.css'
+
+/** The lectures made in this browser, and the ways to a new one. */
+export function LecturesPage() {
+  const run = useRun()
+  const { all, deleted } = useStore(lectures)
+  useEffect(watchLectures, [])
+  // A deleted lecture keeps its row, so that no other Delete button moves under the pointer.
+  const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
+  const begin = (lecture = EMPTY) => visit(lectureAddress(addLecture(lecture)))
+  return (
+    <CourseFrame part="Lectures" title="Give a lecture">
+      <p className="learn-about">
+        Put lessons and your own scenarios in order. Then show them on a projector, with a clicker or the
+        space bar. Each can be stopped, changed and tried live.
+      </p>
+      <div className="lectures-ways">
+        <Button look="primary" singleClick onClick={() => begin()}>
+          <Plus aria-hidden="true" /> New lecture
+        </Button>
+        <Button singleClick onClick={() => begin(RAFT_IN_45)}>
+          Start from “Raft in 45 minutes”
+        </Button>
+        <Button look="quiet" onClick={() => chooseFile(run, () => undefined)}>
+          <FolderOpen aria-hidden="true" /> Open file…
+        </Button>
+      </div>
+      {rows.length > 0 && (
+        <section aria-label="Your lectures">
+          <h2>Your lectures</h2>
+          <ul className="lectures-list">
+            {rows.map((kept) => (
+              <Row key={kept.id} kept={kept} isDeleted={deleted.includes(kept)} />
+            ))}
+          </ul>
+        </section>
+      )}
+      <StorageStatus />
+    </CourseFrame>
+  )
+}
+
+function Row({ kept, isDeleted }: { kept: KeptLecture; isDeleted: boolean }) {
+  const { id, lecture } = kept
+  const title = lectureTitle(lecture)
+  // Undo and Delete share a key, so that the keyboard focus stays on the button.
+  if (isDeleted) {
+    return (
+      <li>
+        <p className="lectures-deleted">
+          <b>{title}</b>
+          <span>Deleted</span>
+        </p>
+        <Button key="action" singleClick onClick={() => void restoreLecture(kept)}>
+          Undo
+        </Button>
+      </li>
+    )
+  }
+  return (
+    <li>
+      <a href={lectureAddress(id)}>
+        <b>{title}</b>
+        <span>{sizeOf(lecture)}</span>
+      </a>
+      <GiveButton id={id} lecture={lecture} />
+      <Button
+        key="action"
+        singleClick
+        look="quiet"
+        label={`Delete ‘${title}’`}
+        onClick={() => removeLecture(kept)}
+      >
+        <Trash2 aria-hidden="true" />
+      </Button>
+    </li>
+  )
+}

@@ -1,0 +1,83 @@
+import { ChevronDown, ChevronUp, NotebookPen, X } from 'lucide-react'
+import { useId, useState } from 'react'
+import { type LecturePart, LONGEST_NOTES } from '../../core/scenario/lecture.ts'
+import { typedLines } from '../../services/persistence/names.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { count } from '../../ui/components/format.ts'
+import { actOf, stopsIn } from './programme.ts'
+import { changePart, movePart } from './state/lectures.ts'
+
+interface Props {
+  /** The lecture's id. */
+  readonly lecture: string
+  readonly index: number
+  readonly part: LecturePart
+  /** How many parts there are. */
+  readonly count: number
+}
+
+/** One part of a lecture: its place in the order, and what the speaker wants to remember. */
+export function PartRow({ lecture, index, part, count: all }: Props) {
+  const [isNoting, setNoting] = useState(false)
+  const field = useId()
+  const act = actOf(part)
+  const title = act?.title ?? 'A part that this version does not have'
+  return (
+    <li className="lecture-part">
+      <span className="lecture-number">{index + 1}</span>
+      <span className="lecture-title">
+        <b>{title}</b>
+        <span>
+          {act === null ? 'It is left out.' : `${count(stopsIn(act), 'stop')}, about ${act.minutes} min`}
+        </span>
+      </span>
+      <Button
+        look="quiet"
+        aria-expanded={isNoting}
+        aria-controls={field}
+        label={`Notes for ‘${title}’`}
+        onClick={() => setNoting(!isNoting)}
+      >
+        <NotebookPen aria-hidden="true" data-full={part.notes === '' ? undefined : ''} />
+      </Button>
+      <Button
+        look="quiet"
+        label={`Move ‘${title}’ up`}
+        disabled={index === 0}
+        onClick={() => movePart(lecture, index, -1)}
+      >
+        <ChevronUp aria-hidden="true" />
+      </Button>
+      <Button
+        look="quiet"
+        label={`Move ‘${title}’ down`}
+        disabled={index === all - 1}
+        onClick={() => movePart(lecture, index, 1)}
+      >
+        <ChevronDown aria-hidden="true" />
+      </Button>
+      <Button
+        look="quiet"
+        singleClick
+        label={`Take out ‘${title}’`}
+        onClick={() => changePart(lecture, index, null)}
+      >
+        <X aria-hidden="true" />
+      </Button>
+      {(isNoting || part.notes !== '') && (
+        <textarea
+          id={field}
+          className="field"
+          rows={2}
+          maxLength={LONGEST_NOTES}
+          aria-label={`Notes for ‘${title}’`}
+          placeholder="Only you see this, in the speaker’s window."
+          value={part.notes}
+          onChange={({ currentTarget }) =>
+            changePart(lecture, index, { ...part, notes: typedLines(currentTarget.value, LONGEST_NOTES) })
+          }
+        />
+      )}
+    </li>
+  )
+}

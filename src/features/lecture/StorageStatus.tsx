@@ -1,0 +1,23 @@
+import { useStore } from 'zustand'
+import { saveUnreadable } from '../../services/sharing/files.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { count } from '../../ui/components/format.ts'
+import { lectures } from './state/lectures.ts'
+
+/** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
+export function StorageStatus() {
+  const { isPartial, unreadable } = useStore(lectures)
+  if (isPartial)
+    return (
+      <p className="learn-about">
+        This browser’s storage is not responding. Saved lectures will appear when it does.
+      </p>
+    )
+  if (unreadable.length === 0) return null
+  return (
+    <div className="lectures-ways lectures-unreadable">
+      <p>This browser has {count(unreadable.length, 'saved lecture')} that the page cannot read.</p>
+      <Button onClick={() => saveUnreadable(unreadable)}>Save to file</Button>
+    </div>
+  )
+}

@@ -1,0 +1,45 @@
+import { useCallback, useMemo } from 'react'
+import { useStore } from 'zustand'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { LECTURES_ADDRESS, lectureAddress, talkAddress } from '../../services/routing/lecture-routes.ts'
+import { noteStop, visit } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { TourPage } from '../../ui/tour/TourPage.tsx'
+import { programmeOf, stopsIn } from './programme.ts'
+import { lectures } from './state/lectures.ts'
+import { useLecture } from './use-lecture.ts'
+
+interface Props {
+  /** A lecture's id, or the lecture itself as links hold it. */
+  readonly of: string
+  readonly stop: number
+}
+
+/** A lecture as it is given, or followed. */
+export function TalkPage({ of, stop }: Props) {
+  const found = useLecture(of)
+  if (found === null) return <div className="lesson" aria-busy="true" />
+  if (typeof found === 'string') return <NoLecture why={found} />
+  return <Given key={of} of={of} lecture={found} stop={stop} />
+}
+
+function Given({ of, lecture, stop }: Props & { lecture: Lecture }) {
+  const acts = useMemo(() => programmeOf(lecture).filter((act) => stopsIn(act) > 0), [lecture])
+  const onStop = useCallback((stop: number) => noteStop(talkAddress(of, stop)), [of])
+  const isOwn = useStore(lectures, ({ all }) => all?.some(({ id }) => id === of) === true)
+  if (acts.length === 0) return <NoLecture why="There is nothing in this lecture yet." />
+  const home = isOwn
+    ? { label: 'To your lecture', address: lectureAddress(of) }
+    : { label: 'All lectures', address: LECTURES_ADDRESS }
+  return <TourPage acts={acts} stop={stop} onStop={onStop} home={home} onward={null} />
+}
+
+const NoLecture = ({ why }: { why: string }) => (
+  <main className="lesson-missing">
+    <h1>This lecture cannot be shown</h1>
+    <p>{why}</p>
+    <Button look="primary" onClick={() => visit(LECTURES_ADDRESS)}>
+      All lectures
+    </Button>
+  </main>
+)

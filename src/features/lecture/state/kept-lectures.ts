@@ -1,0 +1,73 @@
+import type { Lecture } from '../../../core/scenario/lecture.ts'
+import { fromLectureFile, toLectureFile } from '../../../core/scenario/lecture-file.ts'
+import { Repository } from '../../../services/persistence/repository.ts'
+import { type LecturePatch, readPatches } from './history.ts'
+
+/** For each page load that edited a lecture, a number that grows with each of its edits. */
+type VersionVector = Readonly<Record<string, number>>
+
+/** A lecture that somebody made in this browser. */
+export interface KeptLecture {
+  readonly id: string
+  /** When it was last changed, in ms since 1970. */
+  readonly savedAt: number
+  readonly lecture: Lecture
+  readonly version: VersionVector
+  /** Stacks, with the next step last. */
+  readonly undo: readonly LecturePatch[]
+  readonly redo: readonly LecturePatch[]
+}
+
+/** A lecture as it is stored. Earlier versions of the program wrote none of the optional fields. */
+export interface LectureRecord {
+  readonly id: string
+  readonly savedAt: number
+  readonly file: string
+  readonly version?: VersionVector
+  readonly undo?: unknown
+  readonly redo?: unknown
+}
+
+/** Serializes a lecture for storage. */
+export const toRecord = ({ lecture, ...rest }: KeptLecture): LectureRecord => ({
+  ...rest,
+  file: toLectureFile(lecture),
+})
+
+/** Parses a stored lecture; `null` if its file is unreadable. */
+export function fromRecord(record: LectureRecord): KeptLecture | null {
+  const { id, savedAt, file, undo, redo } = record
+  const read = fromLectureFile(file)
+  if (!read.ok) return null
+  return {
+    id,
+    savedAt,
+    lecture: read.lecture,
+    version: versionOf(record),
+    undo: readPatches(undo),
+    redo: readPatches(redo),
+  }
+}
+
+/** Whether `version` has seen every edit that `other` has. */
+export const includesVersion = (version: VersionVector, other: VersionVector): boolean =>
+  Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
+
+const versionOf = ({ version, savedAt }: LectureRecord): VersionVector => version ?? { unversioned: savedAt }
+
+function isLectureRecord(value: unknown): value is LectureRecord {
+  const { id, savedAt, file, version } = (value ?? {}) as Record<string, unknown>
+  return (
+    typeof id === 'string' &&
+    Number.isFinite(savedAt) &&
+    Object.values(version ?? {}).every(Number.isFinite) &&
+    typeof file === 'string' &&
+    fromLectureFile(file).ok
+  )
+}
+
+/** The lectures saved in this browser. */
+export const lectureShelf = new Repository('whitewater-lectures', {
+  isValid: isLectureRecord,
+  supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
+})

@@ -1,0 +1,24 @@
+import type { Lecture } from '../../../core/scenario/lecture.ts'
+import { encodeLecture } from '../../../core/scenario/lecture-link.ts'
+import { fitsLink } from '../../../core/scenario/link.ts'
+import { talkAddress } from '../../../services/routing/lecture-routes.ts'
+import { fullAddress } from '../../../services/routing/routes.ts'
+import { copyText } from '../../../services/sharing/share.ts'
+import { say } from '../../../services/ui-state/page.ts'
+import { saveLecture } from './save-lecture.ts'
+
+/** A link that holds the whole lecture, but not the speaker's notes. */
+export async function copyLecture(lecture: Lecture): Promise<void> {
+  const link = encodeLecture(lecture).then((text) => fullAddress(talkAddress(text)))
+  if (!fitsLink(await link)) {
+    say(
+      'This lecture is too long for a link: it holds large scenarios of your own. Send it as a file.',
+      'bad',
+      {
+        label: 'Save to file',
+        run: () => saveLecture(lecture),
+      },
+    )
+  } else if (await copyText(link)) say('Link copied. Whoever opens it can follow the lecture.')
+  else say('This browser does not let the page copy. Save the lecture to a file instead.', 'bad')
+}

@@ -1,0 +1,51 @@
+import { percentText } from '../../content/narration/futures/likely.ts'
+import type { Sentence } from '../../content/narration/sentence.ts'
+import { tell } from '../../content/narration/tell.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { goToEvents } from '../../engine/client/playback/navigate.ts'
+import { msText } from '../../ui/components/format.ts'
+import { Telling } from '../../ui/components/Telling.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useLikely } from './use-likely.ts'
+
+/** Where it became unavoidable, or likelier by most, and what happened there. */
+export function TurnWords() {
+  const run = useRun()
+  const turn = useLikely((state) => state.turn)
+  const isDone = useLikely(({ phase }) => phase === 'done')
+  const isCertain = useLikely(({ points }) => points.every(({ share }) => share === 1))
+  if (turn === null)
+    return isDone ? (
+      <p>
+        {isCertain ? 'It was bound to come from the start.' : 'At no moment does the share rise by much.'}
+      </p>
+    ) : null
+  const { before, after, unavoidable } = turn
+  const isExact = after.events === before.events + 1
+  return (
+    <div className="likely-turn">
+      <p>
+        {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
+        {isExact ? '' : `between ${msText(before.at)} ms and `}
+        <button type="button" className="panel-link" onClick={() => goToEvents(run, after.events)}>
+          {isExact ? 'at ' : ''}
+          {msText(after.at)} ms
+        </button>
+        : <b>{percentText(before.share)}</b> of the futures before, <b>{percentText(after.share)}</b> after.
+      </p>
+      {isExact &&
+        told(after.facts).map((sentence, i) => (
+          <p key={i} className="safety-why">
+            {sentence.who} <Telling sentence={sentence} />
+          </p>
+        ))}
+    </div>
+  )
+}
+
+/** What is routine is told only where there is nothing else to tell. */
+function told(facts: readonly Fact[]): readonly Sentence[] {
+  const sentences = facts.map(tell)
+  const weighty = sentences.filter(({ weight }) => weight !== 'quiet')
+  return weighty.length > 0 ? weighty : sentences.slice(0, 1)
+}

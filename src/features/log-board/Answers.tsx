@@ -1,0 +1,161 @@
+import { Check, CircleHelp, Play, X } from 'lucide-react'
+import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
+import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { Candidate } from '../../analysis/log-board/electable.ts'
+import type { Loss } from '../../analysis/log-board/lose.ts'
+import { tellCandidate, tellImpossible, tellSafety, tellWay } from '../../content/narration/board.ts'
+import { nameOf } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Section } from '../../ui/components/Section.tsx'
+import { Words } from '../../ui/components/Words.tsx'
+import { entryToAsk, holdersOf } from './question.ts'
+import { storyOf } from './story.ts'
+import type { Answered } from './use-answers.ts'
+
+interface Props {
+  /** `null` until the first answer is there. */
+  readonly answered: Answered | null
+  /** The answers are about the logs before the last change. */
+  readonly isLate: boolean
+  /** The entry that is asked about. */
+  readonly cell: Cell | null
+  readonly onOpen: (run: Scenario) => void
+  readonly onLose: (start: Scenario, loss: Loss, cell: Cell) => void
+}
+
+/** What follows from the logs. */
+export function Answers({ answered, isLate, cell, onOpen, onLose }: Props) {
+  if (answered === null) return <p className="board-wait">Looking at the logs…</p>
+  const { board, answer, losses } = answered
+  // An entry that has just been added is not answered yet.
+  const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
+  const asked = isThere ? cell : entryToAsk(answered)
+  return (
+    <div className="board-found" data-late={isLate || undefined} aria-busy={isLate}>
+      <Reachable answer={answer} onOpen={onOpen} />
+      {answer.kind !== 'impossible' && (
+        <>
+          <Candidates candidates={answer.candidates} />
+          {asked !== null && (
+            <Safety
+              board={board}
+              cell={asked}
+              answer={answer}
+              loss={losses[asked.server - 1]?.[asked.index - 1] ?? null}
+              onLose={onLose}
+            />
+          )}
+        </>
+      )}
+    </div>
+  )
+}
+
+function Reachable({ answer, onOpen }: { answer: BoardAnswer; onOpen: Props['onOpen'] }) {
+  return (
+    <section>
+      <div aria-live="polite">
+        <Verdict answer={answer} />
+      </div>
+      {answer.kind === 'possible' && (
+        <div className="board-ways">
+          <Button onClick={() => onOpen(storyOf(answer.run))}>
+            <Play aria-hidden="true" /> Watch how
+          </Button>
+          <Button look="quiet" onClick={() => onOpen(answer.start)}>
+            Play on from here
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+function Verdict({ answer }: { answer: BoardAnswer }) {
+  if (answer.kind === 'possible')
+    return (
+      <>
+        <h2>
+          <Check className="good" aria-hidden="true" /> A correct cluster can get here
+        </h2>
+        <p>{tellWay(answer)}</p>
+      </>
+    )
+  if (answer.kind === 'undecided')
+    return (
+      <>
+        <h2>
+          <CircleHelp aria-hidden="true" /> Not decided
+        </h2>
+        <p>No run that leads here was found, but there may be one.</p>
+      </>
+    )
+  const { text, name, rule } = tellImpossible(answer.why)
+  return (
+    <>
+      <h2>
+        <X className="bad" aria-hidden="true" /> A correct cluster cannot get here
+      </h2>
+      <p>{text}</p>
+      <p className="board-rule">
+        {name !== null && <>{name} · </>}
+        <Section rule={rule} />
+      </p>
+    </>
+  )
+}
+
+function Candidates({ candidates }: { candidates: readonly Candidate[] }) {
+  return (
+    <section>
+      <h2>
+        Who can win an election now? <Section rule="§5.4.1" />
+      </h2>
+      <ul className="board-candidates">
+        {candidates.map((one) => (
+          <li key={one.server} data-down={one.up ? undefined : ''}>
+            {one.wins ? (
+              <Check className="good" aria-hidden="true" />
+            ) : (
+              <X className={one.up ? 'bad' : ''} aria-hidden="true" />
+            )}
+            <b>{nameOf(one.server)}</b> <span>{tellCandidate(one, candidates.length)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+interface SafetyProps {
+  readonly board: Board
+  readonly cell: Cell
+  readonly answer: Exclude<BoardAnswer, { kind: 'impossible' }>
+  readonly loss: Loss | null
+  readonly onLose: Props['onLose']
+}
+
+function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
+  const { server, index } = cell
+  const fate = answer.fates[server - 1]?.[index - 1] ?? null
+  const told = tellSafety(fate, holdersOf(board, cell).length, board.length, loss)
+  const [, verdict, rest = told] = /^(Yes\.|No\.) (.*)$/.exec(told) ?? []
+  return (
+    <section>
+      <h2>
+        Is entry {index} of term {board[server - 1]?.log[index - 1]} safe?
+      </h2>
+      <p>
+        {verdict !== undefined && <b>{verdict}</b>} <Words text={rest} />
+      </p>
+      {loss !== null && answer.kind === 'possible' && (
+        <div className="board-ways">
+          <Button onClick={() => onLose(answer.start, loss, cell)}>
+            <Play aria-hidden="true" /> Watch it get lost
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,63 @@
+import { Trash2 } from 'lucide-react'
+import type { CSSProperties } from 'react'
+import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import { LATEST_TERM } from '../../analysis/log-board/parse.ts'
+import { nameOf } from '../../core/base/ids.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { termColor } from '../../ui/components/format.ts'
+import { withoutEntry, withTerm } from './change.ts'
+import type { Change } from './use-board.ts'
+
+interface Props {
+  readonly board: Board
+  readonly cell: Cell | null
+  readonly onChange: Change
+}
+
+const MOST_CHOICES = 7
+const FEWEST_CHOICES = 5
+
+/** What can be done to the selected entry by a click or a tap. */
+export function EntryBar({ board, cell, onChange }: Props) {
+  if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
+  const term = board[cell.server - 1]?.log[cell.index - 1]
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms.
+    <div className="board-bar" role="group" aria-label={`Entry ${cell.index} of ${nameOf(cell.server)}`}>
+      <span>
+        {nameOf(cell.server)}, entry {cell.index}: term
+      </span>
+      <span className="board-terms">
+        {choices(board, term ?? 1).map((choice) => (
+          <button
+            key={choice}
+            type="button"
+            style={{ '--term': termColor(choice) } as CSSProperties}
+            aria-label={`Term ${choice}`}
+            aria-pressed={choice === term}
+            onClick={() => onChange(withTerm(board, cell, choice), cell)}
+          >
+            {choice}
+          </button>
+        ))}
+        <Button
+          look="quiet"
+          singleClick
+          label="Remove this entry"
+          disabled={term === undefined}
+          onClick={() => onChange(withoutEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })}
+        >
+          <Trash2 aria-hidden="true" />
+        </Button>
+      </span>
+    </div>
+  )
+}
+
+/** The terms on the board, and the next one; of many, those around the present one. */
+function choices(board: Board, term: number): readonly number[] {
+  const latest = Math.min(LATEST_TERM, Math.max(FEWEST_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1)
+  const count = Math.min(latest, MOST_CHOICES)
+  const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
+  return Array.from({ length: count }, (_, i) => last - count + 1 + i)
+}

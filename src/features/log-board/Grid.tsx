@@ -1,0 +1,161 @@
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
+import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
+import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { termColor } from '../../ui/components/format.ts'
+import { likelyTerm, withTerm, withUp } from './change.ts'
+import { afterKey } from './keys.ts'
+import type { Answered } from './use-answers.ts'
+import type { Change } from './use-board.ts'
+
+interface Props {
+  readonly board: Board
+  readonly answered: Answered | null
+  readonly selected: Cell | null
+  readonly onSelect: (cell: Cell) => void
+  readonly onChange: Change
+}
+
+const FATES = { yes: 'certainly committed', maybe: 'may be committed', no: 'not committed' } as const
+
+/** The logs, a row for each server: a cell is one entry, and the one after the last begins a new one. */
+export function Grid({ board, answered, selected, onSelect, onChange }: Props) {
+  const grid = useRef<HTMLTableElement>(null)
+  const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
+  const impossible = answered?.board === board && answered.answer.kind === 'impossible'
+  useEffect(() => {
+    // The keyboard leads from cell to cell.
+    if (selected === null || !document.activeElement?.matches('[data-cell]')) return
+    grid.current?.querySelector<HTMLElement>(`[data-cell="${idOf(selected)}"]`)?.focus()
+  }, [selected])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const cell = cellAt(event.target)
+    if (cell === null || event.altKey || event.ctrlKey || event.metaKey) return
+    const next = afterKey(event.key, board, cell)
+    if (next === null) return
+    event.preventDefault()
+    if (next.board === board) onSelect(next.cell)
+    else onChange(next.board, next.cell)
+  }
+  return (
+    <div className="board-scroll" style={{ '--columns': Math.max(columns, 5) } as CSSProperties}>
+      <table className="board-grid" aria-label="Logs" ref={grid}>
+        <thead>
+          <tr>
+            <th scope="col" className="board-name">
+              <span className="unseen">Server</span>
+            </th>
+            <th scope="col">
+              <span className="unseen">Up or down</span>
+            </th>
+            {Array.from({ length: columns }, (_, i) => (
+              <th scope="col" key={i}>
+                {i + 1}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {board.map((one, s) => (
+            <Row
+              key={s}
+              {...{ board, answered, selected, onSelect, onChange, onKeyDown }}
+              server={serverId(s + 1)}
+              one={one}
+            />
+          ))}
+        </tbody>
+      </table>
+      <p className="board-key" data-off={impossible || undefined}>
+        {Object.entries(FATES).map(([fate, name]) => (
+          <span key={fate}>
+            <i data-fate={fate} /> {name}
+          </span>
+        ))}
+      </p>
+    </div>
+  )
+}
+
+interface RowProps extends Props {
+  readonly server: ServerId
+  readonly one: BoardServer
+  readonly onKeyDown: (event: KeyboardEvent) => void
+}
+
+function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server, one }: RowProps) {
+  const { log, up } = one
+  const name = nameOf(server)
+  const guilty = guiltyCells(board, answered)
+  const isGuilty = (index: number) => guilty.some((cell) => cell.server === server && cell.index === index)
+  const isSelected = (index: number) => selected?.server === server && selected.index === index
+  const first = selected ?? { server: 1, index: 1 }
+  return (
+    <tr data-down={up ? undefined : ''}>
+      <th scope="row" className="board-name" data-guilty={isGuilty(0) || undefined}>
+        {name}
+      </th>
+      <td>
+        <button
+          type="button"
+          className="board-up"
+          aria-label={`${name} is ${up ? 'up' : 'down'}`}
+          title={up ? `Take ${name} down` : `Bring ${name} back`}
+          onClick={() => onChange(withUp(board, server, !up))}
+        >
+          {up ? 'up' : 'down'}
+        </button>
+      </td>
+      {[...log, null].map((term, i) => {
+        const cell = { server, index: i + 1 }
+        const fate = fateOf(answered, cell, term)
+        const about = fate === null ? '' : `, ${FATES[fate]}`
+        return (
+          <td key={i}>
+            <button
+              type="button"
+              className="board-cell"
+              aria-pressed={isSelected(i + 1)}
+              onKeyDown={onKeyDown}
+              data-cell={idOf(cell)}
+              data-fate={term === null ? 'new' : (fate ?? undefined)}
+              data-guilty={isGuilty(i + 1) || undefined}
+              style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
+              tabIndex={first.server === server && first.index === i + 1 ? 0 : -1}
+              aria-label={
+                term === null ? `Add an entry to ${name}` : `${name}, entry ${i + 1}: term ${term}${about}`
+              }
+              onClick={() =>
+                term === null
+                  ? onChange(withTerm(board, cell, likelyTerm(board, server)), cell)
+                  : onSelect(cell)
+              }
+            >
+              {term ?? '+'}
+            </button>
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+const idOf = ({ server, index }: Cell): string => `${server}/${index}`
+
+function cellAt(target: EventTarget): Cell | null {
+  const id = target instanceof HTMLElement ? target.dataset['cell'] : undefined
+  const [server, index] = id?.split('/').map(Number) ?? []
+  return server === undefined || index === undefined ? null : { server: serverId(server), index }
+}
+
+/** The two cells that show why the logs are impossible. Index 0 is the server itself. */
+function guiltyCells(board: Board, answered: Answered | null): readonly Cell[] {
+  if (answered?.board !== board || answered.answer.kind !== 'impossible') return []
+  return answered.answer.why.cells
+}
+
+/** What is known of an entry, also for the moment in which the answer is about the logs before. */
+function fateOf(answered: Answered | null, { server, index }: Cell, term: number | null) {
+  if (answered === null || answered.answer.kind === 'impossible') return null
+  if (answered.board[server - 1]?.log[index - 1] !== term) return null
+  return answered.answer.fates[server - 1]?.[index - 1] ?? null
+}

@@ -1,0 +1,193 @@
+import { Check } from 'lucide-react'
+import { useState } from 'react'
+import { readAddress } from '../../analysis/log-board/address.ts'
+import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { Fate } from '../../analysis/log-board/committed.ts'
+import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useFocus } from '../../ui/components/focus.ts'
+import { useTitle } from '../../ui/components/use-title.ts'
+import { CourseFrame } from '../course/CourseFrame.tsx'
+import { finish } from '../course/state/progress.ts'
+import { Answers } from './Answers.tsx'
+import { Grid } from './Grid.tsx'
+import { ASK, PUZZLES, solvedId } from './puzzles.ts'
+import { entryToAsk } from './question.ts'
+import { type Answered, useAnswers } from './use-answers.ts'
+import { useOpen } from './use-open.ts'
+import { FATE_WORDS, type Given, isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
+
+/** Logs with questions: the answers stay hidden until the reader has given theirs. */
+export function Puzzle({ logs }: { logs: string }) {
+  const number = PUZZLES.indexOf(logs) + 1
+  const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${PUZZLES.length}`
+  const read = readAddress(logs)
+  useFocus()
+  useTitle(title)
+  return (
+    <CourseFrame part="Log board" title={title}>
+      {read.ok ? <Questions logs={logs} board={read.board} number={number} /> : <p>{read.sentence}</p>}
+      <p className="board-hint">
+        <a href={BOARD_ADDRESS}>All puzzles and examples</a>
+      </p>
+    </CourseFrame>
+  )
+}
+
+function Questions({ logs, board: first, number }: { logs: string; board: Board; number: number }) {
+  const [board] = useState(first)
+  const open = useOpen()
+  const { answered, lose } = useAnswers(board, open)
+  const [given, setGiven] = useState(NOTHING)
+  const [reasons, setReasons] = useState<readonly string[] | null>(null)
+  const [asked, setAsked] = useState<Cell | null>(null)
+  const cell = asked ?? (answered === null ? null : cellOf(answered))
+  const check = () => {
+    if (answered === null) return
+    const found = reasonsAgainst(given, answered, cell)
+    setReasons(found)
+    if (found.length === 0) finish(solvedId(logs))
+  }
+  const next = PUZZLES[number]
+  const refuse = () => say('The logs of a puzzle stay as they are. Open them on the board to change them.')
+  return (
+    <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
+      <section className="board-logs" aria-label="Logs">
+        <Grid
+          board={board}
+          answered={reasons === null ? null : answered}
+          selected={cell}
+          onSelect={reasons === null ? () => undefined : setAsked}
+          onChange={refuse}
+        />
+      </section>
+      <aside className="board-answers" aria-label="Your answers">
+        {reasons === null ? (
+          <>
+            <Form board={board} cell={cell} given={given} onChange={setGiven} />
+            <div className="board-ways">
+              <Button
+                look="primary"
+                onClick={check}
+                whyNot={
+                  answered === null
+                    ? 'The logs are still being looked at.'
+                    : isComplete(given, cell)
+                      ? null
+                      : 'Answer each question first.'
+                }
+              >
+                Compare with the logs
+              </Button>
+            </div>
+          </>
+        ) : (
+          <section aria-live="polite">
+            <h2 tabIndex={-1} ref={focusOn}>
+              {reasons.length === 0 ? 'Your answers hold' : 'Look at this again'}
+            </h2>
+            {reasons.length === 0 && (
+              <p>
+                <Check className="good" aria-hidden="true" /> The logs agree with all of them.
+              </p>
+            )}
+            <ul className="board-reasons" aria-label="Reasons">
+              {reasons.map((reason) => (
+                <li key={reason}>{reason}</li>
+              ))}
+            </ul>
+            <div className="board-ways">
+              {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
+              {number > 0 && next !== undefined && (
+                <a className="button" href={`${BOARD_ADDRESS}/${ASK}${next}`}>
+                  Next puzzle
+                </a>
+              )}
+              <a className="button quiet" href={`${BOARD_ADDRESS}/${logs}`}>
+                Open on the board
+              </a>
+            </div>
+          </section>
+        )}
+        {reasons !== null && (
+          <Answers answered={answered} isLate={false} cell={cell} onOpen={open} onLose={lose} />
+        )}
+      </aside>
+    </div>
+  )
+}
+
+/** What was clicked is gone, and on a phone the answer may be out of sight. */
+const focusOn = (heading: HTMLElement | null) => heading?.focus()
+
+/** The entry that is asked about: impossible logs have none, but that must not show. */
+function cellOf(answered: Answered): Cell | null {
+  const found = answered.answer.kind === 'impossible' ? null : entryToAsk(answered)
+  return (
+    found ??
+    (answered.board[0]?.log.length ? { server: serverId(1), index: answered.board[0].log.length } : null)
+  )
+}
+
+interface FormProps {
+  readonly board: Board
+  readonly cell: Cell | null
+  readonly given: Given
+  readonly onChange: (given: Given) => void
+}
+
+function Form({ board, cell, given, onChange }: FormProps) {
+  const { can, winners, fate } = given
+  const toggle = (id: ServerId) =>
+    onChange({
+      ...given,
+      winners: winners.includes(id) ? winners.filter((one) => one !== id) : [...winners, id],
+    })
+  return (
+    <>
+      <Choice title="Can a correct cluster get here?">
+        {([true, false] as const).map((yes) => (
+          <Pick key={`${yes}`} isOn={can === yes} onClick={() => onChange({ ...given, can: yes })}>
+            {yes ? 'It can' : 'It cannot'}
+          </Pick>
+        ))}
+      </Choice>
+      {can !== false && (
+        <>
+          <Choice title="Who can win an election now?">
+            {board.map((_, s) => (
+              <Pick key={s} isOn={winners.includes(serverId(s + 1))} onClick={() => toggle(serverId(s + 1))}>
+                {nameOf(serverId(s + 1))}
+              </Pick>
+            ))}
+          </Choice>
+          {cell !== null && (
+            <Choice title={`Entry ${cell.index} of ${nameOf(cell.server)} …`}>
+              {(Object.keys(FATE_WORDS) as Fate[]).map((one) => (
+                <Pick key={one} isOn={fate === one} onClick={() => onChange({ ...given, fate: one })}>
+                  {FATE_WORDS[one]}
+                </Pick>
+              ))}
+            </Choice>
+          )}
+        </>
+      )}
+    </>
+  )
+}
+
+const Choice = ({ title, children }: { title: string; children: React.ReactNode }) => (
+  <section>
+    <h2>{title}</h2>
+    {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms. */}
+    <div className="board-ways" role="group" aria-label={title}>
+      {children}
+    </div>
+  </section>
+)
+
+const Pick = ({ isOn, ...rest }: { isOn: boolean; onClick: () => void; children: React.ReactNode }) => (
+  <Button aria-pressed={isOn} className="board-pick" {...rest} />
+)

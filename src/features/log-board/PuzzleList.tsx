@@ -1,0 +1,39 @@
+import { Check } from 'lucide-react'
+import { useStore } from 'zustand'
+import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
+import { progress } from '../course/state/progress.ts'
+import { ASK, PUZZLES, solvedId } from './puzzles.ts'
+
+/** The puzzles, and how far the reader has come. */
+export function PuzzleList() {
+  const done = useStore(progress, (state) => state.done)
+  const solved = PUZZLES.filter((logs) => done.includes(solvedId(logs)))
+  return (
+    <section aria-label="Puzzles">
+      <h2>Puzzles</h2>
+      <p className="board-hint">
+        What do the logs tell you? The last ones are hard.
+        <br />
+        <b>
+          {solved.length} of {PUZZLES.length} solved
+        </b>
+      </p>
+      <ol className="board-puzzles">
+        {PUZZLES.map((logs, i) => {
+          const isSolved = solved.includes(logs)
+          return (
+            <li key={logs}>
+              <a
+                href={`${BOARD_ADDRESS}/${ASK}${logs}`}
+                aria-label={`Puzzle ${i + 1}${isSolved ? ', solved' : ''}`}
+                data-solved={isSolved || undefined}
+              >
+                {isSolved ? <Check aria-hidden="true" /> : i + 1}
+              </a>
+            </li>
+          )
+        })}
+      </ol>
+    </section>
+  )
+}

@@ -1,0 +1,61 @@
+import { useState } from 'react'
+import type { Board, BoardServer } from '../../analysis/log-board/board.ts'
+import { nameOf, serverId, type Term, term } from '../../core/base/ids.ts'
+import { withCurrentTerm, withVote } from './change.ts'
+import type { Change } from './use-board.ts'
+
+/** What else a server keeps on disk. Most questions leave it open. */
+export function TermsAndVotes({ board, onChange }: { board: Board; onChange: Change }) {
+  const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
+  const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
+  // From then on it is as the viewer leaves it.
+  const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
+  return (
+    <details className="board-votes" open={isOpen}>
+      <summary>Current terms and votes</summary>
+      <p>Leave them open if your question does not say.</p>
+      {board.map(({ currentTerm, votedFor }, s) => {
+        const server = serverId(s + 1)
+        const name = nameOf(server)
+        return (
+          <div key={s}>
+            <b>{name}</b>
+            <select
+              className="field"
+              aria-label={`Current term of ${name}`}
+              value={currentTerm ?? ''}
+              onChange={({ currentTarget: { value } }) =>
+                onChange(withCurrentTerm(board, server, value === '' ? null : (Number(value) as Term)))
+              }
+            >
+              <option value="">any term</option>
+              {terms.map((one) => (
+                <option key={one} value={one}>
+                  term {one}
+                </option>
+              ))}
+            </select>
+            <select
+              className="field"
+              aria-label={`Vote of ${name} in that term`}
+              disabled={currentTerm === null}
+              value={votedFor ?? ''}
+              onChange={({ currentTarget: { value } }) => onChange(withVote(board, server, voteIn(value)))}
+            >
+              <option value="">any vote</option>
+              <option value="nobody">no vote</option>
+              {board.map((_, other) => (
+                <option key={other} value={other + 1}>
+                  voted for {nameOf(serverId(other + 1))}
+                </option>
+              ))}
+            </select>
+          </div>
+        )
+      })}
+    </details>
+  )
+}
+
+const voteIn = (value: string): BoardServer['votedFor'] =>
+  value === '' ? null : value === 'nobody' ? value : serverId(Number(value))

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+import { readAddress } from '../../analysis/log-board/address.ts'
+import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { findLoss } from '../../analysis/log-board/lose.ts'
+import { serverId } from '../../core/base/ids.ts'
+import { validate } from '../../core/scenario/validate.ts'
+import { EXAMPLES } from './examples.ts'
+import { entryToAsk, holdersOf } from './question.ts'
+import { storyOf } from './story.ts'
+
+function answersFor(address: string) {
+  const read = readAddress(address)
+  if (!read.ok) throw new Error(read.sentence)
+  const { board } = read
+  const losses = board.map(({ log }, s) =>
+    log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })),
+  )
+  return { board, answer: answerBoard(board), losses }
+}
+
+test.for([
+  ['1124.112.112.11.113d', { server: 1, index: 3 }, 'on a majority, and yet it can be lost'],
+  ['112.112.112.11.1', { server: 1, index: 3 }, 'the last one that a majority has'],
+  ['1.2.3', null, 'no entry is on a majority'],
+  ['0.0.0', null, 'there is no entry'],
+] as const)('%s: the board asks about %o: %s', ([address, cell]) => {
+  expect(entryToAsk(answersFor(address))).toEqual(cell)
+})
+
+test('servers have an entry only with all that comes before it', () => {
+  expect(holdersOf(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([1, 2])
+})
+
+test.for(EXAMPLES)(
+  '$name can be watched from its start to the very logs, or cannot occur',
+  ({ name, logs }) => {
+    const { answer } = answersFor(logs)
+    expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
+    if (answer.kind !== 'possible') return
+    const story = storyOf(answer.run)
+    expect(validate(story)).toEqual({ ok: true, scenario: story })
+    expect(story.view.at).toBe(0)
+    expect(story.stops.at(-1)?.text).toContain('These are your logs')
+    expect(story.stops.at(-1)?.at).toBe(answer.run.view.at)
+    const times = story.stops.map(({ at }) => at)
+    expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+  },
+)
+
+test('empty logs are a story of one stop', () => {
+  const { answer } = answersFor('0.0.0')
+  expect(answer.kind === 'possible' && storyOf(answer.run).stops).toHaveLength(1)
+})

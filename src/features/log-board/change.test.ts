@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { addressOf, readAddress } from '../../analysis/log-board/address.ts'
+import type { Board } from '../../analysis/log-board/board.ts'
+import { serverId, term } from '../../core/base/ids.ts'
+import { withCurrentTerm, withoutEntry, withSize, withTerm, withVote } from './change.ts'
+import { afterKey } from './keys.ts'
+
+function boardAt(address: string): Board {
+  const read = readAddress(address)
+  if (!read.ok) throw new Error(read.sentence)
+  return read.board
+}
+
+const at = (server: number, index: number) => ({ server: serverId(server), index })
+const S2 = serverId(2)
+
+test.for([
+  ['an entry gets another term', (board: Board) => withTerm(board, at(2, 1), 3), '112.31.0'],
+  [
+    'the cell after the last one begins an entry',
+    (board: Board) => withTerm(board, at(2, 3), 3),
+    '112.113.0',
+  ],
+  ['no entry has a gap before it', (board: Board) => withTerm(board, at(2, 4), 3), '112.11.0'],
+  ['no term is below 1', (board: Board) => withTerm(board, at(2, 1), 0), '112.11.0'],
+  ['the entries after a removed one move up', (board: Board) => withoutEntry(board, at(1, 1)), '12.11.0'],
+  [
+    'the cell after the last one stands for the last',
+    (board: Board) => withoutEntry(board, at(2, 3)),
+    '112.1.0',
+  ],
+  ['nothing is taken from an empty log', (board: Board) => withoutEntry(board, at(3, 1)), '112.11.0'],
+  ['new servers have empty logs', (board: Board) => withSize(board, 5), '112.11.0.0.0'],
+] as const)('%s', ([, change, address]) => {
+  expect(addressOf(change(boardAt('112.11.0')))).toBe(address)
+})
+
+test('a vote goes with its term, and with the server it was for', () => {
+  const voted = withVote(withCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)), serverId(1), serverId(3))
+  expect(addressOf(voted)).toBe('1t4v3.1.1')
+  expect(addressOf(withSize(voted, 2))).toBe('1t4.1')
+  expect(addressOf(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
+})
+
+test('a log is typed entry by entry, and taken back', () => {
+  let now = { board: boardAt('0.0.0'), cell: at(2, 1) }
+  const press = (keys: string[]) => {
+    for (const key of keys) now = afterKey(key, now.board, now.cell) ?? now
+  }
+  press(['1', '1', '2', 'x', '3'])
+  expect([addressOf(now.board), now.cell]).toEqual(['0.1123.0', at(2, 5)])
+  press(['Backspace', 'Home', '+'])
+  expect([addressOf(now.board), now.cell]).toEqual(['0.212.0', at(2, 1)])
+})
+
+test.for([
+  ['ArrowUp', at(1, 2)],
+  ['ArrowDown', at(3, 1)],
+  ['ArrowLeft', at(2, 1)],
+  ['End', at(2, 3)],
+] as const)('%s leads to another cell, never beside the logs', ([key, cell]) => {
+  expect(afterKey(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
+})

@@ -1,0 +1,54 @@
+import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
+import { LATEST_TERM, MOST_ENTRIES } from '../../analysis/log-board/parse.ts'
+import { type ServerId, type Term, term } from '../../core/base/ids.ts'
+
+// What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.
+
+const EMPTY: BoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
+
+const withServer = (board: Board, server: ServerId, change: (one: BoardServer) => BoardServer): Board =>
+  board.map((one, s) => (s === server - 1 ? change(one) : one))
+
+/** Sets an entry's term. The cell after the last entry begins a new one. */
+export function withTerm(board: Board, { server, index }: Cell, wanted: number): Board {
+  const length = board[server - 1]?.log.length ?? 0
+  if (wanted < 1 || wanted > LATEST_TERM || index > Math.min(length + 1, MOST_ENTRIES)) return board
+  return withServer(board, server, (one) => {
+    const log = [...one.log]
+    log[index - 1] = term(wanted)
+    return { ...one, log }
+  })
+}
+
+/** Takes an entry away; the cell after the last entry stands for the last one. */
+export const withoutEntry = (board: Board, { server, index }: Cell): Board =>
+  withServer(board, server, (one) => ({
+    ...one,
+    log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
+  }))
+
+/** The term that a new entry most likely has: that of the entry before it. */
+export const likelyTerm = (board: Board, server: ServerId): Term => board[server - 1]?.log.at(-1) ?? term(1)
+
+export const withUp = (board: Board, server: ServerId, up: boolean): Board =>
+  withServer(board, server, (one) => ({ ...one, up }))
+
+/** A vote belongs to a term, so it goes with it. */
+export const withCurrentTerm = (board: Board, server: ServerId, currentTerm: Term | null): Board =>
+  withServer(board, server, (one) => ({
+    ...one,
+    currentTerm,
+    votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
+  }))
+
+export const withVote = (board: Board, server: ServerId, votedFor: BoardServer['votedFor']): Board =>
+  withServer(board, server, (one) => ({ ...one, votedFor }))
+
+/** New servers have empty logs. Votes for a server that goes are left open. */
+export function withSize(board: Board, servers: number): Board {
+  const kept = board.slice(0, servers).map((one) => {
+    const isGone = typeof one.votedFor === 'number' && one.votedFor > servers
+    return isGone ? { ...one, votedFor: null } : one
+  })
+  return [...kept, ...Array.from({ length: servers - kept.length }, () => EMPTY)]
+}

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { readAddress } from '../../analysis/log-board/address.ts'
+import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { INKS, pictureOf } from './picture.ts'
+
+const font = 'AAAA'
+
+function figure8() {
+  const read = readAddress('124.12.12.1.13d')
+  if (!read.ok) throw new Error(read.sentence)
+  return { board: read.board, solution: answerBoard(read.board) }
+}
+
+test('the picture has the colours of the page', () => {
+  const css = readFileSync('src/app/tokens.css', 'utf8')
+  const light = INKS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
+  expect(INKS).toEqual(light)
+})
+
+test('without the solution it tells nothing', () => {
+  const { svg } = pictureOf(figure8().board, { colored: true, solution: null, font })
+  expect(
+    svg
+      .match(/<text[^>]*>[^<]*/g)
+      ?.map((text) => text.replace(/.*>/, ''))
+      .join(' '),
+  ).toBe('1 2 3 S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
+  expect(svg).not.toContain('stroke-dasharray')
+})
+
+test('with the solution it says who can win, in black if wanted', () => {
+  const { board, solution } = figure8()
+  const { svg } = pictureOf(board, { colored: false, solution, font })
+  expect(svg).toContain('wins with S2, S3 and S4')
+  expect(svg).toContain('not committed')
+  expect(INKS.filter((ink) => svg.includes(ink))).toEqual([])
+})

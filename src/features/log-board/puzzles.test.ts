@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { readAddress } from '../../analysis/log-board/address.ts'
+import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { findLoss } from '../../analysis/log-board/lose.ts'
+import { hardnessOf, makePuzzles } from '../../analysis/log-board/testing/puzzle-kit.ts'
+import { serverId } from '../../core/base/ids.ts'
+import { PUZZLES } from './puzzles.ts'
+import { entryToAsk } from './question.ts'
+import { isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
+
+function answersTo(logs: string) {
+  const read = readAddress(logs)
+  if (!read.ok) throw new Error(read.sentence)
+  const { board } = read
+  const losses = board.map(({ log }, s) =>
+    log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })),
+  )
+  return { board, answer: answerBoard(board), losses }
+}
+
+test('the puzzles are as the machine makes them, and none is easier than the one before', () => {
+  expect(PUZZLES).toEqual(makePuzzles())
+  const points = PUZZLES.map((logs) => hardnessOf(answersTo(logs).board)?.points ?? 0)
+  expect(points).toEqual(points.toSorted((a, b) => a - b))
+  expect(new Set(PUZZLES).size).toBe(20)
+})
+
+test.for(PUZZLES)('%s: nothing speaks against the right answers, and a reason against others', (logs) => {
+  const answered = answersTo(logs)
+  const { answer } = answered
+  if (answer.kind === 'undecided') throw new Error('it is not decided')
+  if (answer.kind === 'impossible') {
+    expect(reasonsAgainst({ ...NOTHING, can: false }, answered, null)).toEqual([])
+    expect(reasonsAgainst({ ...NOTHING, can: true }, answered, null)).toHaveLength(1)
+    return
+  }
+  const cell = entryToAsk(answered)
+  const fate = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
+  const right = { can: true, winners, fate }
+  expect(isComplete(right, cell)).toBe(true)
+  expect(reasonsAgainst(right, answered, cell)).toEqual([])
+  expect(reasonsAgainst({ ...right, can: false }, answered, cell)).toHaveLength(1)
+  expect(reasonsAgainst({ ...right, winners: [] }, answered, cell)).toHaveLength(winners.length)
+})

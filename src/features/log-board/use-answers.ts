@@ -1,0 +1,37 @@
+import { useEffect, useRef, useState } from 'react'
+import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { Loss } from '../../analysis/log-board/lose.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { background } from '../../engine/client/workers/background.ts'
+import { sayMissing } from '../../services/ui-state/page.ts'
+import { Desk } from './desk.ts'
+import type { Answers } from './worker/board-messages.ts'
+
+/** Some logs, and what is known of them. */
+export interface Answered extends Answers {
+  readonly board: Board
+}
+
+/** The last answers: those about the board, or, for a moment, about the one before it. */
+export function useAnswers(board: Board, onLost: (run: Scenario) => void) {
+  const [answered, setAnswered] = useState<Answered | null>(null)
+  const desk = useRef<Desk | null>(null)
+  const tellLost = useRef(onLost)
+  tellLost.current = onLost
+  useEffect(() => {
+    const make = background.board
+    if (make === null) return
+    const opened = new Desk({
+      make,
+      onReport: (report, { board }) =>
+        report.kind === 'lost' ? tellLost.current(report.run) : setAnswered({ ...report, board }),
+      onFail: sayMissing,
+    })
+    desk.current = opened
+    return () => opened.close()
+  }, [])
+  useEffect(() => desk.current?.ask({ kind: 'answer', board }), [board])
+  const lose = (start: Scenario, loss: Loss, cell: Cell) =>
+    desk.current?.ask({ kind: 'lose', board, start, loss, cell })
+  return { answered, lose }
+}

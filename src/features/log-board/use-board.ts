@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'react'
+import { addressOf, readAddress } from '../../analysis/log-board/address.ts'
+import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import { parseBoard } from '../../analysis/log-board/parse.ts'
+import { BOARD_ADDRESS, noteStop, type Place } from '../../services/routing/routes.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { FIRST } from './examples.ts'
+
+interface State {
+  readonly place: Place
+  readonly board: Board
+  readonly selected: Cell | null
+  /** What it was before each change, the latest last. */
+  readonly before: readonly Board[]
+}
+
+export type Change = (board: Board, selected?: Cell | null) => void
+
+/** The logs on the board. The address has them too, so that it can be shared, and Back leads to those before. */
+export function useBoard(place: Extract<Place, { kind: 'board' }>) {
+  const [state, setState] = useState<State>(() => opened(place))
+  if (state.place !== place) setState(opened(place))
+  const problem = problemWith(place.logs)
+  useEffect(() => {
+    if (problem !== null) say(problem, 'bad')
+  }, [problem])
+  const { board, selected, before } = state
+  const show = (next: Partial<State> & { readonly board: Board }) => {
+    noteStop(`${BOARD_ADDRESS}/${addressOf(next.board)}`)
+    setState((last) => ({ ...last, ...next }))
+  }
+  const change: Change = (next, cell = selected) => {
+    const isSame = next === board
+    show({ board: next, selected: cell, before: isSame ? before : [...before, board] })
+  }
+  const last = before.at(-1)
+  return {
+    board,
+    selected,
+    change,
+    select: (cell: Cell | null) => setState((one) => ({ ...one, selected: cell })),
+    undo:
+      last === undefined ? null : () => show({ board: last, selected: null, before: before.slice(0, -1) }),
+  }
+}
+
+function opened(place: Extract<Place, { kind: 'board' }>): State {
+  const read = readAddress(place.logs ?? FIRST)
+  const first = read.ok ? read : readAddress(FIRST)
+  return { place, board: first.ok ? first.board : [], selected: null, before: [] }
+}
+
+function problemWith(logs: string | null): string | null {
+  const read = logs === null ? null : readAddress(logs)
+  return read === null || read.ok ? null : read.sentence
+}
+
+/** Logs can be pasted anywhere on the page. */
+export function usePaste(change: Change): void {
+  useEffect(() => {
+    const onPaste = (event: ClipboardEvent) => {
+      if (event.target instanceof Element && event.target.matches('input, textarea')) return
+      const parsed = parseBoard(event.clipboardData?.getData('text') ?? '')
+      if (parsed.ok) change(parsed.board, null)
+      else say(parsed.sentence, 'bad')
+    }
+    addEventListener('paste', onPaste)
+    return () => removeEventListener('paste', onPaste)
+  }, [change])
+}

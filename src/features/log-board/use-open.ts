@@ -1,0 +1,13 @@
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useExplore } from '../../ui/tour/use-explore.ts'
+
+/** Opens a run in the viewer's own cluster: a story at rest, anything else playing. */
+export function useOpen(): (scenario: Scenario) => void {
+  const run = useRun()
+  const explore = useExplore()
+  return (scenario) => {
+    explore(scenario)
+    run.state.setState({ playing: scenario.stops.length === 0 })
+  }
+}

@@ -1,0 +1,26 @@
+import type { BoardAnswer } from '../../../analysis/log-board/answer.ts'
+import type { Board, Cell } from '../../../analysis/log-board/board.ts'
+import type { Loss } from '../../../analysis/log-board/lose.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+
+/** What the log board asks its worker. */
+export type BoardJob =
+  | { readonly kind: 'answer'; readonly board: Board }
+  /** A run in which an entry is lost, from a cluster that begins with the logs. */
+  | {
+      readonly kind: 'lose'
+      readonly board: Board
+      readonly start: Scenario
+      readonly loss: Loss
+      readonly cell: Cell
+    }
+
+/** What the worker says to each of these. */
+export type BoardReport =
+  ({ readonly kind: 'answer' } & Answers) | { readonly kind: 'lost'; readonly run: Scenario }
+
+export interface Answers {
+  readonly answer: BoardAnswer
+  /** For each entry of each log the nearest way to lose it; `null` if there is none now. */
+  readonly losses: readonly (readonly (Loss | null)[])[]
+}

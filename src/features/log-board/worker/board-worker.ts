@@ -1,0 +1,23 @@
+import { answerBoard } from '../../../analysis/log-board/answer.ts'
+import type { Board } from '../../../analysis/log-board/board.ts'
+import { findLoss, playLoss } from '../../../analysis/log-board/lose.ts'
+import { unreachable } from '../../../core/base/assert.ts'
+import { serverId } from '../../../core/base/ids.ts'
+import type { BoardJob, BoardReport } from './board-messages.ts'
+
+self.onmessage = ({ data }: MessageEvent<BoardJob>) => self.postMessage(reportOn(data))
+
+function reportOn(job: BoardJob): BoardReport {
+  const { board } = job
+  switch (job.kind) {
+    case 'answer':
+      return { kind: 'answer', answer: answerBoard(board), losses: lossesOn(board) }
+    case 'lose':
+      return { kind: 'lost', run: playLoss(board, job.start, job.loss, job.cell) }
+    default:
+      return unreachable(job)
+  }
+}
+
+const lossesOn = (board: Board) =>
+  board.map(({ log }, s) => log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })))

@@ -1,0 +1,31 @@
+import { useEffect } from 'react'
+import { page } from '../../services/ui-state/page.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+/** Everybody looks at the lecturer: the screen is black and the clock stands still, until any key or click. */
+export function Blank() {
+  const run = useRun()
+  useEffect(() => {
+    const { playing } = run.state.getState()
+    run.state.setState({ playing: false })
+    const leave = (event: Event) => {
+      event.preventDefault()
+      event.stopImmediatePropagation()
+      page.setState({ blank: false })
+    }
+    addEventListener('keydown', leave, true)
+    return () => {
+      removeEventListener('keydown', leave, true)
+      if (playing) run.state.setState({ playing: true })
+    }
+  }, [run])
+  return (
+    <button
+      type="button"
+      className="hall-blank"
+      aria-label="Show the screen again"
+      ref={(button) => button?.focus()}
+      onClick={() => page.setState({ blank: false })}
+    />
+  )
+}

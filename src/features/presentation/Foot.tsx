@@ -1,0 +1,61 @@
+import { NotebookText } from 'lucide-react'
+import { actIn } from '../../engine/client/playback/tour.ts'
+import { titleOf } from '../../services/persistence/names.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { usePlace, useTour } from '../../ui/hooks/use-tour.ts'
+import { type Onward, useWayOn } from '../../ui/tour/Ways.tsx'
+import { AskButton } from '../ask/AskButton.tsx'
+import { JoinButton } from '../join/JoinButton.tsx'
+import { WhatIfButton } from '../what-if/WhatIfButton.tsx'
+import { HallWays } from './HallWays.tsx'
+import { openSpeaker } from './speaker/host.ts'
+import { TermStrip } from './TermStrip.tsx'
+import { back, next } from './use-hall-keys.ts'
+
+interface Props {
+  /** A number on its way to a stop. */
+  readonly typed: string
+  readonly onward: Onward | null
+}
+
+/** How far the run has come, and where in the lecture that is. The buttons are for the lecturer alone. */
+export function Foot({ typed, onward }: Props) {
+  const run = useRun()
+  const name = useRunState(({ scenario }) => scenario.name)
+  const title = useTour((tour) => actIn(tour).title) || titleOf(name)
+  const count = useTour((tour) => tour.legs.length)
+  const place = usePlace()
+  const wayOn = useWayOn()
+  return (
+    <footer className="hall-foot">
+      <TermStrip />
+      <HallWays onBack={() => back(run)} onNext={() => next(run, onward)} wayOn={wayOn}>
+        <WhatIfButton />
+        <AskButton />
+        <JoinButton />
+        <Button look="quiet" label="Open the speaker’s window" onClick={openNotes}>
+          <NotebookText aria-hidden="true" />
+        </Button>
+      </HallWays>
+      <h1 className="hall-place">
+        {title}
+        {count > 0 && (
+          <span>
+            {place + 1} / {count}
+          </span>
+        )}
+      </h1>
+      {typed !== '' && (
+        <p className="hall-typed" role="status">
+          Go to stop <b>{typed}</b> <kbd>Enter</kbd>
+        </p>
+      )}
+    </footer>
+  )
+}
+
+function openNotes(): void {
+  if (!openSpeaker()) say('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
+}

@@ -1,0 +1,87 @@
+import { lazy } from 'react'
+import { Dialogs } from '../../app/Dialogs.tsx'
+import type { Tour } from '../../engine/client/playback/tour.ts'
+import { usePage } from '../../services/ui-state/page.ts'
+import { Logs } from '../../ui/cluster/logs/Logs.tsx'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Notice } from '../../ui/components/Notice.tsx'
+import { Area } from '../../ui/errors/Area.tsx'
+import { Part } from '../../ui/errors/Part.tsx'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
+import type { Onward } from '../../ui/tour/Ways.tsx'
+import { Blank } from './Blank.tsx'
+import { Foot } from './Foot.tsx'
+import { HallWords } from './HallWords.tsx'
+import { useHost } from './speaker/use-host.ts'
+import { back, next, useHallKeys } from './use-hall-keys.ts'
+import { useIsIdle } from './use-is-idle.ts'
+import './hall.css'
+import './hall-stage.css'
+import './hall-dialogs.css'
+
+const LikelyCurve = lazy(() =>
+  import('../likelihood/LikelyCurve.tsx').then((it) => ({ default: it.LikelyCurve })),
+)
+
+/** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
+export function Hall({ onward }: { onward: Onward | null }) {
+  const typed = useHallKeys(onward)
+  const run = useRun()
+  const hasSpeaker = useHost({ onNext: () => next(run, onward), onBack: () => back(run) })
+  const isIdle = useIsIdle()
+  const isBlank = usePage((state) => state.blank)
+  const curve = useRunState((state) => state.curve)
+  const shows = useTour(shownBy)
+  // What is tried may be a command.
+  const isAway = useIsAway()
+  const hasTime = curve || shows.includes('timeline')
+  return (
+    <div
+      className="hall"
+      data-idle={isIdle || hasSpeaker}
+      data-logs={shows === '' || shows.includes('logs') || isAway}
+      data-time={hasTime}
+    >
+      <main className="hall-room">
+        <div className="hall-stage">
+          <Stage />
+        </div>
+        <aside className="hall-logs" aria-label="Logs">
+          <Area name="The log view">
+            <Logs large plain={shows !== ''} />
+          </Area>
+        </aside>
+        {hasTime && (
+          <div className="hall-time">
+            {curve && (
+              <Part>
+                <LikelyCurve presenting />
+              </Part>
+            )}
+            <Area name="The timeline">
+              <Timeline />
+            </Area>
+          </div>
+        )}
+      </main>
+      <HallWords onward={onward} />
+      <Foot typed={typed} onward={onward} />
+      <Notice />
+      <Dialogs />
+      {isBlank && <Blank />}
+    </div>
+  )
+}
+
+/**
+ * What the present stop shows beside the ring; '' where the story does not say so, as those of the library: they have the
+ * logs there. A lesson, whose scenes have no names, always says it.
+ */
+function shownBy({ legs, scenes, index }: Tour): string {
+  const here = legs[index]
+  const isLesson = here !== undefined && scenes[here.scene]?.name === ''
+  const isSaid = isLesson || legs.some(({ act, stop }) => act === here?.act && stop.shows.length > 0)
+  return isSaid ? here?.stop.shows.join(' ') || 'nothing' : ''
+}

@@ -1,0 +1,92 @@
+import { useEffect, useMemo, useRef } from 'react'
+import { goToTime, stepEvent } from '../../engine/client/playback/navigate.ts'
+import type { Tour } from '../../engine/client/playback/tour.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { ConditionIndex } from '../../ui/cluster/timeline/condition-index.ts'
+import { tellTime } from '../../ui/cluster/timeline/playhead.ts'
+import { termColor } from '../../ui/components/format.ts'
+import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { useTour } from '../../ui/hooks/use-tour.ts'
+
+/** How much of a run without stops is shown from the start, in µs. */
+const USUAL = 300_000
+
+/** The whole run as its terms, each in its colour, up to the present. */
+export function TermStrip() {
+  const run = useRun()
+  const strip = useRef<HTMLDivElement>(null)
+  const reigns = useReigns()
+  const planned = useTour(lastMoment)
+  const now = useCalm(({ frame }) => frame?.time ?? 0)
+  const until = untilOf(planned || USUAL, now)
+  useEffect(
+    () =>
+      run.player.onTick((now) => {
+        const share = `${((100 * now) / until).toFixed(2)}%`
+        const { current } = strip
+        if (current === null) return
+        if (current.style.getPropertyValue('--now') !== share) current.style.setProperty('--now', share)
+        tellTime(run, current, now)
+      }),
+    [run, until],
+  )
+  const pull = ({ clientX, buttons, currentTarget }: React.PointerEvent<HTMLElement>) => {
+    if (buttons !== 1) return
+    const { left, width } = currentTarget.getBoundingClientRect()
+    goToTime(run, Math.max(0, Math.min(1, (clientX - left) / width)) * until)
+  }
+  return (
+    <div
+      className="hall-strip"
+      ref={strip}
+      role="slider"
+      tabIndex={0}
+      aria-label="Simulated time"
+      aria-valuemin={0}
+      aria-valuenow={0}
+      onPointerDown={pull}
+      onPointerMove={pull}
+      onKeyDown={(event) => step(run, event)}
+    >
+      <div className="hall-terms">
+        {reigns.map(({ at, term }, i) => (
+          <i
+            key={at}
+            style={{
+              left: `${(100 * at) / until}%`,
+              width: `${(100 * ((reigns[i + 1]?.at ?? 2 * until) - at)) / until}%`,
+              background: termColor(term),
+            }}
+          />
+        ))}
+      </div>
+      <b />
+    </div>
+  )
+}
+
+/** Everything that the stops speak of is on the strip from the start. */
+const lastMoment = ({ legs }: Tour): number => Math.max(0, ...legs.map(({ stop }) => stop.at))
+
+/** A run that goes on beyond that is seen at a smaller scale, in few steps. */
+function untilOf(planned: number, now: number): number {
+  let until = planned
+  while (until < now) until *= 1.5
+  return until
+}
+
+function useReigns() {
+  const run = useRun()
+  const index = useMemo(() => (run === null ? null : new ConditionIndex()), [run])
+  useCalm(() => run.records.version)
+  index?.update(run.records.conditions)
+  return [...(index?.reigns ?? [])]
+}
+
+function step(run: Run, event: React.KeyboardEvent): void {
+  const by = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key]
+  if (by === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  stepEvent(run, by === 1 ? 1 : -1)
+}

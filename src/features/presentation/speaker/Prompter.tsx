@@ -1,0 +1,25 @@
+import { Marked } from '../../../ui/tour/Marked.tsx'
+import type { Shown } from './channel.ts'
+
+/** What the speaker wants to know at this stop, the most private first. */
+export const Prompter = ({ shown: { title, notes, words, question, next, isAway } }: { shown: Shown }) => (
+  <div className="prompter">
+    <h1>{title}</h1>
+    {notes !== '' && <p className="prompter-notes">{notes}</p>}
+    <section aria-label="Now">
+      <h2>Now</h2>
+      {isAway ? (
+        <p>You are trying something. “Back” returns to the lecture.</p>
+      ) : (
+        <p>
+          <Marked text={words} />
+        </p>
+      )}
+      {!isAway && question !== '' && <p className="prompter-question">{question}</p>}
+    </section>
+    <section aria-label="Next">
+      <h2>Next</h2>
+      <p>{next === '' ? 'This is the last stop.' : <Marked text={next} />}</p>
+    </section>
+  </div>
+)

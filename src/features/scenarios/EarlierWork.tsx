@@ -1,0 +1,108 @@
+import { Trash2 } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { earlierWorks, forgetWork, openEarlier, putBack } from '../../services/persistence/current.ts'
+import { titleOf } from '../../services/persistence/names.ts'
+import type { Contents, Unreadable } from '../../services/persistence/repository.ts'
+import type { Work } from '../../services/persistence/shelf.ts'
+import { saveUnreadable } from '../../services/sharing/files.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { closeDialog } from '../../ui/components/DialogFrame.tsx'
+import { count } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+const NOTHING: Contents<Work> = { works: [], unreadable: [], isPartial: false }
+/** So many are shown at first. */
+const LATEST = 5
+
+/** What the viewer changed before and then left for another scenario. */
+export function EarlierWork() {
+  const run = useRun()
+  const [{ works, unreadable, isPartial }, setContents] = useState(NOTHING)
+  const [all, setAll] = useState(false)
+  useEffect(() => void earlierWorks(run, setContents).then(setContents), [run])
+  if (works.length + unreadable.length === 0 && !isPartial) return null
+  return (
+    <section className="own-part earlier-work" aria-label="Your earlier work">
+      <h3>Your earlier work</h3>
+      <ul className="earlier">
+        {works.slice(0, all ? Infinity : LATEST).map((work) => (
+          <EarlierRow key={work.id} work={work} />
+        ))}
+      </ul>
+      {!all && works.length > LATEST && (
+        <Button small onClick={() => setAll(true)}>
+          Show all {works.length}
+        </Button>
+      )}
+      {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
+      {isPartial && (
+        <p className="earlier-unreadable">
+          This browser’s storage is not responding. Saved work will appear when it does.
+        </p>
+      )}
+    </section>
+  )
+}
+
+function EarlierRow({ work }: { work: Work }) {
+  const run = useRun()
+  const [gone, setGone] = useState(false)
+  const title = titleOf(work.name)
+  const open = async () => {
+    if (await openEarlier(run, work.id)) closeDialog()
+  }
+  const remove = () => {
+    void forgetWork(work.id).then((isDeleted) => {
+      if (!isDeleted) setGone(false)
+    })
+    setGone(true)
+  }
+  const keep = () => {
+    putBack(work)
+    setGone(false)
+  }
+  if (gone) {
+    return (
+      <li>
+        <span className="earlier-gone">Deleted ‘{title}’</span>
+        <Button small singleClick onClick={keep}>
+          Undo
+        </Button>
+      </li>
+    )
+  }
+  return (
+    <li>
+      <button type="button" className="earlier-open" onClick={() => void open()}>
+        <b>{title}</b>
+        <span>
+          {count(work.acts, 'intervention')}, {whenText(work.savedAt)}
+        </span>
+      </button>
+      <Button small look="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
+        <Trash2 aria-hidden="true" />
+      </Button>
+    </li>
+  )
+}
+
+/** Of a newer version of the program, or damaged: the page deletes none of it. */
+function UnreadableRow({ unreadable }: { unreadable: readonly Unreadable[] }) {
+  return (
+    <div className="earlier-unreadable">
+      <p>This browser also keeps {count(unreadable.length, 'work')} that the page cannot read.</p>
+      <Button small onClick={() => saveUnreadable(unreadable)}>
+        Save to file
+      </Button>
+    </div>
+  )
+}
+
+const whenText = (savedAt: number): string =>
+  new Date(savedAt).toLocaleString('en', {
+    day: 'numeric',
+    month: 'short',
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  })

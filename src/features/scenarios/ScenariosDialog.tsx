@@ -1,0 +1,111 @@
+import { Columns2 } from 'lucide-react'
+import type { LibraryEntry } from '../../content/library/library.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { openAnother } from '../../services/persistence/current.ts'
+import { libraryGroups } from '../../services/persistence/library.ts'
+import { BOARD_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { closeDialog, DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { comparePair, firstOfPair } from '../what-if/state/library.ts'
+import { EarlierWork } from './EarlierWork.tsx'
+import { NewCluster } from './NewCluster.tsx'
+import { Ring } from './Ring.tsx'
+import { ThisScenario } from './ThisScenario.tsx'
+import { UndoneVersions } from './UndoneVersions.tsx'
+import './scenarios-dialog.css'
+
+/** Opens a scenario: at rest where it begins with its story. */
+function open(run: Run, scenario: Scenario): void {
+  closeDialog()
+  void openAnother(run, scenario)
+  run.state.setState({ playing: scenario.stops.length === 0 })
+}
+
+/** Every way to a scenario: the library, a new cluster, a file, and what the viewer made before. */
+export function ScenariosDialog() {
+  const run = useRun()
+  return (
+    <DialogFrame title="Scenarios" shape="wide">
+      <div className="scenarios">
+        <div className="scenarios-library">
+          {libraryGroups.map(({ name, entries }) => (
+            <section key={name} aria-label={name}>
+              <h3>{name}</h3>
+              <div className="scenarios-cards">
+                {entries.map((entry) => (
+                  <Card key={entry.id} entry={entry} />
+                ))}
+              </div>
+            </section>
+          ))}
+        </div>
+        <div className="scenarios-own">
+          <NewCluster onStart={(scenario) => open(run, scenario)} />
+          <AnyLogs />
+          <ThisScenario />
+          <UndoneVersions />
+          <EarlierWork />
+        </div>
+      </div>
+    </DialogFrame>
+  )
+}
+
+/** A cluster can also begin with logs that somebody draws. */
+function AnyLogs() {
+  const draw = () => {
+    closeDialog()
+    visit(BOARD_ADDRESS)
+  }
+  return (
+    <section className="own-part" aria-label="Any logs">
+      <h3>Any logs</h3>
+      <span>Draw logs, see who can win with them, and play on from there.</span>
+      <Button onClick={draw}>Log board</Button>
+    </section>
+  )
+}
+
+/** A scenario, and where it is one of several, the way to see it beside the first of them. */
+function Card({ entry }: { entry: LibraryEntry }) {
+  const run = useRun()
+  const first = firstOfPair(entry)
+  const compare = () => {
+    closeDialog()
+    if (first !== null) comparePair(run, first, entry)
+  }
+  if (first === null) return <Open entry={entry} />
+  return (
+    <div className="scenarios-pair">
+      <Open entry={entry} />
+      <Button
+        small
+        look="quiet"
+        aria-label={`See both side by side: “${first.title}” and “${entry.title}”`}
+        onClick={compare}
+      >
+        <Columns2 aria-hidden="true" />
+        See both side by side
+      </Button>
+    </div>
+  )
+}
+
+function Open({ entry: { title, about, scenario, breaks } }: { entry: LibraryEntry }) {
+  const run = useRun()
+  return (
+    <button type="button" className="scenarios-card" onClick={() => open(run, scenario)}>
+      <span className="scenarios-card-head">
+        <Ring servers={scenario.servers} />
+        <b>{title}</b>
+      </span>
+      <span>{about}</span>
+      <span className="scenarios-card-foot">
+        {scenario.servers === 1 ? 'One server' : `${scenario.servers} servers`}
+        {breaks && ' · breaks a promise of Raft'}
+      </span>
+    </button>
+  )
+}

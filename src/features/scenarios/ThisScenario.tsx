@@ -1,0 +1,48 @@
+import { Download, FolderOpen } from 'lucide-react'
+import { useId, useState } from 'react'
+import { chooseFile } from '../../app/open-file.ts'
+import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+import { rename } from '../../engine/client/editing/edit.ts'
+import { typedName } from '../../services/persistence/names.ts'
+import { saveToFile } from '../../services/sharing/files.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { closeDialog } from '../../ui/components/DialogFrame.tsx'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+
+/** The scenario that is open: its name, and the ways into a file and out of one. */
+export function ThisScenario() {
+  const run = useRun()
+  const id = useId()
+  const name = useRunState(({ scenario }) => scenario.name)
+  /** What is being typed; `null` while nothing is. */
+  const [text, setText] = useState<string | null>(null)
+  const commit = () => {
+    if (text !== null) rename(run, typedName(text))
+    setText(null)
+  }
+  return (
+    <section className="own-part" aria-label="This scenario">
+      <h3>This scenario</h3>
+      <label htmlFor={id}>Name</label>
+      <input
+        id={id}
+        className="field"
+        maxLength={LONGEST_NAME}
+        autoComplete="off"
+        placeholder="Unnamed"
+        value={text ?? name}
+        onChange={({ currentTarget }) => setText(currentTarget.value)}
+        onBlur={commit}
+        onKeyDown={({ key }) => key === 'Enter' && commit()}
+      />
+      <div className="own-row">
+        <Button onClick={() => void saveToFile(run)}>
+          <Download aria-hidden="true" /> Save to file
+        </Button>
+        <Button onClick={() => chooseFile(run, closeDialog)}>
+          <FolderOpen aria-hidden="true" /> Open file…
+        </Button>
+      </div>
+    </section>
+  )
+}

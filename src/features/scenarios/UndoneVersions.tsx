@@ -1,0 +1,38 @@
+import { actText } from '../../content/narration/acts.ts'
+import { bringBack } from '../../engine/client/editing/edit.ts'
+import { type Edit, undoneVersions } from '../../engine/client/editing/edits.ts'
+import { closeDialog } from '../../ui/components/DialogFrame.tsx'
+import { count } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+
+/** How this scenario was before the viewer undid changes and made others. Redo no longer leads there. */
+export function UndoneVersions() {
+  const run = useRun()
+  const scenario = useRunState((state) => state.scenario)
+  const undone = useRunState((state) => state.undone)
+  const versions = undoneVersions({ scenario, undone })
+  if (versions.length === 0) return null
+  const open = (version: Edit) => {
+    bringBack(run, version)
+    closeDialog()
+  }
+  return (
+    <section className="own-part" aria-label="Changes you undid">
+      <h3>Changes you undid</h3>
+      <ul className="earlier">
+        {versions.map((version) => {
+          const { script } = version.scenario
+          const last = script.at(-1)
+          return (
+            <li key={JSON.stringify(script)}>
+              <button type="button" className="earlier-open" onClick={() => open(version)}>
+                <b>{last && actText(last.act)}</b>
+                <span>{count(script.length, 'intervention')}</span>
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

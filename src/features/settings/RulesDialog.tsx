@@ -1,0 +1,7 @@
+import { rules } from '../../engine/client/editing/settings.ts'
+import { SettingsSheet } from './SettingsSheet.tsx'
+
+/** Which rules of the paper and the dissertation hold, beyond §5. */
+export function RulesDialog() {
+  return <SettingsSheet which="rules" groups={rules} calm="No setting here breaks Raft’s promises." />
+}

@@ -1,0 +1,49 @@
+import { Check, ChevronDown, Copy } from 'lucide-react'
+import { useState } from 'react'
+import { copyText } from '../../services/sharing/share.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+
+/** The code that shows this moment in slides or on a course page, with what it will look like there. */
+export function EmbedCode({ address }: { address: string }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        Show it in slides or on a web page <ChevronDown size={15} aria-hidden="true" />
+      </summary>
+      {isOpen && <Preview address={address} />}
+    </details>
+  )
+}
+
+function Preview({ address }: { address: string }) {
+  const [copied, setCopied] = useState(false)
+  const code = codeFor(address)
+  const copy = async () => {
+    const isDone = await copyText(Promise.resolve(code))
+    setCopied(isDone)
+    if (!isDone) say('This browser does not let the page copy: select the code and copy it yourself.', 'bad')
+  }
+  return (
+    <>
+      <iframe title="What it will look like" src={`./embed.html${new URL(address).hash}`} />
+      <textarea
+        className="field mono"
+        readOnly
+        rows={3}
+        aria-label="Code"
+        value={code}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+      />
+      <Button onClick={() => void copy()}>
+        {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}{' '}
+        {copied ? 'Copied' : 'Copy code'}
+      </Button>
+    </>
+  )
+}
+
+/** Nothing in an address needs to be escaped in an attribute: the browser has already done so. */
+const codeFor = (address: string): string =>
+  `<script src="${new URL('raft-scenario.js', address)}"></script>\n<raft-scenario src="${address}"></raft-scenario>`

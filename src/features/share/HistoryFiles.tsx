@@ -1,0 +1,27 @@
+import { ChevronDown, Download } from 'lucide-react'
+import { saveHistory } from '../../services/sharing/save-history.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+/** What has happened up to this moment, for notes, papers and other programs. */
+export function HistoryFiles() {
+  const run = useRun()
+  return (
+    <details className="share-more">
+      <summary>
+        Save what happened as a file <ChevronDown size={15} aria-hidden="true" />
+      </summary>
+      <div className="share-ways">
+        <Button onClick={() => saveHistory(run, 'text')}>
+          <Download aria-hidden="true" /> Text
+        </Button>
+        <Button onClick={() => saveHistory(run, 'mermaid')}>
+          <Download aria-hidden="true" /> Mermaid diagram
+        </Button>
+        <Button onClick={() => saveHistory(run, 'json')}>
+          <Download aria-hidden="true" /> JSON
+        </Button>
+      </div>
+    </details>
+  )
+}

@@ -1,0 +1,143 @@
+import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
+import { useEffect, useId, useState } from 'react'
+import { nameOf, serverId } from '../../core/base/ids.ts'
+import type { Selection } from '../../core/scenario/scenario.ts'
+import { pause } from '../../engine/client/playback/navigate.ts'
+import { titleOf } from '../../services/persistence/names.ts'
+import { handoutAddress, visit } from '../../services/routing/routes.ts'
+import { saveToFile } from '../../services/sharing/files.ts'
+import { copyAddress, type Link, makeLink } from '../../services/sharing/share.ts'
+import { page } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { count, grouped, msText, speedText } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { EmbedCode } from './EmbedCode.tsx'
+import { HistoryFiles } from './HistoryFiles.tsx'
+import './share-dialog.css'
+
+/** The link to this moment: what it holds, and how long it is. */
+export function ShareDialog() {
+  const run = useRun()
+  const [link, setLink] = useState<Link | null>(null)
+  useEffect(() => {
+    // The link is to this moment, so the moment stays.
+    pause(run)
+    let gone = false
+    void makeLink(run).then((made) => {
+      if (!gone) setLink(made)
+    })
+    return () => {
+      gone = true
+    }
+  }, [run])
+  return (
+    <DialogFrame title="Share" about="The link opens the same cluster at the same moment." shape="small">
+      <LinkField link={link} />
+      {link !== null && !link.fits && <TooLong link={link} />}
+      <Contents />
+      <HistoryFiles />
+      {/* Other pages cannot show what lies on this disk. */}
+      {link !== null && location.protocol !== 'file:' && <EmbedCode address={link.address} />}
+    </DialogFrame>
+  )
+}
+
+function LinkField({ link }: { link: Link | null }) {
+  const run = useRun()
+  const id = useId()
+  return (
+    <div className="share-link">
+      <div className="share-label">
+        <label htmlFor={id}>Link</label>
+        <span className={link?.fits === false ? 'share-length long' : 'share-length'}>
+          {link === null ? '' : `${grouped(link.address.length)} of ${grouped(link.budget)} characters`}
+        </span>
+      </div>
+      <input
+        id={id}
+        className="field mono"
+        readOnly
+        value={link?.address ?? 'Making the link…'}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+      />
+      <div className="share-ways">
+        <CopyButton link={link} />
+        <Button look={link?.fits === false ? 'primary' : 'plain'} onClick={() => void saveToFile(run)}>
+          <Download aria-hidden="true" /> Save to file
+        </Button>
+        <Button onClick={() => page.setState({ dialog: 'join' })}>
+          <QrCode aria-hidden="true" /> QR code
+        </Button>
+        <Button onClick={() => page.setState({ dialog: 'picture' })}>
+          <Image aria-hidden="true" /> Picture
+        </Button>
+        {run.state.getState().scenario.stops.length > 0 && (
+          <Button onClick={printHandout}>
+            <Printer aria-hidden="true" /> Hand-out
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function printHandout(): void {
+  page.setState({ dialog: null })
+  visit(handoutAddress('#/'))
+}
+
+function CopyButton({ link }: { link: Link | null }) {
+  const [copied, setCopied] = useState(false)
+  const fits = link?.fits !== false
+  const copy = async () => {
+    if (link !== null) setCopied(await copyAddress(Promise.resolve(link.address)))
+  }
+  return (
+    <Button look={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
+      {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
+      {copied ? 'Copied' : fits ? 'Copy link' : 'Copy anyway'}
+    </Button>
+  )
+}
+
+function TooLong({ link }: { link: Link }) {
+  return (
+    <p className="share-long" role="status">
+      <TriangleAlert aria-hidden="true" />
+      <span>
+        <b>This link is too long to send.</b> It has {grouped(link.address.length)} characters, and chat
+        programs cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto
+        this page.
+      </span>
+    </p>
+  )
+}
+
+/** What the link holds. It is read once: nothing moves while this dialog is open. */
+function Contents() {
+  const run = useRun()
+  const { scenario, selection, slowdown } = run.state.getState()
+  const { servers, script } = scenario
+  return (
+    <dl className="share-contents">
+      <dt>Scenario</dt>
+      <dd>
+        <b>{titleOf(scenario.name)}</b>, {count(servers, 'server')}, {count(script.length, 'intervention')}
+      </dd>
+      <dt>Moment</dt>
+      <dd className="tabular">
+        {msText(run.player.now)} ms, at {speedText(slowdown)} speed
+      </dd>
+      <dt>Selected</dt>
+      <dd>{selectedText(selection)}</dd>
+    </dl>
+  )
+}
+
+function selectedText(selection: Selection | null): string {
+  if (selection === null) return 'nothing'
+  if (selection.kind === 'server') return nameOf(selection.server)
+  const { from, to } = selection.message
+  return `a message from ${nameOf(serverId(from))} to ${nameOf(serverId(to))}`
+}

@@ -1,0 +1,72 @@
+import { MousePointerClick, X } from 'lucide-react'
+import { serverId } from '../../core/base/ids.ts'
+import type { Stop, Target } from '../../core/scenario/stops.ts'
+import { pointAt } from '../../engine/client/editing/stops.ts'
+import { takeTool } from '../../engine/client/editing/tools.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { bring } from '../../ui/components/bring.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { wishFor } from './focus.ts'
+import { nameOfTarget } from './stop-names.ts'
+
+/** What the stop rings on the stage and in the logs. It is clicked there; servers and links can be chosen here, too. */
+export function PointsAt({ stop }: { stop: Stop }) {
+  const run = useRun()
+  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const others = everyTarget(servers).filter((one) => !names(stop).includes(nameOfTarget(one)))
+  const click = () => {
+    wishFor('point')
+    takeTool(run, 'point')
+    bring(document.querySelector('.stage'), 'nearest')
+  }
+  return (
+    <fieldset className="stop-points">
+      <legend>What it points at</legend>
+      {stop.targets.map((target) => (
+        <span key={JSON.stringify(target)} className="chip">
+          {nameOfTarget(target)}
+          <Button
+            look="quiet"
+            small
+            singleClick
+            label={`Let go of ${nameOfTarget(target)}`}
+            onClick={() => pointAt(run, target)}
+          >
+            <X aria-hidden="true" />
+          </Button>
+        </span>
+      ))}
+      <div>
+        <Button onClick={click}>
+          <MousePointerClick aria-hidden="true" /> Click in the picture
+        </Button>
+        <select
+          className="field"
+          aria-label="Point at a server or a link"
+          value=""
+          onChange={({ currentTarget }) => {
+            const target = others[Number(currentTarget.value)]
+            if (target !== undefined) pointAt(run, target)
+          }}
+        >
+          <option value="">or choose …</option>
+          {others.map((target, i) => (
+            <option key={nameOfTarget(target)} value={i}>
+              {nameOfTarget(target)}
+            </option>
+          ))}
+        </select>
+      </div>
+    </fieldset>
+  )
+}
+
+const names = ({ targets }: Stop): readonly string[] => targets.map(nameOfTarget)
+
+function everyTarget(servers: number): readonly Target[] {
+  const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
+  return [
+    ...ids.map((server): Target => ({ kind: 'server', server })),
+    ...ids.flatMap((from) => ids.filter((to) => to > from).map((to): Target => ({ kind: 'link', from, to }))),
+  ]
+}

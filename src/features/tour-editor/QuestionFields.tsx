@@ -1,0 +1,152 @@
+import { Check, Plus, X } from 'lucide-react'
+import { serverId } from '../../core/base/ids.ts'
+import { LONGEST_STOP_TEXT, MOST_OPTIONS, type Question, type Stop } from '../../core/scenario/stops.ts'
+import { changeStop, FIRST_QUESTIONS } from '../../engine/client/editing/stops.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { serverName } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { Typed } from './Typed.tsx'
+import { firstWhatIf, WhatIfFields } from './WhatIfFields.tsx'
+
+type Kind = keyof typeof FIRST_QUESTIONS
+
+const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
+  { kind: 'choice', name: 'Choose an answer' },
+  { kind: 'servers', name: 'Choose servers' },
+  { kind: 'winners', name: 'Who can win an election now?' },
+  { kind: 'number', name: 'Say a number' },
+]
+
+/** It begins with something that the cluster can do at this moment. */
+const WHAT_IF = 'what if'
+
+type Change = (question: Question, goesOn?: boolean) => void
+
+/** What the audience is asked at a stop, before it sees the answer. */
+export function QuestionFields({ index, stop: { at, question } }: { index: number; stop: Stop }) {
+  const run = useRun()
+  const change: Change = (question, goesOn) => changeStop(run, index, { question }, goesOn)
+  return (
+    <fieldset className="stop-question">
+      <legend>A question</legend>
+      <select
+        className="field"
+        aria-label="Kind of question"
+        value={question?.kind ?? ''}
+        onChange={({ currentTarget: { value } }) => {
+          const kind = KINDS.find((one) => one.kind === value)?.kind
+          const first = kind === undefined ? null : FIRST_QUESTIONS[kind]
+          changeStop(run, index, { question: value === WHAT_IF ? firstWhatIf(run, at) : first })
+        }}
+      >
+        <option value="">No question</option>
+        {KINDS.map(({ kind, name }) => (
+          <option key={kind} value={kind}>
+            {name}
+          </option>
+        ))}
+        <option value={WHAT_IF}>What if …?</option>
+        {question?.kind === 'do' && <option value="do">Something to do</option>}
+      </select>
+      {question !== null && (
+        <Typed
+          label="The question"
+          value={question.text}
+          most={LONGEST_STOP_TEXT}
+          onWrite={(text, goesOn) => change({ ...question, text }, goesOn)}
+        />
+      )}
+      {question?.kind === 'choice' && <Options question={question} change={change} />}
+      {question?.kind === 'servers' && <RightServers question={question} change={change} />}
+      {question?.kind === 'number' && (
+        <Typed
+          label="The right number"
+          value={String(question.right)}
+          most={9}
+          onWrite={(text, goesOn) => change({ ...question, right: Number(text.replace(/\D/g, '')) }, goesOn)}
+        />
+      )}
+      {question?.kind === 'what if' && <WhatIfFields at={at} question={question} change={change} />}
+      {question?.kind === 'winners' && (
+        <p>The cluster answers: each server tries to become leader, in its own copy of this moment.</p>
+      )}
+      {question !== null && 'reply' in question && (
+        <Typed
+          label="What you say after the answer"
+          value={question.reply}
+          most={LONGEST_STOP_TEXT}
+          rows={2}
+          onWrite={(reply, goesOn) => change({ ...question, reply }, goesOn)}
+        />
+      )}
+    </fieldset>
+  )
+}
+
+function Options({ question, change }: { question: Question & { kind: 'choice' }; change: Change }) {
+  const { options, right } = question
+  const put = (i: number, to: Partial<(typeof options)[number]>, goesOn: boolean) =>
+    change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, goesOn)
+  const remove = (i: number) => {
+    const moved = right === null || right === i ? null : right > i ? right - 1 : right
+    change({ ...question, options: options.filter((_, k) => k !== i), right: moved })
+  }
+  return (
+    <>
+      <ol className="stop-options">
+        {options.map(({ text, reply }, i) => (
+          <li key={i}>
+            <Typed
+              label={`Answer ${i + 1}`}
+              value={text}
+              most={LONGEST_STOP_TEXT}
+              onWrite={(to, goesOn) => put(i, { text: to }, goesOn)}
+            />
+            <Button
+              aria-pressed={right === i}
+              onClick={() => change({ ...question, right: right === i ? null : i })}
+            >
+              <Check aria-hidden="true" /> Right
+            </Button>
+            <Button look="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
+              <X aria-hidden="true" />
+            </Button>
+            <Typed
+              label={`What you say to answer ${i + 1}`}
+              value={reply}
+              most={LONGEST_STOP_TEXT}
+              onWrite={(to, goesOn) => put(i, { reply: to }, goesOn)}
+            />
+          </li>
+        ))}
+      </ol>
+      <Button
+        look="quiet"
+        whyNot={options.length === MOST_OPTIONS ? `A question has at most ${MOST_OPTIONS} answers.` : null}
+        onClick={() => change({ ...question, options: [...options, { text: '', reply: '' }] })}
+      >
+        <Plus aria-hidden="true" /> Another answer
+      </Button>
+    </>
+  )
+}
+
+function RightServers({ question, change }: { question: Question & { kind: 'servers' }; change: Change }) {
+  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const { right } = question
+  const turn = (id: number) => {
+    const left = right.filter((one) => one !== id)
+    const added = [...right, serverId(id)].sort((a, b) => a - b)
+    change({ ...question, right: left.length < right.length ? left : added })
+  }
+  return (
+    <fieldset className="stop-servers">
+      <legend>Which are right?</legend>
+      {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
+        <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => turn(id)}>
+          {serverName(id)}
+        </Button>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,50 @@
+import { openStory } from '../../engine/client/playback/tour.ts'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { msText } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useTour } from '../../ui/hooks/use-tour.ts'
+import { StopEditor } from './StopEditor.tsx'
+import { nameOfStop } from './stop-names.ts'
+import './stops.css'
+
+/** Where the viewer writes the story of a scenario: its stops in order, and the open one with all that it has. */
+export function StopsDialog() {
+  const run = useRun()
+  const stops = useRunState(({ scenario }) => scenario.stops)
+  const index = useTour((tour) => tour.index)
+  const shown = useTour((tour) => tour.legs[tour.index]?.stop)
+  const isPointing = useRunState(({ tool }) => tool === 'point')
+  const open = shown !== undefined && stops[index] === shown ? index : -1
+  // What it points at is clicked on the stage and in the logs, which this covers.
+  if (isPointing) return null
+  return (
+    <DialogFrame title="Your story" shape="side" focus={focusedHere}>
+      {stops.length === 0 && (
+        <p className="stops-none">There are no stops yet. Go to a moment that matters, and add one there.</p>
+      )}
+      <ol className="stops-list">
+        {stops.map((stop, i) => (
+          <li key={i} data-open={i === open ? '' : undefined}>
+            <button
+              type="button"
+              className="stops-row"
+              aria-expanded={i === open}
+              onClick={() => openStory(run, i)}
+            >
+              <b>{i + 1}</b>
+              <span>{nameOfStop(stop)}</span>
+              <small>{msText(stop.at)} ms</small>
+            </button>
+            {i === open && <StopEditor index={i} stop={stop} count={stops.length} />}
+          </li>
+        ))}
+      </ol>
+    </DialogFrame>
+  )
+}
+
+/** The wish has come true by then. */
+const focusedHere = (): HTMLElement | null => {
+  const focused = document.activeElement
+  return focused instanceof HTMLElement && focused.closest('.stops-list') !== null ? focused : null
+}

@@ -1,0 +1,83 @@
+import { useEffect, useId, useRef, useState } from 'react'
+import { typedLines } from '../../services/persistence/names.ts'
+
+interface Props {
+  readonly label: string
+  readonly value: string
+  readonly most: number
+  /** How high it is; a field of one line has none. */
+  readonly rows?: number
+  readonly help?: string
+  readonly placeholder?: string
+  /** `goesOn`: it is the same typing as the last time. */
+  readonly onWrite: (text: string, goesOn: boolean) => void
+}
+
+/** How long somebody rests before what they typed is kept. */
+const PAUSE_MS = 500
+
+/**
+ * A text that is kept while it is typed, but not letter by letter: at each pause, when the field is left, and when the page
+ * is.
+ */
+export function Typed({ label, value, most, rows, help, placeholder, onWrite }: Props) {
+  const id = useId()
+  const [draft, setDraft] = useState<string | null>(null)
+  const keep = useKeeping(draft, (text, goesOn) => onWrite(typedLines(text, most), goesOn))
+  const text = draft ?? value
+  const left = most - text.length
+  const field = {
+    id,
+    className: 'field',
+    value: text,
+    maxLength: most,
+    placeholder,
+    'aria-describedby': `${id}-help`,
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => setDraft(currentTarget.value),
+    onBlur: () => {
+      keep()
+      setDraft(null)
+    },
+  }
+  const isNearlyFull = left <= most / 10
+  return (
+    <div className="stop-field">
+      <label htmlFor={id}>{label}</label>
+      {rows === undefined ? <input {...field} autoComplete="off" /> : <textarea {...field} rows={rows} />}
+      <p id={`${id}-help`} aria-live="polite">
+        {isNearlyFull
+          ? `There is room for ${left === 1 ? 'one more character' : `${left} more characters`}.`
+          : help}
+      </p>
+    </div>
+  )
+}
+
+/** Keeps a draft at each pause; returns how to keep it now. */
+function useKeeping(draft: string | null, write: Props['onWrite']): () => void {
+  const latest = useRef({ draft, write })
+  const hasBegun = useRef(false)
+  useEffect(() => {
+    latest.current = { draft, write }
+    if (draft === null) hasBegun.current = false
+  })
+  const [keep] = useState(() => () => {
+    const { draft, write } = latest.current
+    if (draft === null) return
+    write(draft, hasBegun.current)
+    hasBegun.current = true
+  })
+  useEffect(() => {
+    if (draft === null) return
+    const timer = setTimeout(keep, PAUSE_MS)
+    return () => clearTimeout(timer)
+  }, [draft, keep])
+  useEffect(() => {
+    addEventListener('pagehide', keep)
+    return () => {
+      removeEventListener('pagehide', keep)
+      keep()
+    }
+  }, [keep])
+  return keep
+}

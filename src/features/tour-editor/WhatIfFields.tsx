@@ -1,0 +1,109 @@
+import { currentLeader } from '../../analysis/queries/cluster.ts'
+import { actAhead } from '../../content/narration/acts.ts'
+import { messageTitle } from '../../content/narration/messages.ts'
+import { type Micros, millis, nameOf } from '../../core/base/ids.ts'
+import type { Question } from '../../core/scenario/stops.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { triesWith } from '../../ui/cluster/actions/server-actions.ts'
+import { durationText } from '../../ui/components/format.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
+
+type WhatIf = Extract<Question, { kind: 'what if' }>
+
+/** For how long the two runs are shown, in ms. */
+const TIMES = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
+
+interface Props {
+  /** When the stop is. */
+  readonly at: Micros
+  readonly question: WhatIf
+  readonly change: (question: Question) => void
+}
+
+/** What is done in the run beside the story's, and up to when both are shown. */
+export function WhatIfFields({ at, question, change }: Props) {
+  const { act, until } = question
+  const acts = useRunState(({ frame }) => (frame === null ? '' : JSON.stringify(actsIn(frame))))
+  const groups: readonly Group[] = acts === '' ? [] : JSON.parse(acts)
+  const present = JSON.stringify(act)
+  const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === present))
+  const put = (next: Intervention) =>
+    // Words of the author stay.
+    change({ ...question, act: next, text: question.text === asked(act) ? asked(next) : question.text })
+  const duration = (until - at) as Micros
+  return (
+    <>
+      <div className="stop-field">
+        <label htmlFor="what-if-act">What happens in the second cluster</label>
+        <select
+          id="what-if-act"
+          className="field"
+          value={present}
+          onChange={({ currentTarget: { value } }) => put(JSON.parse(value))}
+        >
+          {!isListed && <option value={present}>{actAhead(act)}</option>}
+          {groups.map(({ name, options }) => (
+            <optgroup key={name} label={name}>
+              {options.map(([label, one]) => (
+                <option key={JSON.stringify(one)} value={JSON.stringify(one)}>
+                  {label}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+      </div>
+      <div className="stop-field">
+        <label htmlFor="what-if-time">For how long both clusters are shown</label>
+        <select
+          id="what-if-time"
+          className="field"
+          value={duration}
+          onChange={({ currentTarget: { value } }) =>
+            change({ ...question, until: (at + Number(value)) as Micros })
+          }
+        >
+          {[...new Set([...TIMES, duration])]
+            .sort((a, b) => a - b)
+            .map((time) => (
+              <option key={time} value={time}>
+                {durationText(time)}
+              </option>
+            ))}
+        </select>
+      </div>
+    </>
+  )
+}
+
+/** The question that most ask first: what if the leader crashes? */
+export function firstWhatIf(run: Run, at: Micros): WhatIf | null {
+  const servers = run.state.getState().frame?.servers ?? []
+  const server = currentLeader(servers) ?? servers[0]
+  if (server === undefined) return null
+  const act: Intervention = { kind: 'Crash', server: server.id }
+  return { kind: 'what if', text: asked(act), act, until: (at + millis(500)) as Micros, reply: '' }
+}
+
+const asked = (act: Intervention): string => `What if ${actAhead(act)}?`
+
+interface Group {
+  readonly name: string
+  readonly options: readonly (readonly [string, Intervention])[]
+}
+
+/** What can be tried at a moment. */
+function actsIn({ servers, flights, cuts }: Frame): readonly Group[] {
+  const messages = flights.map(({ name, message: { kind, from, to } }): Group['options'][number] => [
+    `${messageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
+    { kind: 'Drop', message: name },
+  ])
+  const heal: Group = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
+  return [
+    ...servers.map((server) => ({ name: nameOf(server.id), options: triesWith(server) })),
+    ...(messages.length === 0 ? [] : [{ name: 'Messages', options: messages }]),
+    ...(cuts.length === 0 ? [] : [heal]),
+  ]
+}

@@ -1,0 +1,11 @@
+import { targetsOf } from '../../content/narration/targets.ts'
+import type { FirstWords } from '../../engine/client/editing/stops.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { captionOf } from '../../ui/cluster/caption/use-caption.ts'
+
+/** A new stop begins with the sentence that the page has in view: often little is left to write. */
+export function firstWords(run: Run): FirstWords {
+  const { record, text } = captionOf(run).getState()
+  if (record === null || text === null) return { text: '', targets: [] }
+  return { text: `${text.headline} ${text.detail}`.trim(), targets: targetsOf(record.fact) }
+}

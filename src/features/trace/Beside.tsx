@@ -1,0 +1,52 @@
+import { X } from 'lucide-react'
+import { useEffect } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import { openAnother } from '../../services/persistence/current.ts'
+import { visit } from '../../services/routing/routes.ts'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { RunContext } from '../../ui/hooks/run-context.ts'
+import { stopCorrectRaft } from './state/correct-raft.ts'
+
+const YOURS = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
+const CORRECT = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
+
+/** The run in the trace, and what a correct Raft makes of the same faults and commands. `own` is the viewer's cluster. */
+export function Beside({ correct, own }: { correct: Run; own: Run }) {
+  useEffect(() => {
+    correct.player.start()
+    return () => correct.player.stop()
+  }, [correct])
+  const open = () => {
+    const { scenario, frame } = correct.state.getState()
+    const view = frame === null ? scenario.view : { ...scenario.view, at: correct.player.here(frame).at }
+    stopCorrectRaft()
+    void openAnother(own, { ...scenario, view })
+    visit('#/')
+  }
+  return (
+    <div className="trace-beside">
+      <section aria-label="Your Raft">
+        <header>
+          <h2>Your Raft</h2>
+        </header>
+        <Stage beside={YOURS} />
+      </section>
+      <section aria-label="A correct Raft">
+        <header>
+          <h2>A correct Raft</h2>
+          <span>same faults and commands</span>
+          <Button small onClick={open}>
+            Open alone
+          </Button>
+          <Button small look="quiet" label="Close the correct Raft" onClick={stopCorrectRaft}>
+            <X aria-hidden="true" />
+          </Button>
+        </header>
+        <RunContext value={correct}>
+          <Stage beside={CORRECT} />
+        </RunContext>
+      </section>
+    </div>
+  )
+}

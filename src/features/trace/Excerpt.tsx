@@ -1,0 +1,30 @@
+import { grouped } from '../../ui/components/format.ts'
+import { linesAround, partsAt } from './lines.ts'
+
+interface Props {
+  readonly line: number
+  readonly texts: ReadonlyMap<number, string>
+  /** What in the line shows the problem. */
+  readonly field?: string | null
+}
+
+/** A line of the trace with those around it. */
+export function Excerpt({ line, texts, field = null }: Props) {
+  return (
+    <ol className="trace-excerpt" aria-label="Lines of the trace">
+      {linesAround(line, texts).map((one) => {
+        const [before, marked, after] = partsAt(one.text, one.line === line ? field : null)
+        return (
+          <li key={one.line} aria-current={one.line === line || undefined}>
+            <span className="trace-number">{grouped(one.line)}</span>
+            <code>
+              {before}
+              {marked !== '' && <mark>{marked}</mark>}
+              {after}
+            </code>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}

@@ -1,0 +1,33 @@
+import { Copy } from 'lucide-react'
+import { copyText } from '../../services/sharing/share.ts'
+import { say } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+
+/** A part of a file in `docs`, under its heading. */
+export interface GuideSection {
+  readonly title: string
+  readonly parts: readonly GuidePart[]
+}
+
+export type GuidePart = { readonly html: string } | { readonly code: string }
+
+/** What a section says. Its code has a button that copies it. */
+export const Guide = ({ section }: { section: GuideSection }) =>
+  section.parts.map((part) =>
+    'code' in part ? (
+      <div key={part.code} className="trace-code">
+        <pre>{part.code}</pre>
+        <Button small onClick={() => void copy(part.code)}>
+          <Copy aria-hidden="true" /> Copy
+        </Button>
+      </div>
+    ) : (
+      // biome-ignore lint/security/noDangerouslySetInnerHtml: made from this project's own docs when the page is built
+      <div key={part.html} className="trace-text" dangerouslySetInnerHTML={{ __html: part.html }} />
+    ),
+  )
+
+async function copy(code: string): Promise<void> {
+  if (await copyText(Promise.resolve(code))) say('Copied')
+  else say('This browser does not let the page copy. Select the code and copy it yourself.', 'bad')
+}

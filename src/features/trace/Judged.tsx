@@ -1,0 +1,67 @@
+import { CircleCheck } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { count } from '../../ui/components/format.ts'
+import { HowToWrite } from './HowToWrite.tsx'
+import { Problem } from './Problem.tsx'
+import { Unreadable } from './Unreadable.tsx'
+import type { JudgedTrace } from './worker/trace-messages.ts'
+
+/** What was found in a trace: the first problem first. */
+export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) {
+  const { servers, events, problems, texts } = judged
+  const [first, ...others] = problems
+  const about = useRef<HTMLParagraphElement>(null)
+  // What was used to open the trace is gone. The result is read out, and Tab goes on from it.
+  useEffect(() => about.current?.focus({ preventScroll: true }), [])
+  return (
+    <>
+      <p ref={about} className="trace-about" tabIndex={-1}>
+        <b>{name}</b>
+        {events > 0 &&
+          ` · ${count(servers, 'server')} · ${count(events, 'event')} · ${count(problems.length, 'problem')}`}
+      </p>
+      {first !== undefined && <Problem problem={first} texts={texts} isFirst />}
+      {others.length > 0 && (
+        <section className="trace-others" aria-label="Other problems">
+          <h2>Other problems</h2>
+          {others.map((problem) => (
+            <Problem
+              key={`${problem.line} ${problem.sentence}`}
+              problem={problem}
+              texts={texts}
+              isFirst={false}
+            />
+          ))}
+        </section>
+      )}
+      {first === undefined && events > 0 && judged.undecided === undefined && <NoProblem />}
+      {judged.undecided !== undefined && (
+        <section className="trace-card">
+          <h2>Undecided</h2>
+          <p>{judged.undecided}</p>
+        </section>
+      )}
+      {events === 0 && (
+        <section className="trace-card">
+          <h2>No line says what a server did</h2>
+          <p>Whitewater found no event of a server in this file. It needs lines like those below.</p>
+        </section>
+      )}
+      <Unreadable judged={judged} />
+      {events === 0 && <HowToWrite />}
+    </>
+  )
+}
+
+const NoProblem = () => (
+  <section className="trace-card" data-good>
+    <h2>
+      <CircleCheck aria-hidden="true" /> Raft allows everything in this trace
+    </h2>
+    <p>
+      Every vote, answer and commit in it was compared with the rules of Raft, and the whole cluster with the
+      promises of Figure 3. A mistake can still hide in what did not happen here. Try a run with crashes and
+      lost messages too.
+    </p>
+  </section>
+)

@@ -1,0 +1,59 @@
+import type { ReportedProblem, ToldLine } from '../../analysis/trace/report.ts'
+import { grouped } from '../../ui/components/format.ts'
+import { Section } from '../../ui/components/Section.tsx'
+import { Excerpt } from './Excerpt.tsx'
+import { someLines } from './lines.ts'
+
+interface Props {
+  readonly problem: ReportedProblem
+  readonly texts: ReadonlyMap<number, string>
+  /** The one to look at first is larger. */
+  readonly isFirst: boolean
+}
+
+/** A mistake of a program: where it shows, where to look in the code, and what it led to. */
+export function Problem({ problem, texts, isFirst }: Props) {
+  const { line, detail, hint, again, then } = problem
+  // Only what it led to first comes with its lines.
+  const shown = then.filter((other) => texts.has(other.line))
+  const more = then.length - shown.length
+  const Heading = isFirst ? 'h2' : 'h3'
+  return (
+    <article className="trace-problem" data-first={isFirst || undefined}>
+      <Heading>
+        <Told told={problem} /> <Section rule={problem.section} />
+      </Heading>
+      {detail !== '' && <p>{detail}</p>}
+      <Excerpt line={line} texts={texts} field={problem.field} />
+      <p className="trace-hint">{hint}</p>
+      {again.length > 0 && (
+        <p>
+          The same mistake shows again in {again.length === 1 ? 'line' : 'lines'} {someLines(again)}.
+        </p>
+      )}
+      {then.length > 0 && (
+        <section className="trace-then" aria-label="What it led to">
+          <p>It led to this:</p>
+          {shown.map((other) => (
+            <details key={`${other.line} ${other.sentence}`}>
+              <summary>
+                <Told told={other} />
+              </summary>
+              <Excerpt line={other.line} texts={texts} />
+              <p>
+                What Raft promises: <Section rule={other.section} />
+              </p>
+            </details>
+          ))}
+          {more > 0 && <p>… and {grouped(more)} more</p>}
+        </section>
+      )}
+    </article>
+  )
+}
+
+const Told = ({ told: { line, sentence } }: { told: ToldLine }) => (
+  <>
+    <span className="trace-line">Line {grouped(line)}:</span> {sentence}
+  </>
+)

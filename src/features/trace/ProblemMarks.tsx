@@ -1,0 +1,44 @@
+import { useLayoutEffect, useRef, useState } from 'react'
+import { goToEvents } from '../../engine/client/playback/navigate.ts'
+import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
+import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import '../../ui/cluster/timeline/broken-marks.css'
+import { useProblems } from './trace-context.ts'
+
+/** Where the program broke a rule: a line over the lanes, and a ring on the lane of the server that did. */
+export function ProblemMarks() {
+  const run = useRun()
+  const problems = useProblems()
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  const box = useRef<HTMLDivElement>(null)
+  const [height, setHeight] = useState(190)
+  useLayoutEffect(() => {
+    const element = box.current
+    if (element === null) return
+    const observer = new ResizeObserver(() => setHeight(element.clientHeight))
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [])
+  useMarks(box)
+  const layout = layoutOf(height, servers, false)
+  return (
+    <div className="broken-marks" ref={box}>
+      {problems.map(({ line, sentence, at, server, events }) => (
+        <button
+          key={`${line} ${sentence}`}
+          type="button"
+          data-at={at}
+          hidden
+          style={{ height: layout.bandTop }}
+          aria-label={`Problem in line ${line}: go there`}
+          title={sentence}
+          onPointerDown={(event) => event.stopPropagation()}
+          onClick={() => goToEvents(run, events)}
+        >
+          <i style={{ top: laneY(layout, server) }} />
+        </button>
+      ))}
+    </div>
+  )
+}

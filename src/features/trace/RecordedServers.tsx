@@ -1,0 +1,42 @@
+import { nameOf } from '../../core/base/ids.ts'
+import { select } from '../../engine/client/editing/selection.ts'
+import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+
+/** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */
+export function RecordedServers() {
+  const run = useRun()
+  const servers = useCalm(({ frame }) => frame?.servers ?? [])
+  const selected = useCalm(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  return (
+    <div className="panel">
+      <table className="trace-servers">
+        <thead>
+          <tr>
+            <th>Server</th>
+            <th>Role</th>
+            <th>currentTerm</th>
+            <th>votedFor</th>
+            <th>commitIndex</th>
+            <th>Last entry</th>
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map(({ id, state, role, currentTerm, votedFor, commitIndex, lastIndex, lastTerm }) => (
+            <tr key={id} data-selected={id === selected || undefined}>
+              <th scope="row">
+                <button type="button" onClick={() => select(run, id)}>
+                  {nameOf(id)}
+                </button>
+              </th>
+              <td>{state === 'down' ? 'crashed' : role}</td>
+              <td>{currentTerm}</td>
+              <td>{votedFor === null ? '–' : nameOf(votedFor)}</td>
+              <td>{commitIndex}</td>
+              <td>{lastIndex === 0 ? '–' : `${lastIndex}, term ${lastTerm}`}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

@@ -1,0 +1,107 @@
+import { lazy, useEffect } from 'react'
+import { useStore } from 'zustand'
+import { callServers } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { page, usePage } from '../../services/ui-state/page.ts'
+import { Aside } from '../../ui/cluster/panels/Aside.tsx'
+import { Transport } from '../../ui/cluster/playback/Transport.tsx'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Area } from '../../ui/errors/Area.tsx'
+import { Part } from '../../ui/errors/Part.tsx'
+import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
+import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { Beside } from './Beside.tsx'
+import { isOfEdits } from './is-of-edits.ts'
+import { ProblemBar } from './ProblemBar.tsx'
+import { ProblemMarks } from './ProblemMarks.tsx'
+import { correctRaft } from './state/correct-raft.ts'
+import type { OpenTrace } from './state/trace-check.ts'
+import { TraceHeader } from './TraceHeader.tsx'
+import { TraceContext, useTrace } from './trace-context.ts'
+import './trace-desk.css'
+
+const TraceHall = lazy(() => import('./TraceHall.tsx').then((it) => ({ default: it.TraceHall })))
+
+export type ShownTrace = OpenTrace & { readonly shown: NonNullable<OpenTrace['shown']> }
+
+/** The run in a trace, as any run is looked at, with the lines of the trace beside it. */
+export function TraceDesk({ trace }: { trace: ShownTrace }) {
+  const own = useRun()
+  const { run, read } = trace.shown
+  // Before anything is drawn: every name on the page is the trace's.
+  callServers(read.names)
+  useEffect(() => {
+    callServers(read.names)
+    return () => callServers([])
+  }, [read])
+  useEffect(() => {
+    run.player.start()
+    return () => run.player.stop()
+  }, [run])
+  useZoom(read.flight)
+  return (
+    <RunContext value={run}>
+      <TraceContext value={trace}>
+        <Shown own={own} />
+      </TraceContext>
+    </RunContext>
+  )
+}
+
+/** On the viewer's desk, or before an audience. */
+function Shown({ own }: { own: Run }) {
+  const presenting = usePage((state) => state.presenting)
+  if (!presenting) return <Desk own={own} />
+  return (
+    <Part fallback={<Desk own={own} />} onMissing={() => page.setState({ presenting: false })}>
+      <TraceHall />
+    </Part>
+  )
+}
+
+function Desk({ own }: { own: Run }) {
+  const correct = useStore(correctRaft, ({ run }) => run)
+  const isJudging = useTrace().judged === null
+  useKeys(isOfEdits)
+  return (
+    <div className="app trace-desk" data-judging={isJudging || undefined}>
+      <TraceHeader />
+      <main className="app-main">
+        <div className="app-stage">
+          {correct === null ? <Stage /> : <Beside correct={correct} own={own} />}
+        </div>
+        <Aside />
+      </main>
+      <Area name="The caption">
+        <ProblemBar />
+      </Area>
+      <footer className="app-time">
+        <Area name="The playback bar">
+          <Transport />
+        </Area>
+        <Area name="The timeline">
+          <Timeline>
+            <ProblemMarks />
+          </Timeline>
+        </Area>
+      </footer>
+    </div>
+  )
+}
+
+/** How wide a message is on the timeline, in CSS pixels. */
+const WIDE = 12
+
+/** Programs differ in how fast their messages are: the timeline shows them as long as those of a simulated run. */
+function useZoom(flight: number): void {
+  useEffect(() => {
+    const { perPixel, start } = camera
+    if (flight > 0) camera.zoom((perPixel * WIDE) / flight, 0)
+    return () => {
+      camera.zoom(camera.perPixel / perPixel, 0)
+      camera.start = start
+    }
+  }, [flight])
+}

@@ -1,0 +1,72 @@
+import { useRef } from 'react'
+import { Now } from '../../app/caption-bar/NowBar.tsx'
+import { jump } from '../../engine/client/playback/navigate.ts'
+import { page, usePage } from '../../services/ui-state/page.ts'
+import { Logs } from '../../ui/cluster/logs/Logs.tsx'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { grouped } from '../../ui/components/format.ts'
+import { Notice } from '../../ui/components/Notice.tsx'
+import { Area } from '../../ui/errors/Area.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { Blank } from '../presentation/Blank.tsx'
+import { HallWays } from '../presentation/HallWays.tsx'
+import { TermStrip } from '../presentation/TermStrip.tsx'
+import { useFit } from '../presentation/use-fit.ts'
+import { useIsIdle } from '../presentation/use-is-idle.ts'
+import { isOfEdits } from './is-of-edits.ts'
+import { ProblemWords } from './ProblemWords.tsx'
+import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
+import '../presentation/hall.css'
+import '../presentation/hall-stage.css'
+import '../presentation/hall-words.css'
+
+/** The run in a trace before an audience: a clicker leads along its main events, and stops at each problem. */
+export function TraceHall() {
+  const run = useRun()
+  const { name } = useTrace()
+  const stops = useProblems().map(({ events }) => events)
+  const problem = useProblemHere()
+  const isBlank = usePage((state) => state.blank)
+  const isIdle = useIsIdle()
+  const box = useRef<HTMLDivElement>(null)
+  useFit(box)
+  const go = (direction: 1 | -1) => void jump(run, 'beat', direction, stops)
+  useKeys((event) => {
+    if (page.getState().blank) return true
+    if (event.key === 'PageDown') go(1)
+    else if (event.key === 'PageUp') go(-1)
+    else if (/^[bB.]$/.test(event.key)) page.setState({ blank: true })
+    else return isOfEdits(event)
+    return true
+  })
+  return (
+    <div className="hall" data-idle={isIdle} data-logs data-broken={problem !== null || undefined}>
+      <main className="hall-room">
+        <div className="hall-stage">
+          <Stage />
+        </div>
+        <aside className="hall-logs" aria-label="Logs">
+          <Area name="The log view">
+            <Logs large />
+          </Area>
+        </aside>
+      </main>
+      <section className="hall-words" aria-label="What happened">
+        <div className="hall-fit" ref={box} aria-live="polite">
+          {problem === null ? <Now /> : <ProblemWords problem={problem} />}
+        </div>
+      </section>
+      <footer className="hall-foot">
+        <TermStrip />
+        <HallWays onBack={() => go(-1)} onNext={() => go(1)} />
+        <h1 className="hall-place">
+          {name}
+          {problem !== null && <span>line {grouped(problem.line)}</span>}
+        </h1>
+      </footer>
+      <Notice />
+      {isBlank && <Blank />}
+    </div>
+  )
+}

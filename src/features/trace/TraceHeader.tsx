@@ -1,0 +1,73 @@
+import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { page } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { count } from '../../ui/components/format.ts'
+import { Notice } from '../../ui/components/Notice.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { tryCorrectRaft } from './state/correct-raft.ts'
+import { stopCheck } from './state/trace-check.ts'
+import type { ShownProblem } from './worker/trace-messages.ts'
+import '../../app/header/header.css'
+import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
+import { useTraceFile } from './use-trace-file.tsx'
+
+/** Which trace this is, and the ways to others. */
+export function TraceHeader() {
+  const run = useRun()
+  const trace = useTrace()
+  const { name, shown } = trace
+  const here = useProblemHere()
+  const [first] = useProblems()
+  const save = async (problem: ShownProblem) => {
+    const { saveReport } = await import('./report/save-report.tsx')
+    await saveReport(run, trace, problem)
+  }
+  const { input, choose } = useTraceFile()
+  const { names, events } = shown.read
+  return (
+    <header className="header">
+      <h1 className="header-mark">
+        <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
+          <path d="M5 11.5h14M7 7h10" />
+        </svg>
+        <a href="#/">Whitewater</a>
+      </h1>
+      <span className="trace-name" title={name}>
+        {name}
+      </span>
+      <span className="chip trace-size">
+        Your Raft · {count(names.length, 'server')} · {count(events, 'event')}
+      </span>
+      <Notice />
+      <nav className="header-nav" aria-label="Page">
+        <Button look="quiet" className="header-wide" onClick={() => visit(COURSE_ADDRESS)}>
+          Learn
+        </Button>
+        {input}
+        <Button look="quiet" onClick={choose}>
+          <span className="header-wide">Open another trace</span>
+          <span className="header-narrow">Open</span>
+        </Button>
+        <Button
+          look="quiet"
+          title="See what a correct Raft makes of the same faults and commands"
+          onClick={() => void tryCorrectRaft(run)}
+        >
+          <span className="header-wide">Open as scenario</span>
+          <span className="header-narrow">Compare</span>
+        </Button>
+        <Button className="header-wide" hotkey="P" onClick={() => page.setState({ presenting: true })}>
+          Present
+        </Button>
+        <Button onClick={stopCheck}>Close</Button>
+        {first !== undefined && (
+          <Button look="primary" onClick={() => void save(here ?? first)}>
+            <span className="header-wide">Save report</span>
+            <span className="header-narrow">Report</span>
+          </Button>
+        )}
+      </nav>
+    </header>
+  )
+}

@@ -1,0 +1,21 @@
+import { count, grouped } from '../../ui/components/format.ts'
+import type { JudgedTrace } from './worker/trace-messages.ts'
+
+/** The lines that could not be read, each with the reason. */
+export function Unreadable({ judged: { unreadable, unreadableLines } }: { judged: JudgedTrace }) {
+  if (unreadable.length === 0) return null
+  const more = unreadableLines - unreadable.length
+  return (
+    <details className="trace-unreadable">
+      <summary>{count(unreadableLines, 'line')} could not be read</summary>
+      <ul>
+        {unreadable.map(({ line, why }) => (
+          <li key={line}>
+            <b>Line {grouped(line)}</b> {why}
+          </li>
+        ))}
+        {more > 0 && <li>… and {grouped(more)} more</li>}
+      </ul>
+    </details>
+  )
+}

@@ -1,0 +1,75 @@
+import { messageTitle } from '../../../content/narration/messages.ts'
+import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import { serverName } from '../../../ui/components/format.ts'
+import type { Found } from './Report.tsx'
+
+const WIDTH = 900
+const LEFT = 60
+const LANE = 64
+const TOP = 30
+/** More would be a tangle: then only those that are no heartbeats are drawn. */
+const MOST = 40
+
+/** The steps on the lanes of the servers, and the messages between them, from left to right in time. */
+export function Diagram({ found: { steps, servers, messages, problem } }: { found: Found }) {
+  const from = steps[0]?.at ?? problem.at
+  const to = Math.max(problem.at, from + 1)
+  const margin = (to - from) / 20
+  const xOf = (time: number) => LEFT + ((time - from + margin) / (to - from + 2 * margin)) * (WIDTH - LEFT)
+  const yOf = (server: number) => TOP + LANE * (server - 1)
+  const between = messages.filter(({ sentAt, endsAt }) => sentAt >= from && endsAt <= to)
+  const shown = between.length > MOST ? between.filter(({ routine }) => !routine).slice(-MOST) : between
+  const height = yOf(servers.length) + TOP
+  return (
+    <svg
+      viewBox={`0 0 ${WIDTH} ${height}`}
+      role="img"
+      aria-label="The steps below, on a line for each server"
+    >
+      {servers.map(({ id }) => (
+        <g key={id}>
+          <text x={0} y={yOf(id) + 5}>
+            {serverName(id)}
+          </text>
+          <line className="lane" x1={LEFT} x2={WIDTH} y1={yOf(id)} y2={yOf(id)} />
+        </g>
+      ))}
+      {shown.map((message) => (
+        <Arrow key={message.serial} message={message} xOf={xOf} yOf={yOf} />
+      ))}
+      {steps.map(({ event, at, line }, i) =>
+        line?.server == null ? null : (
+          <g key={event} className={event === problem.events - 1 ? 'wrong' : 'step'}>
+            <circle cx={xOf(at)} cy={yOf(line.server)} r={11} />
+            <text x={xOf(at)} y={yOf(line.server) + 5}>
+              {i + 1}
+            </text>
+          </g>
+        ),
+      )}
+    </svg>
+  )
+}
+
+interface ArrowProps {
+  readonly message: MessageRecord
+  readonly xOf: (time: number) => number
+  readonly yOf: (server: number) => number
+}
+
+/** Of a message that no line shows to be sent, or to arrive, only the known half of the way is drawn. */
+function Arrow({ message, xOf, yOf }: ArrowProps) {
+  const { from, to, sentAt, endsAt, kind, unseen } = message
+  const half = (yOf(from) + yOf(to)) / 2
+  return (
+    <line
+      className={unseen === undefined ? 'message' : 'message unseen'}
+      x1={xOf(sentAt)}
+      y1={unseen === 'sending' ? half : yOf(from)}
+      x2={xOf(endsAt)}
+      y2={unseen === 'arrival' ? half : yOf(to)}
+    >
+      <title>{messageTitle(kind)}</title>
+    </line>
+  )
+}

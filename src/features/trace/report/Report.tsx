@@ -1,0 +1,114 @@
+import { plain, type Sentence } from '../../../content/narration/sentence.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import { commandText } from '../../../core/raft/format-command.ts'
+import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
+import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
+import { Excerpt } from '../Excerpt.tsx'
+import type { JudgedTrace, ShownProblem } from '../worker/trace-messages.ts'
+import { Diagram } from './Diagram.tsx'
+
+/** All that a report tells. */
+export interface Found {
+  readonly name: string
+  readonly judged: JudgedTrace
+  readonly problem: ShownProblem
+  /** How it came about. */
+  readonly steps: readonly Step[]
+  /** As they were right after it. */
+  readonly servers: readonly ServerFrame[]
+  readonly messages: readonly MessageRecord[]
+}
+
+export interface Step {
+  readonly event: number
+  readonly at: Micros
+  readonly sentences: readonly Sentence[]
+  readonly line: TraceLine | null
+}
+
+/** A page about one problem, for somebody who has neither the trace nor this program. */
+export function Report({ found }: { found: Found }) {
+  const { name, judged, problem, steps, servers } = found
+  const { line, sentence, detail, hint, section, field, led } = problem
+  return (
+    <main>
+      <p className="about">
+        <b>{name}</b> · {count(judged.servers, 'server')} · {count(judged.events, 'event')}
+      </p>
+      <h1>
+        Line {grouped(line)}: {sentence} <small>Raft {section}</small>
+      </h1>
+      <p>{detail}</p>
+      <Excerpt line={line} texts={judged.texts} field={field} />
+      <p>
+        <b>{hint}</b>
+      </p>
+
+      <h2>How it came about</h2>
+      <Diagram found={found} />
+      <ol className="steps">
+        {steps.map(({ event, at, sentences, line }) => (
+          <li key={event}>
+            {msText(at)} ms: {sentences.map(plain).join(' ')}
+            {line !== null && (
+              <code>
+                {grouped(line.line)}: {line.text}
+              </code>
+            )}
+          </li>
+        ))}
+      </ol>
+
+      <h2>The servers right after it</h2>
+      <table>
+        <thead>
+          <tr>
+            {['Server', 'Role', 'Term', 'Vote', 'Committed', 'Log: term and command'].map((title) => (
+              <th key={title}>{title}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map((server) => (
+            <Row key={server.id} server={server} />
+          ))}
+        </tbody>
+      </table>
+
+      {led.length > 0 && (
+        <>
+          <h2>What it led to</h2>
+          <ul>
+            {led.slice(0, 10).map((other) => (
+              <li key={`${other.line} ${other.sentence}`}>
+                Line {grouped(other.line)}: {other.sentence} {other.section}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <footer>Written by Whitewater. Open the trace there to step through the run.</footer>
+    </main>
+  )
+}
+
+function Row({ server }: { server: ServerFrame }) {
+  const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
+  return (
+    <tr>
+      <th>{serverName(id)}</th>
+      <td>{state === 'down' ? 'crashed' : role}</td>
+      <td>{currentTerm}</td>
+      <td>{votedFor === null ? '–' : serverName(votedFor)}</td>
+      <td>{commitIndex}</td>
+      <td>
+        {entries.map((entry, i) => (
+          <span key={i} className="entry">
+            <b>{entry.term}</b> {commandText(entry.command)}
+          </span>
+        ))}
+      </td>
+    </tr>
+  )
+}

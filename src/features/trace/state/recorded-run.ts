@@ -1,0 +1,32 @@
+import type { Micros } from '../../../core/base/ids.ts'
+import { fresh } from '../../../core/scenario/fresh.ts'
+import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
+import { goToEvents, pause } from '../../../engine/client/playback/navigate.ts'
+import type { Port } from '../../../engine/client/run/engine.ts'
+import { Run } from '../../../engine/client/run/run.ts'
+import type { JudgedTrace, ReadTrace } from '../worker/trace-messages.ts'
+
+/** So long a message is mostly on its way on the screen, in real µs. */
+const SEEN = 250_000
+
+/** The run that a trace shows. It is played like any other. */
+export function recordedRun(name: string, { names, events, flight }: ReadTrace, engine: Port): Run {
+  const slowdown = SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
+  const view = { at: 0 as Micros, skip: null, selection: null, slowdown: flight === 0 ? 10 : slowdown }
+  const run = new Run({ ...fresh, name, servers: names.length, view }, true)
+  run.state.setState({ playing: false })
+  // Behind the last line nothing is known.
+  run.state.subscribe(({ frame, playing }) => {
+    if (playing && frame !== null && frame.events >= events) pause(run)
+  })
+  run.start(() => engine)
+  return run
+}
+
+/** The viewer may be elsewhere already. */
+export function toFirstProblem(run: Run, { problems }: JudgedTrace): void {
+  const [first] = problems
+  // What happens first in a trace happens at time 0.
+  const isAtStart = !run.state.getState().playing && run.player.now === 0
+  if (first !== undefined && isAtStart) goToEvents(run, first.events)
+}

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+import { judge } from '../../../../analysis/trace/checks/judge.ts'
+import { Replay } from '../../../../analysis/trace/playing/replay.ts'
+import { Reading } from '../../../../analysis/trace/reading/reading.ts'
+import { plain } from '../../../../content/narration/sentence.ts'
+import { logIndex, NEVER, serverId } from '../../../../core/base/ids.ts'
+import type { Answers, Frame } from '../../../../engine/protocol/protocol.ts'
+import { exampleTrace } from '../example-trace.ts'
+import { ReplaySession } from './session.ts'
+
+const reading = new Reading()
+reading.write(exampleTrace())
+const recording = reading.end()
+const replay = new Replay(recording)
+const session = new ReplaySession(replay, () => 0)
+
+test('how a mistake came about is told from what the trace shows', () => {
+  const event = replay.stepsBehind(judge(recording)[0]?.line ?? 0) - 1
+  const { links } = session.answer({ kind: 'causes', event }) as Answers['causes']
+  expect(links.map(({ isStep, sentences }) => [isStep, ...sentences.map(plain)])).toMatchInlineSnapshot(`
+    [
+      [
+        true,
+        "S1 appended x←4 as entry 2 of term 1. §5.3",
+      ],
+      [
+        true,
+        "S3 became a candidate in term 2: its election timer ran out. §5.2",
+      ],
+      [
+        true,
+        "S1 stepped down: S3’s vote request has a higher term (2, not 1). §5.1",
+        "S1 voted for S3 in term 2. §5.2",
+      ],
+    ]
+  `)
+})
+
+const window = { first: logIndex(1), columns: 5 }
+const frameBehind = (events: number) =>
+  session.answer({ kind: 'frame', position: { kind: 'events', events }, window, have: 0 }) as Frame
+
+test('jumps lead to elections and commits, and back', () => {
+  const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
+    (session.answer({ kind: 'find', what, from, direction }) as Answers['find']).events
+  const first = find('election', 0, 1) ?? 0
+  expect(frameBehind(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
+  const second = find('election', first, 1) ?? 0
+  expect(frameBehind(second).servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader'])
+  expect(find('election', second, -1)).toBe(first)
+  expect(find('election', second, 1)).toBeNull()
+  expect(frameBehind(find('commit', 0, 1) ?? 0).committed).toBe(1)
+})
+
+test('a frame has what the trace says, and neither timers nor disks', () => {
+  const frame = frameBehind(replay.length)
+  expect(frame.reached).toBe(true)
+  expect(frame.servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 2, 1])
+  for (const server of frame.servers)
+    expect(server).toMatchObject({ electionDue: NEVER, writing: null, diskLatency: null, peers: [] })
+})
+
+test('of a message without a line for its arrival, half of the way is on record, and it is not called lost', () => {
+  const { messages } = frameBehind(replay.length).more
+  const unseen = messages.filter((message) => message.unseen === 'arrival')
+  expect(unseen.length).toBeGreaterThan(0)
+  expect(unseen.every(({ lost, place }) => !lost && Math.abs(place - 500_000) < 1000)).toBe(true)
+})
+
+test('an entry leads to the event that brought it', () => {
+  const answer = session.answer({
+    kind: 'origin',
+    events: replay.length,
+    server: serverId(1),
+    index: logIndex(2),
+  })
+  const { event } = answer as Answers['origin']
+  expect(replay.course.events[event]).toMatchObject({ kind: 'propose', node: 0, index: 2 })
+})

@@ -1,0 +1,97 @@
+import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
+import { actAhead } from '../../content/narration/acts.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { msText } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { moveAct } from './state/move.ts'
+import { useChange } from './use-change.ts'
+
+/** How far an arrow key moves it, in µs. */
+const STEP = 1000
+
+/** What is tried, as handles on the timeline: pulled to another time, the run changes at once. */
+export function ChangeHandles() {
+  const { acts } = useChange()
+  const run = useRun()
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(
+    () =>
+      run.player.onTick(() => {
+        for (const handle of box.current?.children ?? []) {
+          if (!(handle instanceof HTMLElement)) continue
+          const x = camera.xOf(Number(handle.dataset['at']))
+          handle.hidden = x < 0 || x > camera.width
+          handle.style.transform = `translateX(${x}px)`
+        }
+      }),
+    [run.player.onTick],
+  )
+  return (
+    <div className="what-if-handles" ref={box}>
+      {acts.map((item, place) => (
+        <Handle key={place} item={item} />
+      ))}
+    </div>
+  )
+}
+
+function Handle({ item }: { item: ScriptItem }) {
+  const run = useRun()
+  const handle = useRef<HTMLDivElement>(null)
+  const move = (at: number, goesOn: boolean) =>
+    moveAct(run, item, Math.max(0, Math.round(at)) as Micros, goesOn)
+  usePull(handle, (x, goesOn) => move(camera.timeAt(x), goesOn))
+  const onKey = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowRight' ? STEP : event.key === 'ArrowLeft' ? -STEP : 0
+    if (by === 0) return
+    event.preventDefault()
+    move(item.at + by * (event.shiftKey ? 10 : 1), event.repeat)
+  }
+  return (
+    <div
+      className="what-if-handle"
+      ref={handle}
+      data-at={item.at}
+      role="slider"
+      tabIndex={0}
+      aria-label={`When ${actAhead(item.act)}`}
+      aria-valuemin={0}
+      aria-valuenow={item.at / 1000}
+      aria-valuetext={`${msText(item.at)} ms`}
+      title="Drag it to another time"
+      onKeyDown={onKey}
+    />
+  )
+}
+
+/** Tells where on the timeline an element is pulled to, and whether that goes on with what it told before. */
+function usePull(handle: RefObject<HTMLElement | null>, pull: (x: number, goesOn: boolean) => void): void {
+  const latest = useRef(pull)
+  useEffect(() => {
+    latest.current = pull
+  })
+  useEffect(() => {
+    const element = handle.current
+    if (element === null) return
+    const stop = new AbortController()
+    let hasMoved = false
+    // None of it is for the timeline around it, which would move its playhead.
+    const on = (kind: 'pointerdown' | 'pointermove', listener: (event: PointerEvent) => void) =>
+      element.addEventListener(kind, listener, { signal: stop.signal })
+    on('pointerdown', (event) => {
+      event.stopPropagation()
+      hasMoved = false
+      element.setPointerCapture(event.pointerId)
+    })
+    on('pointermove', (event) => {
+      event.stopPropagation()
+      const track = element.parentElement?.getBoundingClientRect()
+      if (track === undefined || !element.hasPointerCapture(event.pointerId)) return
+      latest.current(event.clientX - track.left, hasMoved)
+      hasMoved = true
+    })
+    return () => stop.abort()
+  }, [handle])
+}

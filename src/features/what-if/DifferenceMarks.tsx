@@ -1,0 +1,111 @@
+import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
+import { aspectsText } from '../../content/narration/what-if.ts'
+import { progress } from '../../ui/cluster/stage/flights.ts'
+import { type Layout, placeText, pointOnWay } from '../../ui/cluster/stage/geometry.ts'
+import { DISC } from '../../ui/cluster/stage/glyph-size.ts'
+import { wallOn } from '../../ui/cluster/stage/walls.ts'
+import { isSame } from '../../ui/components/is-selected.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useCompared } from './use-pair.ts'
+
+interface Props {
+  readonly layout: Layout
+  readonly side: 0 | 1
+}
+
+/** What this run has and the other has not: other servers, entries, messages and cut links. */
+export function DifferenceMarks({ layout, side }: Props) {
+  const difference = useCompared(({ now }) => now)
+  return (
+    <g className="differs">
+      {difference.links.map(([from, to]) => (
+        <LinkMark key={`${from}-${to}`} from={from} to={to} layout={layout} />
+      ))}
+      {difference.servers.map((one) => (
+        <ServerMark key={one.server} id={one.server} aspects={one.in} layout={layout} />
+      ))}
+      <EntryMarks layout={layout} entries={difference.entries} />
+      <Messages layout={layout} names={difference.messages[side]} />
+    </g>
+  )
+}
+
+/** ≠ beside the server; in what it differs, a pointer that rests there is told. */
+function ServerMark({ id, aspects, layout }: { id: number; aspects: readonly Aspect[]; layout: Layout }) {
+  const place = layout.servers[id - 1]
+  if (place === undefined) return null
+  return (
+    <g transform={placeText(place, layout.scale)}>
+      <g transform={`translate(${-DISC * 0.98} ${-DISC * 0.92})`}>
+        <Sign title={aspectsText(aspects)} />
+      </g>
+    </g>
+  )
+}
+
+/** How far from where a link is cut its ≠ stands, in px. */
+const BESIDE_WALL = 21
+
+function LinkMark({ from, to, layout }: { from: number; to: number; layout: Layout }) {
+  const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
+  if (a === undefined || b === undefined) return null
+  const [dx, dy] = [b.x - a.x, b.y - a.y]
+  const share = wallOn(layout, from, to) + BESIDE_WALL / (Math.hypot(dx, dy) || 1)
+  return (
+    <g transform={placeText({ x: a.x + dx * share, y: a.y + dy * share }, Math.max(0.7, layout.scale))}>
+      <Sign title="This link is cut in one of the two only." />
+    </g>
+  )
+}
+
+const Sign = ({ title }: { title: string }) => (
+  <g className="differs-sign">
+    <title>{title}</title>
+    <circle r={11} />
+    <path d="M-5-2.5H5M-5 2.5H5M3-6-3 6" />
+  </g>
+)
+
+/** A line below the entries that the other run has not, or has otherwise. */
+function EntryMarks({ layout, entries }: { layout: Layout; entries: Difference['entries'] }) {
+  const servers = useRunState(({ frame }) => frame?.servers)
+  return servers?.map(({ id, tail, lastIndex, snapshot }) => {
+    const place = layout.servers[id - 1]
+    const shown = Math.min(tail.length, layout.tail - (snapshot === null ? 0 : 1))
+    const first = lastIndex - shown + 1
+    const cells = entries.filter(({ server, index }) => server === id && index >= first && index <= lastIndex)
+    if (place === undefined || snapshot !== null || cells.length === 0) return null
+    return (
+      <g key={id} transform={placeText(place, layout.scale)}>
+        {cells.map(({ index }) => (
+          <path
+            key={index}
+            className="differs-entry"
+            d={`M${-shown * 6.5 + (index - first) * 13 + 1.5} ${DISC + 27}h10`}
+          />
+        ))}
+      </g>
+    )
+  })
+}
+
+/** Rings around messages that are in flight here alone, while time stands still. */
+function Messages({ layout, names }: { layout: Layout; names: Difference['messages'][0] }) {
+  const run = useRun()
+  const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
+  return flights
+    ?.filter((flight) => names.some((name) => isSame(name, flight.name)))
+    .map((flight) => {
+      const { from, to } = flight.message
+      const { x, y } = pointOnWay(layout, from, to, progress(flight, run.player.now))
+      return (
+        <circle
+          key={flight.serial}
+          className="flight-lit"
+          cx={x}
+          cy={y}
+          r={13 * Math.max(0.8, layout.scale)}
+        />
+      )
+    })
+}

@@ -1,0 +1,81 @@
+import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
+import { useStore } from 'zustand'
+import { togglePlay } from '../../engine/client/playback/navigate.ts'
+import { usePage } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Clock } from '../../ui/components/Clock.tsx'
+import { msText } from '../../ui/components/format.ts'
+import { useBrisk, useRunState } from '../../ui/hooks/run-context.ts'
+import { toDifference } from './state/differences.ts'
+import { leave } from './state/keep.ts'
+import { hasEnded } from './state/pair.ts'
+import { stepBoth } from './state/step.ts'
+import '../../ui/cluster/playback/Transport.css'
+import { useCompared, usePair } from './use-pair.ts'
+
+/** One clock for both runs, and the ways to where they differ. */
+export function Foot() {
+  const pair = usePair()
+  const { own } = pair
+  const playing = useRunState((state) => state.playing)
+  const presenting = usePage((state) => state.presenting)
+  const isOver = useStore(pair.other.state, () => hasEnded(own) && hasEnded(pair.other))
+  return (
+    <section className="what-if-foot transport" aria-label="Playback">
+      {presenting && (
+        <Button look="quiet" label="Back" hotkey="PageUp" onClick={() => leave(pair)}>
+          <Undo2 aria-hidden="true" />
+        </Button>
+      )}
+      <div className="transport-main">
+        <Button look="quiet" label="Previous event" hotkey="←" onClick={() => stepBoth(pair, -1)}>
+          <ChevronLeft />
+        </Button>
+        <Button
+          className="transport-play"
+          label={playing ? 'Pause' : 'Play'}
+          hotkey="Space"
+          whyNot={isOver && !playing ? 'Both runs end here: Raft rules out what happened.' : null}
+          onClick={() => togglePlay(own)}
+        >
+          {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
+        </Button>
+        <Button look="quiet" label="Next event" hotkey="→" onClick={() => stepBoth(pair, 1)}>
+          <ChevronRight />
+        </Button>
+        <Clock run={pair.own} />
+      </div>
+      <p className="what-if-note">
+        One clock and the same luck on both sides: what differs comes from the change.
+      </p>
+      <ToDifference />
+    </section>
+  )
+}
+
+/** The first difference, and from there on always the next. */
+function ToDifference() {
+  const pair = usePair()
+  const times = useCompared((compared) => compared.times)
+  const now = useBrisk(({ frame }) => frame?.time ?? 0)
+  const next = times.find((at) => at > now)
+  const [first] = times
+  const goal = first !== undefined && now < first ? first : next
+  return (
+    <span className="what-if-jumps">
+      {first !== undefined && now > first && (
+        <Button look="quiet" onClick={() => toDifference(pair, first)}>
+          First difference
+        </Button>
+      )}
+      <Button
+        whyNot={goal === undefined ? 'No further difference is known. Play on.' : null}
+        onClick={() => goal !== undefined && toDifference(pair, goal)}
+      >
+        {goal === first ? 'First difference' : 'Next difference'}
+        {goal !== undefined && <small className="tabular">{msText(goal)} ms</small>}
+        <ChevronRight aria-hidden="true" />
+      </Button>
+    </span>
+  )
+}

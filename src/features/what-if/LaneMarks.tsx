@@ -1,0 +1,66 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { Stretch } from '../../analysis/compare/lanes.ts'
+import { usePage } from '../../services/ui-state/page.ts'
+import { hallWords } from '../../ui/cluster/stage/geometry.ts'
+import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
+import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { lanesApart } from './state/lanes.ts'
+import { useBoth, usePair } from './use-pair.ts'
+
+/** The width of the ≠, in px: a shorter stretch has no room for it. */
+const SIGN = 13
+
+/** On the timeline, ≠ and a line below each lane for as long as the server is in another condition on the other side. */
+export function LaneMarks() {
+  const pair = usePair()
+  const run = useRun()
+  const presenting = usePage((state) => state.presenting)
+  const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
+  const text = useBoth(() => JSON.stringify(lanesApart(pair)))
+  const box = useRef<HTMLDivElement>(null)
+  const room = presenting ? hallWords() : SIGN
+  useEffect(
+    () =>
+      run.player.onTick((now) => {
+        for (const line of box.current?.children ?? []) {
+          if (!(line instanceof HTMLElement)) continue
+          const [stroke, sign] = line.children
+          if (!(stroke instanceof HTMLElement && sign instanceof HTMLElement)) continue
+          const { from, to } = line.dataset
+          const left = Math.max(0, camera.xOf(Number(from)))
+          const right = Math.min(camera.width, camera.xOf(Math.min(Number(to), now)))
+          line.hidden = right <= left
+          line.style.transform = `translateX(${left}px)`
+          stroke.style.transform = `scaleX(${Math.max(0, right - left)})`
+          sign.hidden = right - left < room
+        }
+      }),
+    [run.player.onTick, room],
+  )
+  const [height, setHeight] = useState(190)
+  useLayoutEffect(() => {
+    if (box.current === null) return
+    const observer = new ResizeObserver(([entry]) => setHeight(entry?.contentRect.height ?? 190))
+    observer.observe(box.current)
+    return () => observer.disconnect()
+  }, [])
+  const layout = layoutOf(height, servers, presenting)
+  // A server that only the other run has, has no lane here.
+  const stretches = (JSON.parse(text) as readonly Stretch[]).filter(({ server }) => server <= servers)
+  return (
+    <div className="what-if-lanes" ref={box}>
+      {stretches.map(({ server, from, to }) => (
+        <div
+          key={`${server} ${from}`}
+          data-from={from}
+          data-to={to}
+          style={{ top: laneY(layout, server) + 5 }}
+        >
+          <i />
+          <b>≠</b>
+        </div>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,94 @@
+import { useCallback, useMemo } from 'react'
+import { presentScenario } from '../../services/sharing/moment.ts'
+import type { Layout } from '../../ui/cluster/stage/geometry.ts'
+import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { Area } from '../../ui/errors/Area.tsx'
+import { ChangeHandles } from './ChangeHandles.tsx'
+import { DifferenceMarks } from './DifferenceMarks.tsx'
+import { LaneMarks } from './LaneMarks.tsx'
+import { keepOther, keepOwn } from './state/keep.ts'
+import { Tries } from './Tries.tsx'
+import { useChange } from './use-change.ts'
+import { useIsNarrow } from './use-is-narrow.ts'
+import { useOutcome } from './use-outcome.ts'
+import { usePair } from './use-pair.ts'
+import type { WhatIfProps } from './use-what-if.tsx'
+
+/** One of the two runs: its cluster, its timeline, and what became of it. */
+export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<WhatIfProps, 'onExplore'>) {
+  const pair = usePair()
+  const isOther = side === 1
+  const name = isOther ? 'What if' : 'As it is'
+  const { text, were } = useChange()
+  const isNarrow = useIsNarrow()
+  const marks = useCallback((layout: Layout) => <DifferenceMarks layout={layout} side={side} />, [side])
+  const beside = useMemo(
+    () => ({
+      name: isOther ? 'other' : 'own',
+      label: `Cluster, ${name.toLowerCase()}`,
+      isOpen: isOther,
+      marks,
+    }),
+    [isOther, marks, name],
+  )
+  return (
+    <section className="what-if-side" aria-label={name}>
+      <header className="what-if-head">
+        <h2>{name}</h2>
+        <span className="what-if-change">{isOther ? text : were}</span>
+        {isOther && <Tries />}
+        {onExplore === null ? (
+          <Button
+            small
+            className="what-if-keep"
+            aria-label={`Keep “${name}”`}
+            onClick={() => (isOther ? keepOther(pair) : keepOwn())}
+          >
+            Keep this
+          </Button>
+        ) : (
+          isOther && (
+            <Button small className="what-if-keep" onClick={() => onExplore(presentScenario(pair.other))}>
+              Try it yourself
+            </Button>
+          )
+        )}
+      </header>
+      <div className="what-if-stage">
+        <Stage beside={beside} />
+      </div>
+      {/* Where there is little room, the one in which the change can be moved is enough. */}
+      {(isOther || !isNarrow) && (
+        <div className="what-if-time">
+          <Area name="The timeline">
+            <Timeline label={`Timeline, ${name.toLowerCase()}`}>
+              <LaneMarks />
+              {isOther && <ChangeHandles />}
+            </Timeline>
+          </Area>
+        </div>
+      )}
+      <Words side={side} />
+    </section>
+  )
+}
+
+/** While nothing is tried, there is nothing to tell. */
+const INVITATION = [
+  ['This side stays as it is.', ''],
+  ['Try something here.', 'Click a server, a message, or a tool above.'],
+] as const
+
+/** What the change led to on this side. */
+function Words({ side }: { side: 0 | 1 }) {
+  const outcome = useOutcome(side)
+  const { text } = useChange()
+  const [first, rest] = text === '' ? INVITATION[side] : outcome
+  return (
+    <p className="what-if-words">
+      <b>{first}</b> {rest}
+    </p>
+  )
+}

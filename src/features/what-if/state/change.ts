@@ -1,0 +1,22 @@
+import { onlyIn } from '../../../analysis/compare/change.ts'
+import { differences } from '../../../core/scenario/differences.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import type { Settings } from '../../../core/simulation/settings.ts'
+
+/** In what another scenario differs from the viewer's. */
+export interface Change {
+  readonly added: readonly ScriptItem[]
+  readonly left: readonly ScriptItem[]
+  /** Settings that are others from the start. */
+  readonly settings: Partial<Settings>
+  /** What they are in the viewer's. */
+  readonly were: Partial<Settings>
+}
+
+export const changeOf = (own: Scenario, other: Scenario): Change => ({
+  added: onlyIn(other, own),
+  left: onlyIn(own, other),
+  settings: differences(own.settings, other.settings),
+  were: differences(other.settings, own.settings),
+})

@@ -1,0 +1,33 @@
+import type { Draft } from 'immer'
+import { onlyIn } from '../../../analysis/compare/change.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { change, undo } from '../../../engine/client/editing/edit.ts'
+import { positionOf } from '../../../engine/client/run/run.ts'
+import { page, say } from '../../../services/ui-state/page.ts'
+import type { Pair } from './pair.ts'
+
+/** Back to the cluster as it was, at the moment from which something was tried. */
+export function leave({ own, begun }: Pair): void {
+  own.state.setState({ playing: false, selection: begun.selection })
+  page.setState({ whatIf: null })
+  void own.player.show(positionOf(begun))
+}
+
+/** The viewer's scenario stays as it is, at the moment on the screen. */
+export const keepOwn = (): void => page.setState({ whatIf: null })
+
+/** What was tried becomes the viewer's scenario, in one step that can be undone. */
+export function keepOther({ own, other }: Pair): void {
+  const { frame } = own.state.getState()
+  const { frame: there, scenario } = other.state.getState()
+  if (frame === null || there === null) return
+  const { name, seed, servers, settings, initial, script } = scenario
+  const parts = onlyIn(scenario, own.state.getState().scenario)[0]?.at ?? 0
+  change(own, own.player.here(frame), other.player.here(there), (draft: Draft<Scenario>) => {
+    Object.assign(draft, { name, seed, servers, settings, initial, script })
+    // Later stops tell what would have happened without the change.
+    draft.stops = draft.stops.filter(({ at }) => at < parts)
+  })
+  page.setState({ whatIf: null })
+  say('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undo(own) })
+}

@@ -1,0 +1,16 @@
+import type { LibraryEntry } from '../../../content/library/library.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import { openAnother } from '../../../services/persistence/current.ts'
+import { libraryEntry } from '../../../services/persistence/library.ts'
+import { page } from '../../../services/ui-state/page.ts'
+
+/** The scenario that another one is a variant of; `null` if it is none, or the first itself. */
+export const firstOfPair = ({ id, pair }: LibraryEntry): LibraryEntry | null =>
+  pair === null || pair.of === id ? null : (libraryEntry(pair.of) ?? null)
+
+/** Opens two scenarios of the library side by side, and plays them. */
+export function comparePair(run: Run, first: LibraryEntry, other: LibraryEntry): void {
+  void openAnother(run, first.scenario)
+  run.state.setState({ playing: true })
+  page.setState({ whatIf: { scenario: other.scenario } })
+}

@@ -1,0 +1,14 @@
+import { movedTo } from '../../../analysis/compare/change.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { change } from '../../../engine/client/editing/edit.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+
+/** Has something done at another time. Where it `goesOn` with the move before, both are one step for undo. */
+export function moveAct(run: Run, item: ScriptItem, at: Micros, goesOn: boolean): void {
+  const { scenario, frame } = run.state.getState()
+  if (frame === null || at === item.at || !scenario.script.includes(item)) return
+  const here = run.player.here(frame)
+  const script = movedTo(scenario.script, item, at)
+  change(run, here, here, (draft) => void Object.assign(draft, { script }), { ...here, skip: null }, goesOn)
+}

@@ -1,0 +1,123 @@
+import type { Lag, Measure } from '../../../analysis/compare/lag.ts'
+import { leadershipWithin, ledAlikeUntil } from '../../../analysis/compare/leadership.ts'
+import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
+import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
+import { type Apart, type Outcome, outcomeWords } from '../../../content/narration/what-if.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import type { Fact } from '../../../core/simulation/facts.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+
+/** Returns the headline and second sentence for each of two runs at the playhead. `lags` cover the whole run. */
+export function describeOutcomes(own: Run, other: Run, parted: Micros | undefined, lags: readonly Lag[]) {
+  // The frames may trail the playhead, and it is their values that are described.
+  const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
+  const current = lags.filter(({ from, to }) => from <= at && at < to)
+  const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
+  return [outcomeOf(own, other, parted, reversed), outcomeOf(other, own, parted, current)] as const
+}
+
+/**
+ * Describes in one or two sentences what became of `run` since it diverged from `other` at `parted`.
+ * `lags` are those in effect now, with a positive delay where `run` is behind. They do not count as differences.
+ */
+function outcomeOf(
+  run: Run,
+  other: Run,
+  parted: Micros | undefined,
+  lags: readonly Lag[],
+): readonly [string, string] {
+  const [here, there] = [run.state.getState().frame, other.state.getState().frame]
+  const now = Math.floor(run.player.now) as Micros
+  const isParted = parted !== undefined && parted <= now
+  // What is told begins where one of them lost the leader that both had.
+  const alike = ledAlikeUntil(run.records.conditions, other.records.conditions, now)
+  const from = isParted ? (alike ?? parted) : now
+  const leadership = leadershipWithin(run.records.conditions, from, now)
+  const { first, last } = leadership
+  const deposed =
+    first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
+  return outcomeWords({
+    ...leadership,
+    parted: isParted,
+    why: first === null ? null : lossOf(run, first.server, from, now),
+    unaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
+    ...(here === null || there === null ? ALIKE : differencesBetween(here, there, lags)),
+    broken: (here?.safety.broken ?? []).map((id) => PROPERTY_WORDS[id].name),
+  })
+}
+
+const ALIKE = { committed: [0, 0], deposed: null, term: null, state: null, log: null, lag: null } as const
+
+/** The largest difference in each measure, ignoring measures in which one run merely lags. */
+function differencesBetween(
+  here: Frame,
+  there: Frame,
+  lags: readonly Lag[],
+): Pick<Outcome, keyof typeof ALIKE> {
+  const { servers } = here
+  const missing = there.servers[servers.length]
+  const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
+  const lagIn = (measure: Measure) => lags.find((lag) => lag.measure === measure)
+  const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
+  const leaderLags = servers
+    .filter((server) => termLedBy(server) !== termLedBy(there.servers[server.id - 1]))
+    .map(({ id }) => lagIn(`leads ${id}`))
+  const hasSameLeaders = !leaderLags.includes(undefined)
+  const lag = leaderLags[0] ?? lagIn('committed')
+  const isEquallySafe = here.safety.broken.length === there.safety.broken.length
+  return {
+    lag:
+      lags.length > 0 && hasSameLeaders && isEquallySafe
+        ? { delay: lag?.delay ?? null, affectsLeader: leaderLags.length > 0 }
+        : null,
+    committed: [here.committed, lagIn('committed') ? here.committed : there.committed],
+    deposed: hasSameLeaders ? null : deposedApart(here, there),
+    term: furthestApart(followers, there, ({ currentTerm }) => currentTerm),
+    state:
+      missing !== undefined
+        ? { server: missing.id, is: 'missing' }
+        : other === undefined
+          ? null
+          : { server: other.id, is: other.state },
+    log: furthestApart(
+      servers.filter(({ id }) => !lagIn(`log ${id}`)),
+      there,
+      ({ lastIndex }) => lastIndex,
+    ),
+  }
+}
+
+const termLedBy = (server: ServerFrame | undefined): number | null =>
+  server !== undefined && isRunningLeader(server) ? server.currentTerm : null
+
+/** Where both runs have the same leader, an older one may have heard of it in one of them only. */
+function deposedApart(here: Frame, there: Frame): Outcome['deposed'] {
+  const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
+  if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
+    return null
+  if (old !== undefined) return { server: old.id, knows: false }
+  const it = older && here.servers[older.id - 1]
+  return it?.state === 'up' ? { server: it.id, knows: true } : null
+}
+
+function furthestApart(
+  servers: readonly ServerFrame[],
+  { servers: others }: Frame,
+  of: (server: ServerFrame) => number,
+): Apart | null {
+  const all = servers.map((one) => ({ server: one.id, here: of(one), there: of(others[one.id - 1] ?? one) }))
+  const distance = ({ here, there }: Apart) => Math.abs(here - there)
+  const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
+  return found === undefined || distance(found) === 0 ? null : found
+}
+
+/** How a server lost its leadership, if it did. */
+function lossOf({ records }: Run, server: number, from: number, to: number): Fact | null {
+  const found = records.facts.find(({ at, fact }) => {
+    if (at < from || at > to || !('server' in fact) || fact.server !== server) return false
+    if (fact.kind === 'TermAdopted') return fact.role === 'leader'
+    return fact.kind === 'SteppedDown' || fact.kind === 'ServerCrashed' || fact.kind === 'ServerPaused'
+  })
+  return found?.fact ?? null
+}

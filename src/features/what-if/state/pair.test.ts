@@ -1,0 +1,240 @@
+import { afterEach, expect, test } from 'vitest'
+import { differencesUntil } from '../../../analysis/compare/course.ts'
+import { LIBRARY } from '../../../content/library/library.ts'
+import { millis, serverId } from '../../../core/base/ids.ts'
+import { votersOf } from '../../../core/raft/configuration.ts'
+import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/log.ts'
+import { configuration } from '../../../core/raft/server.ts'
+import { fresh } from '../../../core/scenario/fresh.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { at, firstLeader } from '../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../core/simulation/world.ts'
+import { undo } from '../../../engine/client/editing/edit.ts'
+import { goToTime, togglePlay } from '../../../engine/client/playback/navigate.ts'
+import { Run } from '../../../engine/client/run/run.ts'
+import type { RunState } from '../../../engine/client/run/state.ts'
+import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
+import { page } from '../../../services/ui-state/page.ts'
+import { keepOther } from './keep.ts'
+import { describeOutcomes } from './outcome.ts'
+import { hasEnded, type Pair, startPair } from './pair.ts'
+
+const AT = millis(150)
+const ticks = new Map<number, (time: number) => void>()
+let [clock, frames] = [0, 0]
+globalThis.requestAnimationFrame = (tick) => {
+  ticks.set(++frames, tick)
+  return frames
+}
+globalThis.cancelAnimationFrame = (id) => void ticks.delete(id)
+
+const ports: SlowPort[] = []
+const port = () => {
+  const made = new SlowPort()
+  ports.push(made)
+  return made
+}
+
+/** Lets time pass until nothing is asked any more. */
+async function settle(): Promise<void> {
+  for (let i = 0; i < 6; i++) {
+    clock += 16
+    const now = [...ticks.values()]
+    ticks.clear()
+    for (const tick of now) tick(clock)
+    for (const one of ports) await one.answerAll()
+  }
+}
+
+async function runOf(scenario: Scenario): Promise<Run> {
+  const run = new Run({ ...scenario, view: { ...scenario.view, at: AT, skip: null } })
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(port)
+  await settle()
+  return run
+}
+
+async function hashOf(run: Run, ms: number): Promise<unknown> {
+  let hash: unknown = 'later'
+  while (hash === 'later') {
+    const asked = run.ask({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
+    for (const one of ports) await one.answerAll()
+    hash = (await asked)?.hash
+  }
+  return hash
+}
+
+let open: Pair | null = null
+afterEach(() => {
+  open?.close()
+  open?.own.close()
+  open = null
+  ports.length = 0
+  ticks.clear()
+  page.setState({ whatIf: null })
+})
+
+async function pairOf(scenario: Scenario): Promise<Pair> {
+  const own = await runOf(scenario)
+  open = startPair(own, { act: { kind: 'Isolate', server: serverId(1) } }, port)
+  await settle()
+  return open
+}
+
+// Twenty scenarios, from all chapters.
+const placeOf = (i: number) => Math.floor((i * 20) / LIBRARY.length)
+const SCENARIOS = LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
+
+test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
+  'beside another run, %s stays as it is',
+  async ([, scenario]) => {
+    const alone = await runOf(scenario)
+    const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
+    alone.close()
+    const { own, other } = await pairOf(scenario)
+    expect(own.state.getState().scenario.script).toEqual(scenario.script)
+    expect(other.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
+    goToTime(own, millis(1000))
+    await settle()
+    expect(other.player.now).toBe(own.player.now)
+    expect([await hashOf(own, 700), await hashOf(own, 1000)]).toEqual(hashes)
+  },
+)
+
+/** What is the same in two worlds has the same text here: all state of Figure 2, and the network. */
+function statesAt({ scenario }: RunState, ms: number) {
+  const world = new World(scenario)
+  while (world.nextAt() <= millis(ms) && world.advance());
+  const { hosts, network } = world
+  const servers = hosts.map(({ server, up, paused }) => {
+    const { role, currentTerm, votedFor, commitIndex, lastApplied, electionDue, snapshot } = server
+    // A follower does not use what it once knew as a leader.
+    const peers = role === 'follower' ? [] : server.peers
+    const known = peers.map(({ id, nextIndex, matchIndex, vote }) => [id, nextIndex, matchIndex, vote])
+    const state = [role, currentTerm, votedFor, commitIndex, lastApplied, up && electionDue, known]
+    const members = votersOf(configuration(server))
+    return JSON.stringify([up, paused, state, members, snapshot?.lastIncludedIndex])
+  })
+  const logs = hosts.map(({ server: { log } }) =>
+    entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term, command }) =>
+      JSON.stringify([term, command]),
+    ),
+  )
+  const flights = network.flights.all().map(({ name, message, sentAt, at }) => ({
+    name,
+    text: JSON.stringify([{ ...message, rpcId: 0 }, sentAt, at]),
+  }))
+  const cuts = world.ids().flatMap((a) =>
+    world
+      .ids()
+      .filter((b) => network.isCut(a, b))
+      .map((b) => `${a}>${b}`),
+  )
+  return { servers, logs, flights, cuts }
+}
+
+test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
+  'what is marked in %s is what differs in the state, and nothing else',
+  async ([, scenario]) => {
+    const { own, other, compared } = await pairOf(scenario)
+    for (const ms of [150, 170, 400, 1000]) {
+      goToTime(own, millis(ms))
+      await settle()
+      // Where a promise is broken, the page ends a run that would go on.
+      if (hasEnded(own) || hasEnded(other)) continue
+      const [a, b] = [statesAt(own.state.getState(), ms), statesAt(other.state.getState(), ms)]
+      const { servers, entries, messages, links } = compared.getState().now
+      const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
+      expect(servers.map(({ server }) => server)).toEqual(
+        ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
+      )
+      const firstShown = Math.max(
+        ...[own, other].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
+      )
+      expect(entries.map(({ server, index }) => `${server}/${index}`)).toEqual(
+        ids.flatMap((id) => {
+          const [here = [], there = []] = [a.logs[id - 1], b.logs[id - 1]]
+          const longer = here.length > there.length ? here : there
+          return longer.flatMap((_, i) =>
+            i + 1 >= firstShown && here[i] !== there[i] ? [`${id}/${i + 1}`] : [],
+          )
+        }),
+      )
+      const alone = (these: typeof a, others: typeof b) =>
+        these.flights
+          .filter(({ text }) => !others.flights.some((one) => one.text === text))
+          .map(({ name }) => JSON.stringify(name))
+          .sort()
+      const marked = messages.map((names) => names.map((name) => JSON.stringify(name)).sort())
+      expect(marked).toEqual([alone(a, b), alone(b, a)])
+      const cutApart = [...a.cuts, ...b.cuts].filter((cut) => a.cuts.includes(cut) !== b.cuts.includes(cut))
+      const sorted = cutApart.map((cut) => cut.split('>').sort().join())
+      expect(links.map(String).sort()).toEqual([...new Set(sorted)].sort())
+    }
+  },
+)
+
+test('when one run ends, the clock goes on for the other', async () => {
+  const ends = LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
+  const goesOn = LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
+  const own = await runOf(ends)
+  open = startPair(own, { scenario: goesOn }, port)
+  await settle()
+  goToTime(own, millis(400))
+  await settle()
+  expect(own.state.getState().frame?.end?.at).toBeLessThan(millis(300))
+  expect([own.player.now, open.other.player.now]).toEqual([millis(400), millis(400)])
+  togglePlay(own)
+  await settle()
+  await settle()
+  expect(own.state.getState().playing).toBe(true)
+  expect(own.player.now).toBeGreaterThan(millis(400))
+  expect(open.other.player.now).toBe(own.player.now)
+})
+
+test('what is tried becomes the scenario in one step, which can be undone', async () => {
+  const { scenario } = LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
+  const pair = await pairOf(scenario as Scenario)
+  const { own, other } = pair
+  const before = own.state.getState().scenario
+  keepOther(pair)
+  await settle()
+  expect(own.state.getState().scenario.script).toEqual(other.state.getState().scenario.script)
+  expect(page.getState().whatIf).toBeNull()
+  undo(own)
+  expect(own.state.getState().scenario).toEqual(before)
+})
+
+/** Every pair of outcomes shown during the first election, with and without `changes`. */
+async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
+  const original = { ...fresh, seed, script: firstLeader }
+  const changed = { ...original, script: [...firstLeader, ...changes] }
+  const { times, lags } = differencesUntil(original, changed, millis(500))
+  const [own, other] = [await runOf(original), await runOf(changed)]
+  const shown = new Set<string>()
+  for (let ms = 3; ms < 120; ms++) {
+    for (const run of [own, other]) goToTime(run, millis(ms))
+    await settle()
+    shown.add(describeOutcomes(own, other, times[0], lags).flat().join(' '))
+  }
+  own.close()
+  other.close()
+  return [...shown]
+}
+
+test.each([1, 2])('one lost vote request changes only the timing (seed %i)', async (seed) => {
+  const shown: string[] = []
+  for (const to of [2, 3, 4, 5])
+    shown.push(
+      ...(await outcomesWith(seed, at(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
+    )
+  expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
+  expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
+})
+
+test('a commit that one run never reaches is a different outcome', async () => {
+  const shown = await outcomesWith(fresh.seed, at(42, { kind: 'Isolate', server: 1 }))
+  expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
+})

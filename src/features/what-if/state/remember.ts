@@ -1,0 +1,73 @@
+import type { View } from '../../../core/scenario/scenario.ts'
+import { readJournal } from '../../../services/persistence/journal.ts'
+import { journalOf } from '../../../services/persistence/shelf.ts'
+import { BESIDE, tab } from '../../../services/persistence/tab.ts'
+import { idHere, isLink } from '../../../services/routing/opens-fresh.ts'
+import { viewNow } from '../../../services/sharing/moment.ts'
+import { AND } from '../../../services/sharing/share.ts'
+import { page, type WhatIf } from '../../../services/ui-state/page.ts'
+import type { Pair } from './pair.ts'
+
+interface Remembered {
+  readonly place: string
+  readonly journal: string
+  readonly view: View
+  readonly begun: View
+  readonly title?: string | undefined
+}
+
+/** A lesson has an address of its own, with the stop. */
+const placeNow = (): string => `${idHere()} ${isLink(location.hash) ? '' : location.hash}`
+
+/** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
+export function keepRemembering({ other, opened, begun }: Pair, { title }: WhatIf): () => void {
+  const save = () => {
+    const journal = journalOf(opened, other.state.getState().steps)
+    const now: Remembered = { place: placeNow(), journal, view: viewNow(other), begun, title }
+    tab.set(BESIDE, JSON.stringify(now))
+  }
+  save()
+  const stops = [
+    other.state.subscribe(({ steps }, before) => {
+      if (steps !== before.steps) save()
+    }),
+    page.subscribe(({ whatIf }) => {
+      if (whatIf === null) forget()
+    }),
+  ]
+  addEventListener('pagehide', save)
+  return () => {
+    for (const stop of stops) stop()
+    removeEventListener('pagehide', save)
+  }
+}
+
+/** Once it is left, neither a reload nor the address leads back to it. */
+function forget(): void {
+  tab.remove(BESIDE)
+  const [own = '', other] = location.hash.split(AND)
+  if (other !== undefined) history.replaceState(history.state, '', own)
+}
+
+/** Shows again what was tried here before a reload. False if nothing was. */
+export function recallWhatIf(): boolean {
+  const remembered = readRemembered()
+  if (remembered === null) return false
+  const { place, journal, view, begun, title } = remembered
+  const read = readJournal(journal, view)
+  if (place !== placeNow() || !read.ok) return false
+  const [opened = ''] = journal.split('\n', 1)
+  page.setState({
+    whatIf: { ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } },
+  })
+  return true
+}
+
+function readRemembered(): Remembered | null {
+  try {
+    const found = JSON.parse(tab.get(BESIDE) ?? 'null')
+    return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,26 @@
+import { encodeLink, fitsLink } from '../../../core/scenario/link.ts'
+import { fullAddress } from '../../../services/routing/routes.ts'
+import { presentScenario } from '../../../services/sharing/moment.ts'
+import { AND, copyText, makeLink } from '../../../services/sharing/share.ts'
+import { say } from '../../../services/ui-state/page.ts'
+import type { Pair } from './pair.ts'
+
+/** Copies a link that opens both runs at the moment on the screen. */
+export async function shareBoth(pair: Pair): Promise<void> {
+  const address = linkToBoth(pair)
+  if (await copyText(address)) return say('Link to both copied')
+  history.replaceState(history.state, '', await address)
+  say('This browser does not let the page copy. The link stands in the address bar.', 'bad')
+}
+
+async function linkToBoth({ own, other }: Pair): Promise<string> {
+  own.state.setState({ playing: false })
+  const { address } = await makeLink(own)
+  const { view, ...scenario } = presentScenario(other)
+  const link = await encodeLink({ ...scenario, view: { ...view, selection: null } }, null)
+  const both = address + AND + link.slice(1)
+  if (fitsLink(both)) return both
+  // The words of a lesson can be longer than all that happens in it.
+  const bare = await encodeLink({ ...presentScenario(own), stops: [] }, null)
+  return fullAddress(bare) + AND + link.slice(1)
+}

@@ -1,0 +1,237 @@
+import 'fake-indexeddb/auto'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { begin } from '../../app/begin.ts'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { act, bringBack, redo, rename, undo } from '../../engine/client/editing/edit.ts'
+import { undoneVersions } from '../../engine/client/editing/edits.ts'
+import { goToTime } from '../../engine/client/playback/navigate.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { lasting, lastingStore } from '../storage/safe-storage.ts'
+import { page } from '../ui-state/page.ts'
+import { earlierWorks, idOf, openAnother, openEarlier, save } from './current.ts'
+import { takeOver } from './old-works.ts'
+import { shelf, type Work } from './shelf.ts'
+import { recall } from './tab.ts'
+
+let run = new Run()
+let port: SlowPort
+
+/** A browser's storage with nothing in it yet. */
+function storage() {
+  const kept = new Map<string, string>()
+  return {
+    kept,
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => void kept.set(key, value),
+    removeItem: (key: string) => void kept.delete(key),
+  }
+}
+const place = {
+  state: null as unknown,
+  address: '',
+  replaceState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
+  pushState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
+}
+vi.stubGlobal('history', place)
+vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+vi.stubGlobal('document', { addEventListener: () => undefined })
+vi.stubGlobal('addEventListener', () => undefined)
+vi.stubGlobal('requestAnimationFrame', () => undefined)
+
+const crash = (server: number) => act(run, { kind: 'Crash', server: serverId(server) })
+const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
+const said = () => page.getState().notice?.text ?? null
+const earlier = async () => (await earlierWorks(run)).works.map(({ name }) => name)
+const named = (name: string): Scenario => ({ ...fresh, name })
+
+/** The present work, once it is on the disk. */
+async function kept(): Promise<Work | null> {
+  await new Promise((resolve) => setTimeout(resolve, 20))
+  return shelf.find(idOf(run))
+}
+
+/** The page as it is opened: in this tab once more after a reload, or by a new visit. */
+async function visit(how: 'reload' | 'new'): Promise<void> {
+  await kept()
+  if (how === 'new') place.state = null
+  run = new Run()
+  run.state.setState({ playing: false })
+  await begin(run)
+  run.start(() => {
+    port = new SlowPort()
+    return port
+  })
+  await port.answerAll()
+}
+
+async function show(ms: number): Promise<void> {
+  goToTime(run, millis(ms))
+  await port.answerAll()
+}
+
+beforeEach(async () => {
+  vi.stubGlobal('localStorage', storage())
+  vi.stubGlobal('sessionStorage', storage())
+  for (const { id } of (await shelf.all()).works) await shelf.remove(id)
+  page.setState({ notice: null })
+  await visit('new')
+})
+
+test('an edit is written before anything else happens', async () => {
+  await show(500)
+  crash(1)
+  expect(recall(idOf(run))?.journal).toMatch(/"Crash"/)
+  expect(await kept()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
+})
+
+test.for(['reload', 'new'] as const)('undo and redo outlive a %s', async (how) => {
+  await show(500)
+  for (const server of [1, 2, 3]) {
+    crash(server)
+    await port.answerAll()
+  }
+  await show(0)
+  crash(4)
+  expect(said()).toBe('Your change replaced 3 later interventions.')
+  await port.answerAll()
+  await visit(how)
+  expect(script()).toEqual([4])
+  undo(run)
+  expect(script()).toEqual([1, 2, 3])
+  undo(run)
+  await port.answerAll()
+  await visit(how)
+  expect(script()).toEqual([1, 2])
+  redo(run)
+  redo(run)
+  expect(script()).toEqual([4])
+})
+
+test('changes that were undone before others were made can be brought back, also later', async () => {
+  await show(500)
+  crash(1)
+  await port.answerAll()
+  crash(2)
+  undo(run)
+  undo(run)
+  await port.answerAll()
+  crash(3)
+  await port.answerAll()
+  await visit('reload')
+  const [version, ...others] = undoneVersions(run.state.getState())
+  expect([version?.scenario.script.length, others]).toEqual([2, []])
+  if (version !== undefined) bringBack(run, version)
+  expect([script(), undoneVersions(run.state.getState())]).toEqual([[1, 2], []])
+  undo(run)
+  expect(script()).toEqual([3])
+})
+
+test('a moment that was asked for and not reached is never kept', async () => {
+  const busy = { ...named('Far'), settings: { ...fresh.settings, clientRate: 20 } }
+  void openAnother(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
+  for (let i = 0; i < 4; i++) await port.answer()
+  const reached = run.player.now
+  rename(run, 'Mine')
+  await port.answer()
+  save(run)
+  const view = (await kept())?.view
+  expect(reached).toBeGreaterThan(0)
+  expect(view?.at).toBeGreaterThanOrEqual(reached)
+  expect(view?.at).toBeLessThan(millis(1e6))
+  undo(run)
+  expect(run.state.getState().leadsTo.at).toBe(reached)
+})
+
+describe('a work that another tab has open too', () => {
+  /** What the other tab does: it takes a step more than this one had taken. */
+  const theirs = async () => {
+    const work = (await kept()) as Work
+    const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
+    await shelf.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
+  }
+
+  test('is two works once both have changed it, and that is said once', async () => {
+    rename(run, 'Mine')
+    await port.answerAll()
+    await theirs()
+    rename(run, 'Mine too')
+    await kept()
+    expect(said()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
+    expect([(await kept())?.name, await earlier()]).toEqual(['Mine too', ['Theirs']])
+    page.setState({ notice: null })
+    await port.answerAll()
+    rename(run, 'Still mine')
+    expect([(await kept())?.name, await earlier(), said()]).toEqual(['Still mine', ['Theirs'], null])
+  })
+
+  test('stays as the other tab has left it where this one has nothing new', async () => {
+    rename(run, 'Mine')
+    await theirs()
+    save(run)
+    expect((await kept())?.name).toBe('Theirs')
+  })
+})
+
+test('a work that is opened again is the same work, at the moment it was left at', async () => {
+  await show(900)
+  rename(run, 'Mine')
+  await port.answerAll()
+  const id = idOf(run)
+  void openAnother(run, named('Another'))
+  await port.answerAll()
+  await kept()
+  expect([said(), await earlier()]).toEqual(['Your work ‘Mine’ is kept under Scenarios.', ['Mine']])
+  expect(await openEarlier(run, id)).toBe(true)
+  await port.answerAll()
+  expect([idOf(run), run.player.now, await earlier()]).toEqual([id, 900_000, []])
+})
+
+test.for([
+  ['#/learn/elections/2', '/#/learn/elections/2', 'a lesson stays in the address'],
+  ['', '/', 'a plain address stays plain'],
+])('work in progress opens behind %s: %s: %s', async ([hash, address]) => {
+  rename(run, 'Mine')
+  await kept()
+  vi.stubGlobal('location', { hash, pathname: '/', search: '' })
+  await visit('new')
+  vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+  expect([run.state.getState().scenario.name, place.address]).toEqual(['Mine', address])
+})
+
+describe('what was kept before there were journals', () => {
+  const old = (id: string, savedAt: number) => {
+    const file = JSON.stringify({ whitewater: 1, ...named(id) })
+    return { id, name: id, servers: 5, savedAt, link: null, file }
+  }
+
+  test('is taken over, and goes from where it was only then', async () => {
+    const before = storage()
+    before.kept.set('whitewater.current', JSON.stringify(old('Mine', 3)))
+    before.kept.set('whitewater.shelf', JSON.stringify([old('Second', 2), { format: 2 }, old('First', 1)]))
+    const { works, unreadable } = await (async () => {
+      await takeOver(
+        lastingStore(() => before),
+        shelf,
+      )
+      return shelf.all()
+    })()
+    expect(works.map(({ id, left }) => [id, left])).toEqual([
+      ['Mine', false],
+      ['Second', true],
+      ['First', true],
+    ])
+    expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
+    expect(said()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
+    expect(before.kept.size).toBe(0)
+  })
+
+  test('stays there as long as it cannot be taken over', async () => {
+    lasting.set('whitewater.current', JSON.stringify(old('Mine', 3)))
+    vi.spyOn(shelf, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
+    await takeOver(lasting, shelf)
+    expect(lasting.get('whitewater.current')).not.toBeNull()
+  })
+})

@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { type Change, type Edits, noEdits, type Step, take } from '../../engine/client/editing/edits.ts'
+import { readJournal } from './journal.ts'
+import { compactFile, journalOf } from './shelf.ts'
+
+const at = (ms: number) => ({ at: millis(ms), skip: 0 })
+
+/** An intervention behind the first `done` ones; whatever came after these is replaced. */
+function crash(server: number, ms: number, done: number, length = done): Change {
+  const item = { ...at(ms), act: { kind: 'Crash', server: serverId(server) } }
+  const cut = Array.from({ length: Math.max(0, length - done - 1) }, (_, i) => ({
+    op: 'remove' as const,
+    path: ['script', length - 1 - i],
+  }))
+  const op = done < length ? 'replace' : 'add'
+  return {
+    patches: [{ op, path: ['script', done], value: item }, ...cut],
+    before: at(ms),
+    after: { at: millis(ms), skip: 1 },
+  }
+}
+
+const played = (steps: readonly Step[]): Edits => steps.reduce(take, noEdits(fresh))
+const opened = compactFile(fresh)
+
+const STEPS: readonly Step[] = [
+  crash(1, 100, 0),
+  crash(2, 200, 1),
+  crash(3, 300, 2),
+  crash(4, 50, 0, 3),
+  'undo',
+  'undo',
+  crash(5, 400, 2),
+]
+
+test('a journal that is read leads where its steps have led, with all that can be undone and redone', () => {
+  for (let length = 0; length <= STEPS.length; length++) {
+    const edits = played(STEPS.slice(0, length))
+    const read = readJournal(journalOf(opened, edits.steps), fresh.view)
+    expect(read).toEqual({ ok: true, edits })
+  }
+})
+
+test('what an edit in the past cut off is back with one undo', () => {
+  const cutOff = played(STEPS.slice(0, 4))
+  expect(cutOff.scenario.script).toHaveLength(1)
+  expect(take(cutOff, 'undo').scenario).toEqual(played(STEPS.slice(0, 3)).scenario)
+})
+
+test('it opens where the viewer was', () => {
+  const view = { ...fresh.view, at: millis(123), slowdown: 50 }
+  const read = readJournal(journalOf(opened, STEPS), view)
+  expect(read.ok && read.edits.scenario.view).toEqual(view)
+})
+
+test('a journal from before stops had notes is still read', () => {
+  const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
+  const patches = [{ op: 'replace' as const, path: ['stops'], value: [stop] }]
+  const read = readJournal(journalOf(opened, [{ patches, before: at(0), after: at(0) }]), fresh.view)
+  expect(read.ok && read.edits.scenario.stops).toEqual([{ ...stop, notes: '' }])
+})
+
+test('a step costs a line: what two scenarios have in common is written once', () => {
+  const many = Array.from({ length: 500 }, (_, i) => crash(1 + (i % 5), i, i))
+  const text = journalOf(opened, many)
+  expect(text.length).toBeLessThan(opened.length + 500 * 200)
+})
+
+describe('nothing unsound is read:', () => {
+  const evil = (change: object): Change => ({ ...crash(1, 100, 0), ...change })
+  const put = (path: (string | number)[], value: unknown): Change =>
+    evil({ patches: [{ op: 'replace', path, value }] })
+
+  test.for<[string, readonly unknown[]]>([
+    ['no scenario', []],
+    ['a step that is none', ['jump']],
+    ['a step without patches', [{ before: at(0), after: at(0) }]],
+    ['patches that lead nowhere', [put(['a', 'b', 'c'], 1)]],
+    ['a patch of the prototype', [put(['__proto__', 'polluted'], true)]],
+    ['a moment after the end of time', [evil({ after: { at: 1e300, skip: null } })]],
+    ['an unknown intervention', [put(['script'], [{ ...at(1), act: { kind: 'Explode' } }])]],
+    ['a script that is none', [put(['script'], 7)]],
+    ['it, though undone', [put(['servers'], 1e9), 'undo']],
+    ['it, though mended later', [put(['seed'], 'x'), put(['seed'], 1)]],
+    [
+      'an earlier line that changes while the last stays',
+      [...STEPS.slice(0, 2), put(['script', 0, 'at'], -1)],
+    ],
+  ])('%s', ([, steps]) => {
+    const first = steps.length === 0 ? '{}' : opened
+    const text = journalOf(first, steps as readonly Step[])
+    expect(readJournal(text, fresh.view)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
+    expect({}).not.toHaveProperty('polluted')
+  })
+
+  test('a selection that does not exist', () => {
+    const view: Scenario['view'] = { ...fresh.view, selection: { kind: 'server', server: serverId(9) } }
+    expect(readJournal(opened, view).ok).toBe(false)
+  })
+})

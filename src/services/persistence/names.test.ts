@@ -1,0 +1,41 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { validate } from '../../core/scenario/validate.ts'
+import { fileName, titleOf, typedName } from './names.ts'
+
+test('whatever is typed becomes a name that links and files hold', () => {
+  const anything = fc.string({ unit: 'binary', maxLength: 200 })
+  const odd = fc.constantFrom('\u202e', '\u2028', '\n', '\0', '\ud83d', '👩‍👩‍👧', ' ')
+  fc.assert(
+    fc.property(fc.array(fc.oneof(anything, odd)), (parts) => {
+      const scenario = { ...fresh, name: typedName(parts.join('')) }
+      expect(validate(scenario)).toEqual({ ok: true, scenario })
+    }),
+  )
+})
+
+test('a name that is fine stays as it is', () => {
+  expect(typedName('Log repair: “S5” – naïve 👩‍👩‍👧')).toBe('Log repair: “S5” – naïve 👩‍👩‍👧')
+})
+
+test.for(['\u200b', '\u3164\u2800', '\u200d\ufe0f', '\u202e'])(
+  '%j shows nothing, so it is no name',
+  (text) => {
+    expect(typedName(text)).toBe('')
+  },
+)
+
+test.for([
+  ['Log repair, part 2', 'log-repair-part-2.whitewater.json'],
+  ['../../etc/passwd', 'etc-passwd.whitewater.json'],
+  ['Éléction à cinq', 'éléction-à-cinq.whitewater.json'],
+  ['', 'scenario.whitewater.json'],
+  ['…', 'scenario.whitewater.json'],
+])('%j is saved as %j', ([name = '', file]) => {
+  expect(fileName(name)).toBe(file)
+})
+
+test('without a name it is called something', () => {
+  expect([titleOf(''), titleOf('Mine')]).toEqual(['Unnamed', 'Mine'])
+})

@@ -1,0 +1,23 @@
+import { cleanName, revealed } from '../../core/base/visible.ts'
+import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+
+/** What a scenario without a name is called. */
+export const titleOf = (name: string): string => (name === '' ? 'Unnamed' : name)
+
+/** What the viewer typed, as a name that links and files can hold. */
+export const typedName = (text: string): string => cleanName(text.slice(0, LONGEST_NAME))
+
+/** What the viewer typed or pasted, as a text of several lines that links and files can hold. */
+export const typedLines = (text: string, most: number): string =>
+  text
+    .slice(0, most)
+    .replaceAll('\t', ' ')
+    .split('\n')
+    .map((line) => revealed(line).replaceAll('\ufffd', ''))
+    .join('\n')
+
+/** `Log repair, part 2` as `log-repair-part-2.whitewater.json`. */
+export function fileName(name: string): string {
+  const words = name.toLowerCase().match(/[\p{L}\p{N}\p{M}]+/gu) ?? ['scenario']
+  return `${words.join('-')}.whitewater.json`
+}

@@ -1,0 +1,246 @@
+import { lastingStore } from '../storage/safe-storage.ts'
+import { newId } from './chance.ts'
+import { BY_TIME, Database } from './database.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
+
+interface StoredRecord {
+  readonly id: string
+  /** In ms since 1970. */
+  readonly savedAt: number
+}
+
+/** What a repository needs to know about its kind of record. */
+interface Schema<T> {
+  readonly isValid: (value: unknown) => value is T
+  /** Whether `record` contains every edit of `other`, so that it can replace it. True for equal records. */
+  readonly supersedes: (record: T, other: T) => boolean
+}
+
+/** A record that is damaged or from a newer version of the program. It is never overwritten. */
+export interface Unreadable {
+  readonly id: string
+  readonly entry?: unknown
+}
+
+/** Everything in a repository. */
+export interface Contents<T> {
+  /** Most recently saved first. */
+  readonly works: readonly T[]
+  readonly unreadable: readonly Unreadable[]
+  /** The database has not responded yet, so only uncommitted records are listed. */
+  readonly isPartial: boolean
+}
+
+/** The outcome of a save. */
+export interface Saved {
+  /** Differs from the record's id if it conflicted with another tab's edits and was saved as a copy. */
+  readonly id: string
+  /** Why the database rejected it; `null` on success. */
+  readonly problem: 'full' | 'forbidden' | null
+}
+
+interface PendingWrite<T> {
+  readonly key: string
+  readonly record: T
+  readonly copyId: string
+}
+
+/** How long a lookup waits for the database when the write-ahead log already has an answer. */
+const LOOKUP_TIMEOUT_MS = 500
+
+/**
+ * Saved documents of one kind, shared by all tabs. No method rejects, and no save discards another tab's edits.
+ *
+ * IndexedDB is durable within milliseconds, but cannot finish a write once the page is gone. localStorage is synchronous,
+ * but small and slow to reach the disk. So it serves as a write-ahead log: a record stays there until IndexedDB has
+ * committed it, and every read replays what is left. Without localStorage, the log is held in memory.
+ */
+export class Repository<T extends StoredRecord> {
+  private readonly database: Database
+  private readonly schema: Schema<T>
+  private readonly log = lastingStore(() => localStorage)
+  private readonly prefix: string
+  private readonly ownPrefix: string
+  /** The versions that `remove` deleted, by id. */
+  private readonly removed = new Map<string, { pending: PendingWrite<T>[]; stored: Promise<unknown> }>()
+
+  constructor(name: string, schema: Schema<T>) {
+    this.database = new Database(name)
+    this.schema = schema
+    this.prefix = `${name}.pending.`
+    this.ownPrefix = `${this.prefix}${newId()}.`
+  }
+
+  /** Whether this page has edits that the database has not committed. */
+  get hasUnsaved(): boolean {
+    return this.log.keys().some((key) => key.startsWith(this.ownPrefix))
+  }
+
+  /** Whether a `storage` event means that another tab has committed a change. */
+  isCommitEvent({ key, newValue }: StorageEvent): boolean {
+    return key?.startsWith(this.prefix) === true && newValue === null
+  }
+
+  /**
+   * Saves `record`, under `copyId` if it conflicts with the stored version. Stays pending while the database hangs.
+   * Pass `hasEdits: false` to skip the write-ahead log for an update that may be lost.
+   */
+  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<Saved> {
+    const key = this.ownPrefix + record.id
+    if (hasEdits && this.log.set(key, JSON.stringify({ record, copyId }))) this.trimLog(record, key)
+    return this.commit(record, copyId)
+  }
+
+  /** Lists all records. If the database is slow, resolves to a partial list and passes the full one to `onLate`. */
+  all(onLate?: (contents: Contents<T>) => void): Promise<Contents<T>> {
+    this.replayLog()
+    const complete = this.database
+      .transact('readonly', (store) => store.getAll())
+      .catch(() => [])
+      .then((found) => ({ ...this.withPending(found), isPartial: false }))
+    return withTimeout(complete, STORAGE_TIMEOUT_MS, () => {
+      void complete.then(onLate)
+      return { ...this.withPending([]), isPartial: true }
+    })
+  }
+
+  /** The record with this id, or `null`. Stays pending while the database hangs, unless the log has it. */
+  find(id: string): Promise<T | null> {
+    return this.lookUp(
+      () => this.database.transact('readonly', (store) => store.get(id)),
+      (record) => record.id === id,
+    )
+  }
+
+  /** The most recently saved record, or `null`. Waits like `find`. */
+  latest(): Promise<T | null> {
+    const read = () =>
+      this.database.transact('readonly', async (store) => {
+        const cursor = await store.index(BY_TIME).openCursor(null, 'prev')
+        return cursor?.value
+      })
+    return this.lookUp(read, () => true)
+  }
+
+  /**
+   * Deletes a record. `restore` undoes this for as long as the page is open. Resolves to false, and keeps the record
+   * with its uncommitted edits, if the database rejects the deletion.
+   */
+  async remove(id: string): Promise<boolean> {
+    const pending = this.pending().filter(({ record }) => record.id === id)
+    for (const { key } of pending) this.log.remove(key)
+    const deleting = this.database.transact('readwrite', async (store) => {
+      const stored: unknown = await store.get(id)
+      await store.delete(id)
+      return stored
+    })
+    this.removed.set(id, { pending, stored: deleting.catch(() => undefined) })
+    try {
+      await deleting
+      return true
+    } catch {
+      // Where the database is forbidden or full, the write-ahead log may have held the only copy.
+      if (pending.length > 0 && (await this.find(id)) === null) return true
+      await this.restore(id)
+      return false
+    }
+  }
+
+  /** Restores what `remove` actually deleted, which may be newer than what this tab had read. */
+  async restore(id: string): Promise<Saved> {
+    const { pending = [], stored } = this.removed.get(id) ?? {}
+    this.removed.delete(id)
+    const saves = pending.map(({ record, copyId }) => this.save(record, copyId))
+    const record = await stored
+    if (this.schema.isValid(record)) saves.push(this.save(record, newId(), { hasEdits: saves.length === 0 }))
+    return (await Promise.all(saves))[0] ?? { id, problem: null }
+  }
+
+  /** Stores an unreadable entry as it is. False if the database rejects it. */
+  putAside(entry: Unreadable): Promise<boolean> {
+    return this.database
+      .transact('readwrite', (store) => store.put(entry))
+      .then(
+        () => true,
+        () => false,
+      )
+  }
+
+  /** Idempotent, because several tabs may replay the same write. */
+  private async commit(record: T, copyId: string): Promise<Saved> {
+    const { isValid, supersedes } = this.schema
+    try {
+      const id = await this.database.transact('readwrite', async (store) => {
+        for (let id = record.id; ; id = id === record.id ? copyId : newId()) {
+          const stored: unknown = await store.get(id)
+          if (stored !== undefined) {
+            if (!isValid(stored)) continue
+            if (!supersedes(record, stored)) {
+              if (supersedes(stored, record)) return id
+              continue
+            }
+          }
+          await store.put({ ...record, id })
+          return id
+        }
+      })
+      this.trimLog(record)
+      return { id, problem: null }
+    } catch (error) {
+      const isFull = error instanceof DOMException && error.name === 'QuotaExceededError'
+      return { id: record.id, problem: isFull ? 'full' : 'forbidden' }
+    }
+  }
+
+  private lookUp(read: () => Promise<unknown>, matches: (record: T) => boolean): Promise<T | null> {
+    this.replayLog()
+    const pick = (found: unknown[]) => this.withPending(found).works.find(matches) ?? null
+    const result = read().then(
+      (found) => pick([found]),
+      () => pick([]),
+    )
+    const logged = pick([])
+    return logged === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => logged)
+  }
+
+  private withPending(found: readonly unknown[]): Omit<Contents<T>, 'isPartial'> {
+    const records = new Map<string, T>()
+    const unreadable: Unreadable[] = []
+    for (const value of found) {
+      if (this.schema.isValid(value)) records.set(value.id, value)
+      else unreadable.push(value as Unreadable)
+    }
+    for (const { record } of this.pending()) {
+      const stored = records.get(record.id)
+      if (stored === undefined || !this.schema.supersedes(stored, record)) records.set(record.id, record)
+    }
+    return { works: [...records.values()].sort((a, b) => b.savedAt - a.savedAt), unreadable }
+  }
+
+  /** Transactions run in order, so a read that follows sees these writes. */
+  private replayLog(): void {
+    for (const { record, copyId } of this.pending()) void this.commit(record, copyId)
+  }
+
+  private trimLog(saved: T, exceptKey?: string): void {
+    for (const { key, record } of this.pending(exceptKey))
+      if (record.id === saved.id && this.schema.supersedes(saved, record)) this.log.remove(key)
+  }
+
+  /** The readable entries of the write-ahead log, from all tabs, oldest first. */
+  private pending(exceptKey?: string): PendingWrite<T>[] {
+    return this.log
+      .keys()
+      .filter((key) => key.startsWith(this.prefix) && key !== exceptKey)
+      .flatMap((key) => {
+        try {
+          const { record, copyId } = JSON.parse(this.log.get(key) ?? '')
+          const isValid = this.schema.isValid(record) && typeof copyId === 'string' && copyId !== record.id
+          return isValid ? [{ key, record, copyId }] : []
+        } catch {
+          return []
+        }
+      })
+      .sort((a, b) => a.record.savedAt - b.record.savedAt)
+  }
+}

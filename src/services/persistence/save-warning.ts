@@ -1,0 +1,46 @@
+import { say } from '../ui-state/page.ts'
+import type { Saved } from './repository.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
+
+const WARNINGS = {
+  full: 'This browser’s storage is full. Save your work to a file before you leave.',
+  forbidden: 'This browser does not keep your work. Save it to a file before you leave.',
+  slow: 'This browser’s storage is not responding. Save your work to a file before you leave.',
+}
+
+/**
+ * Returns a function that watches saves to `repository`. When one fails or hangs, it offers a file instead (once per
+ * document, until a save succeeds), and has the browser ask before the page is closed with unsaved edits.
+ */
+export function createSaveWatcher(
+  repository: { readonly hasUnsaved: boolean },
+  saveToFile: (id: string) => void,
+) {
+  const warned = new Set<string>()
+  const confirmLeaving = (event: Event) => {
+    if (repository.hasUnsaved) event.preventDefault()
+  }
+  return async (id: string, saving: Promise<Saved>): Promise<Saved> => {
+    const warn = (problem: keyof typeof WARNINGS) => {
+      if (warned.has(id) || !repository.hasUnsaved) return
+      warned.add(id)
+      addEventListener('beforeunload', confirmLeaving)
+      say(WARNINGS[problem], 'bad', { label: 'Save to file', run: () => saveToFile(id) })
+    }
+    await withTimeout(saving, STORAGE_TIMEOUT_MS, () => warn('slow'))
+    const saved = await saving
+    if (saved.problem !== null) warn(saved.problem)
+    else if (warned.delete(id)) say('Storage is working again, and your work has been saved.')
+    return saved
+  }
+}
+
+/** Passes on the result of `Repository.remove`, and warns if the deletion fails or hangs. */
+export async function watchDeletion(deleting: Promise<boolean>): Promise<boolean> {
+  await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
+    say('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),
+  )
+  const isDeleted = await deleting
+  if (!isDeleted) say('This browser could not delete your work, so it is still saved.', 'bad')
+  return isDeleted
+}

@@ -1,0 +1,69 @@
+import { type Micros, MOST_SERVERS } from '../../core/base/ids.ts'
+import {
+  ENGINE,
+  type Scenario,
+  type Selection,
+  serversEver,
+  type View,
+} from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
+
+/**
+ * The scenario as it is now: it opens at the moment on the screen, or at the one that is to be there next, and its
+ * history is that of this engine.
+ */
+export function presentScenario(run: Run): Scenario {
+  const state = run.state.getState()
+  const { goal, now } = run.player
+  const next = goal?.kind === 'time' ? { at: goal.at, skip: goal.skip } : {}
+  return { ...state.scenario, engine: ENGINE, view: { ...viewAt(now, state), ...next } }
+}
+
+/** The same, once the moment that was asked for last is on the screen. */
+export async function settledScenario(run: Run): Promise<Scenario> {
+  await run.player.settled()
+  return presentScenario(run)
+}
+
+/**
+ * Where the viewer is, to be kept: never a moment that was asked for and not reached, which may be too far for any visit.
+ * Behind an edit that is not on the screen yet, it is the moment that the edit leads to; in a scenario that is still being
+ * opened, the one it opens at.
+ */
+export function viewNow(run: Run): View {
+  const state = run.state.getState()
+  const { frame, scenario, leadsTo } = state
+  if (frame !== null && run.isPresent(frame) && !isOpening(run)) return viewAt(run.player.now, state)
+  return viewAt(0, {
+    ...state,
+    frame: null,
+    scenario: { ...scenario, view: { ...scenario.view, ...leadsTo } },
+  })
+}
+
+/** Whether an unchanged scenario is on its way to its opening moment. Then the link that opened it is still right. */
+function isOpening({ state, player: { goal } }: Run): boolean {
+  const { edited, scenario } = state.getState()
+  const { at, skip } = scenario.view
+  return !edited && goal?.kind === 'time' && goal.at === at && goal.skip === skip
+}
+
+/** What the viewer looks at when the clock says `now` µs. */
+export function viewAt(
+  now: number,
+  { frame, scenario, selection, slowdown }: Pick<RunState, 'frame' | 'scenario' | 'selection' | 'slowdown'>,
+): View {
+  const view = { selection: existing(selection, scenario), slowdown }
+  if (frame === null) return { ...scenario.view, ...view }
+  const at = Math.floor(now) as Micros
+  return { at, skip: frame.at === at ? frame.eventsNow : null, ...view }
+}
+
+/** After undo, a server can be selected still that nothing adds any more: that is not kept. */
+function existing(selection: Selection | null, scenario: Scenario): Selection | null {
+  if (selection === null) return null
+  const { server, message } = { server: 0, message: { from: 0, to: 0 }, ...selection }
+  const named = [server, message.from, message.to].filter((id) => id <= MOST_SERVERS)
+  return Math.max(...named) <= serversEver(scenario) ? selection : null
+}

@@ -1,0 +1,87 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { millis } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { goToStart, goToTime, play } from '../../engine/client/playback/navigate.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { makeLink, openLink } from './share.ts'
+
+let run: Run
+
+let port: SlowPort
+const address = { pathname: '/', search: '', hash: '', href: 'https://here/' }
+vi.stubGlobal('location', address)
+vi.stubGlobal('history', { replaceState: () => undefined })
+vi.stubGlobal('requestAnimationFrame', () => undefined)
+
+const breathe = () => new Promise((resolve) => setTimeout(resolve, 0))
+
+/** Answers all that is asked until something has come about. */
+async function answerUntil<T>(done: Promise<T>): Promise<T> {
+  let isDone = false
+  void done.finally(() => {
+    isDone = true
+  })
+  while (!isDone) {
+    await breathe()
+    await port.answerAll()
+  }
+  return done
+}
+
+const far: Scenario = {
+  ...fresh,
+  settings: { ...fresh.settings, clientRate: 20 },
+  view: { ...fresh.view, at: millis(120_000) },
+}
+
+beforeEach(async () => {
+  run = new Run()
+  run.state.setState({ playing: false })
+  run.start(() => {
+    port = new SlowPort()
+    return port
+  })
+  await port.answerAll()
+})
+
+test('a link is made to what is on the screen once the last wish is there, and opens there', async () => {
+  goToTime(run, millis(300))
+  const link = await answerUntil(makeLink(run))
+  const decoded = await decodeLink(link?.address.replace(/^.*#/, '#') ?? '')
+  expect(decoded).toMatchObject({ ok: true, scenario: { view: { at: 300_000 } } })
+  goToStart(run)
+  await port.answerAll()
+  await answerUntil(openLink(run, link?.address.replace(/^.*#/, '#') ?? ''))
+  await port.answerAll()
+  expect(run.player.now).toBe(300_000)
+  expect(run.state.getState().strayed).toBeNull()
+})
+
+test('a far link whose history differs says so when it is there', async () => {
+  await openLink(run, await encodeLink(far, 12345))
+  await port.answerAll()
+  await vi.waitFor(async () => {
+    await port.answerAll()
+    expect(run.state.getState().strayed).toMatch(/by 120000 ms its history is not the one/)
+  })
+  expect(run.player.now).toBe(120_000_000)
+})
+
+test('whoever leaves a far link before it is there stays where they went, and hears nothing of it', async () => {
+  await openLink(run, await encodeLink(far, 12345))
+  for (let i = 0; i < 3; i++) await port.answer()
+  expect(run.state.getState().frame?.time).toBeLessThan(120_000_000)
+  goToStart(run)
+  for (let i = 0; i < 5; i++) {
+    await breathe()
+    await port.answerAll()
+  }
+  expect([run.player.now, run.state.getState().strayed]).toEqual([0, null])
+  goToTime(run, millis(40))
+  play(run)
+  await port.answerAll()
+  expect(run.player.now).toBe(40_000)
+})

@@ -1,0 +1,115 @@
+import { encodeLink, fitsLink, LINK_BUDGET } from '../../core/scenario/link.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { positionOf, type Run } from '../../engine/client/run/run.ts'
+import { openAnother } from '../persistence/current.ts'
+import { fullAddress } from '../routing/routes.ts'
+import { page, say } from '../ui-state/page.ts'
+import { reloadPage } from '../ui-state/reload.ts'
+import { LIBRARY_LOAD_ERROR, readAddress } from './library-address.ts'
+import { settledScenario } from './moment.ts'
+import { strayedText } from './strayed.ts'
+
+export interface Link {
+  readonly address: string
+  /** Short enough to be sent around. */
+  readonly fits: boolean
+  readonly budget: number
+}
+
+/** A link to what is on the screen: the scenario, the moment, what is selected, and the speed. */
+export async function makeLink(run: Run): Promise<Link> {
+  const scenario = await settledScenario(run)
+  const stateHash = await hashOf(run, scenario)
+  const address = fullAddress(await encodeLink(scenario, stateHash))
+  return { address, fits: fitsLink(address), budget: LINK_BUDGET }
+}
+
+/** The state hash at the moment that a scenario opens at; `null` if the worker cannot tell. */
+async function hashOf(run: Run, scenario: Scenario): Promise<number | null> {
+  if (run.state.getState().status.kind !== 'ready') return null
+  const question = { kind: 'hash', position: positionOf(scenario.view) } as const
+  for (;;) {
+    const answer = await run.ask(question)
+    if (answer?.hash !== 'later') return answer?.hash ?? null
+  }
+}
+
+/** Copies, and says so or how else; true if it went well. */
+export async function copyAddress(address: Promise<string>): Promise<boolean> {
+  const copied = await copyText(address)
+  if (copied) {
+    say('Link copied')
+  } else {
+    page.setState({ dialog: 'share' })
+    say('This browser does not let the page copy: select the link and copy it yourself.', 'bad')
+  }
+  return copied
+}
+
+export async function copyText(text: Promise<string>): Promise<boolean> {
+  try {
+    // Safari lets a page copy only straight from the click, so it is given the promise.
+    const blob = text.then((it) => new Blob([it], { type: 'text/plain' }))
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
+    return true
+  } catch {
+    return copyBySelection(await text)
+  }
+}
+
+/** For pages that are not served securely, and browsers that ask. */
+function copyBySelection(text: string): boolean {
+  const field = document.createElement('textarea')
+  field.value = text
+  field.className = 'unseen'
+  // Inside an open dialog, since that keeps the focus to itself.
+  const place = document.querySelector('[role="dialog"]') ?? document.body
+  const focused = document.activeElement
+  place.append(field)
+  field.select()
+  const copied = document.execCommand('copy')
+  field.remove()
+  if (focused instanceof HTMLElement) focused.focus()
+  return copied
+}
+
+/** Opens a link, if it is still wanted once it is read. A bad one says what is wrong with it, and changes nothing. */
+export async function openLink(run: Run, fragment: string, isWanted = () => true): Promise<boolean> {
+  const [own = ''] = fragment.split(AND)
+  const decoded = await readAddress(own)
+  if (!isWanted()) return false
+  if (!decoded.ok) {
+    const needsReload = decoded.problem === 'newer version' || decoded.sentence === LIBRARY_LOAD_ERROR
+    say(decoded.sentence, 'bad', needsReload ? { label: 'Reload', run: reloadPage } : null)
+    return false
+  }
+  const { scenario, stateHash } = decoded
+  // Whoever sent it means this moment, and a story begins at rest.
+  if (scenario.view.at > 0 || scenario.stops.length > 0) run.state.setState({ playing: false })
+  const shown = openAnother(run, scenario, fragment)
+  void shown.then(() => compare(run, scenario, stateHash))
+  await openBeside(fragment)
+  return true
+}
+
+/** Between the links of two scenarios that are to be compared. */
+export const AND = '~'
+
+/** Opens the other scenario that a link holds, if it holds two, beside the one that is open. */
+export async function openBeside(fragment: string): Promise<void> {
+  const [, other] = fragment.split(AND)
+  if (other === undefined) return
+  const decoded = await readAddress(`#${other}`)
+  if (decoded.ok) page.setState({ whatIf: { scenario: decoded.scenario } })
+  else say(`Only one of two scenarios could be opened. ${decoded.sentence}`, 'bad')
+}
+
+/** Says so if the history is not the one that the link was made from. */
+async function compare(run: Run, scenario: Scenario, stateHash: number | null): Promise<void> {
+  const { frame, scenario: present } = run.state.getState()
+  // If the viewer has opened something else, this no longer matters: no notice, and no work for the worker.
+  if (present !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
+  const hash = stateHash === null ? null : await hashOf(run, scenario)
+  const strayed = strayedText(scenario, stateHash, hash)
+  if (run.state.getState().scenario === scenario) run.state.setState({ strayed })
+}

@@ -1,0 +1,67 @@
+// Writes the letters of the page's fonts as shapes (`npm run fonts`), for pictures that are opened in other programs: few of
+// those know a font that comes inside a picture.
+import { readFile, writeFile } from 'node:fs/promises'
+// @ts-expect-error it comes without types
+import { convert } from 'fontverter'
+import { Blob, Face, Font, Variation } from 'harfbuzzjs'
+
+const LETTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−`
+
+/** Text of another weight is drawn in the nearest of these. */
+const FACES = [
+  { name: 'Inter 500', files: ['inter'], weight: 500 },
+  { name: 'Inter 650', files: ['inter'], weight: 650 },
+  { name: 'JetBrains Mono 500', files: ['jetbrains-mono', 'jetbrains-mono-arrows'], weight: 500 },
+  { name: 'JetBrains Mono 700', files: ['jetbrains-mono', 'jetbrains-mono-arrows'], weight: 700 },
+]
+
+/** Units to the height of a line of text: fine enough for print. */
+const UNITS = 1000
+
+const fonts = new URL('../../ui/fonts/', import.meta.url)
+/** @type {Record<string, Record<string, (string | number)[]>>} */
+const outlines = {}
+for (const { name, files, weight } of FACES) {
+  /** @type {Record<string, (string | number)[]>} */
+  const letters = {}
+  for (const file of files) {
+    const face = new Face(new Blob(await convert(await readFile(new URL(`${file}.woff2`, fonts)), 'sfnt')))
+    const font = new Font(face)
+    font.setVariations([new Variation('wght', weight)])
+    font.setScale(UNITS, UNITS)
+    for (const letter of LETTERS) {
+      const glyph = font.nominalGlyph(letter.codePointAt(0) ?? 0)
+      if (glyph) letters[letter] = contoursOf(font.glyphToPath(glyph))
+    }
+  }
+  // What stands for a deletion is in neither font.
+  letters['✕'] = letters['×'] ?? []
+  outlines[name] = letters
+}
+await writeFile(new URL('outlines.json', fonts), `${JSON.stringify(outlines)}\n`)
+
+/**
+ * A letter's lines one after another: where each begins, and its way from there in steps. So a letter is put into a text by
+ * adding to the beginnings alone. The vertical axis points down.
+ * @param {string} path
+ */
+function contoursOf(path) {
+  /** @type {(string | number)[]} */
+  const contours = []
+  let [x, y] = [0, 0]
+  for (const [, command = '', numbers = ''] of path.matchAll(/([MLQCZ])([^MLQCZ]*)/g)) {
+    const points = (numbers.match(/-?[\d.]+/g) ?? []).map(
+      (number, i) => Math.round(Number(number)) * (i % 2 ? -1 : 1),
+    )
+    if (command === 'M') {
+      ;[x = 0, y = 0] = points
+      contours.push(x, y, '')
+      continue
+    }
+    const steps = points.map((at, i) => at - (i % 2 ? y : x))
+    const text = steps.map((step, i) => (i > 0 && step >= 0 ? ` ${step}` : `${step}`)).join('')
+    contours.push(`${contours.pop()}${command.toLowerCase()}${text}`)
+    ;[x = x, y = y] = points.slice(-2)
+  }
+  return contours
+}

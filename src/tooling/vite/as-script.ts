@@ -1,0 +1,38 @@
+import { fileURLToPath } from 'node:url'
+import { rolldown } from 'rolldown'
+import type { Plugin } from 'vite'
+
+const HOST = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
+const BROWSER_CHECK = fileURLToPath(new URL('./browser-check.ts', import.meta.url))
+/** The oldest supported browsers. The README and browser-support.ts name the same versions. */
+const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
+
+/** A module and all that it imports, as one plain script. */
+export async function asScript(input: string, target = BROWSER_TARGETS): Promise<string> {
+  const build = await rolldown({ input, platform: 'browser', transform: { target } })
+  const { output } = await build.generate({ format: 'iife', minify: true, codeSplitting: false })
+  await build.close()
+  return output[0].code
+}
+
+/**
+ * The script that other sites name in their pages: its name stays, and it is no module, since a browser takes modules
+ * from elsewhere only where the web server allows it.
+ */
+export const hostScript = (): Plugin => ({
+  name: 'whitewater-host-script',
+  apply: 'build',
+  async generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'raft-scenario.js', source: await asScript(HOST) })
+  },
+})
+
+/** Compiles scripts and styles for the supported browsers, and adds a script that shows a notice in older ones. */
+export const supportedBrowsers = (): Plugin => ({
+  name: 'whitewater-supported-browsers',
+  apply: 'build',
+  config: () => ({ build: { target: BROWSER_TARGETS } }),
+  transformIndexHtml: async () => [
+    { tag: 'script', children: await asScript(BROWSER_CHECK, ['es2015']), injectTo: 'body' },
+  ],
+})

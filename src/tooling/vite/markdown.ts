@@ -1,0 +1,33 @@
+import { Marked, type Tokens } from 'marked'
+import type { Plugin } from 'vite'
+import type { GuidePart, GuideSection } from '../../features/trace/Guide.tsx'
+
+/** Lets the page show files of `docs`: `import { sections } from '…/docs/trace.md'`. */
+export const markdown = (): Plugin => ({
+  name: 'whitewater-markdown',
+  transform: (text, id) =>
+    id.endsWith('.md')
+      ? { code: `export const sections = ${JSON.stringify(sectionsOf(text))}`, map: null }
+      : null,
+})
+
+const marked = new Marked({
+  renderer: {
+    // Another file of `docs` has no address in the built page.
+    link({ href, tokens }: Tokens.Link) {
+      const text = this.parser.parseInline(tokens)
+      return /^https?:/.test(href) ? `<a href="${href}">${text}</a>` : text
+    },
+  },
+})
+
+/** Code stays apart from the rest, so that the page can copy it. */
+export function sectionsOf(text: string): GuideSection[] {
+  const sections: { title: string; parts: GuidePart[] }[] = []
+  for (const token of marked.lexer(text)) {
+    if (token.type === 'heading') sections.push({ title: token['text'], parts: [] })
+    else if (token.type === 'code') sections.at(-1)?.parts.push({ code: token['text'] })
+    else if (token.type !== 'space') sections.at(-1)?.parts.push({ html: marked.parser([token]) })
+  }
+  return sections
+}

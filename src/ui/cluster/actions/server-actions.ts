@@ -1,0 +1,260 @@
+import {
+  AlarmClock,
+  CirclePause,
+  CirclePlay,
+  Crown,
+  Eraser,
+  Gauge,
+  HardDrive,
+  Link2,
+  type LucideIcon,
+  Power,
+  RotateCcw,
+  Scissors,
+  Split,
+  Terminal,
+  Unlink,
+  UserMinus,
+  UserPlus,
+} from 'lucide-react'
+import { type Micros, millis, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { Intervention } from '../../../core/simulation/script.ts'
+import { act } from '../../../engine/client/editing/edit.ts'
+import { changeMembers, whyNoChange } from '../../../engine/client/editing/members.ts'
+import {
+  crashOrRestart,
+  heirsOf,
+  isIsolated,
+  isolateOrHeal,
+  timeOut,
+  whyNoTimeout,
+  whyNoTransfer,
+} from '../../../engine/client/editing/servers.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+import { page } from '../../../services/ui-state/page.ts'
+import { durationText } from '../../components/format.ts'
+import { membersOf } from '../stage/members.ts'
+
+/** Something that can be done to one server. The stage and the server's panel both draw these. */
+export interface ServerAction {
+  readonly kind: Kind
+  readonly label: string
+  /** Where nothing around it names the server; the label and the server's name if this is not given. */
+  readonly fullLabel?: string
+  readonly icon: LucideIcon
+  /** The key that does the same to the selected server. */
+  readonly hotkey?: string
+  /** Why it cannot be done now; `null` if it can. */
+  readonly whyNot: string | null
+  /** What it does, or what there is to choose from. */
+  readonly does: (() => void) | readonly Choice[]
+}
+
+export interface Choice {
+  readonly label: string
+  /** Whether this holds now; `null` where choosing is doing. */
+  readonly holds: boolean | null
+  readonly does: () => void
+}
+
+type Kind =
+  | 'crash'
+  | 'pause'
+  | 'time out'
+  | 'isolate'
+  | 'command'
+  | 'transfer'
+  | 'membership'
+  | 'links'
+  | 'disk'
+  | 'clock'
+  | 'forget vote'
+  | 'lose disk'
+  | 'what if'
+
+/** So many, the first ones, are used most: on the stage they have buttons, and the rest are in a menu. */
+export const QUICK = 5
+
+/** These break what Raft assumes of servers. */
+export const OUTSIDE_RAFT: readonly Kind[] = ['forget vote', 'lose disk']
+
+export function serverActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
+  const { id, state } = server
+  const isDown = state === 'down'
+  const isCutOff = isIsolated(frame, id)
+  const all: ServerAction[] = [
+    {
+      kind: 'crash',
+      label: isDown ? 'Restart' : 'Crash',
+      icon: isDown ? RotateCcw : Power,
+      hotkey: 'X',
+      whyNot: null,
+      does: () => crashOrRestart(run, id),
+    },
+    {
+      kind: 'pause',
+      label: state === 'paused' ? 'Resume' : 'Pause',
+      icon: state === 'paused' ? CirclePlay : CirclePause,
+      whyNot: isDown ? `${nameOf(id)} is down.` : null,
+      does: () => act(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
+    },
+    {
+      kind: 'time out',
+      label: 'Time out',
+      icon: AlarmClock,
+      hotkey: 'T',
+      whyNot: whyNoTimeout(server),
+      does: () => timeOut(run, id),
+    },
+    {
+      kind: 'isolate',
+      label: isCutOff ? 'Heal all links' : 'Isolate',
+      ...(isCutOff && { fullLabel: 'Heal all links' }),
+      icon: isCutOff ? Link2 : Unlink,
+      hotkey: 'I',
+      whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
+      does: () => isolateOrHeal(run, id),
+    },
+    {
+      kind: 'command',
+      label: 'Send a command',
+      fullLabel: `Send a command to ${nameOf(id)}`,
+      icon: Terminal,
+      hotkey: '↵',
+      whyNot: null,
+      does: () => run.state.setState({ tool: 'command' }),
+    },
+    {
+      kind: 'transfer',
+      label: 'Transfer leadership to',
+      icon: Crown,
+      whyNot: whyNoTransfer(server),
+      does: heirsOf(server).map((to) => ({
+        label: nameOf(to),
+        holds: null,
+        does: () => act(run, { kind: 'Transfer', server: id, to }),
+      })),
+    },
+    membership(run, frame, id),
+    ...whatIfs(run, server),
+    {
+      kind: 'links',
+      label: 'Cut links',
+      icon: Scissors,
+      whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
+      does: linksOf(frame, id).map(({ from, to, isCut }) => ({
+        label: `${nameOf(from)} → ${nameOf(to)}`,
+        holds: isCut,
+        does: () => act(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
+      })),
+    },
+    {
+      kind: 'disk',
+      label: 'Disk latency',
+      icon: HardDrive,
+      whyNot: null,
+      does: including(DISKS, server.diskLatency).map((latency) => ({
+        label:
+          latency === null ? `cluster’s, ${durationText(frame.settings.diskLatency)}` : durationText(latency),
+        holds: latency === server.diskLatency,
+        does: () => act(run, { kind: 'SetDisk', server: id, latency }),
+      })),
+    },
+    {
+      kind: 'clock',
+      label: 'Clock speed',
+      icon: Gauge,
+      whyNot: null,
+      does: including(CLOCKS, server.clockRate).map((rate) => ({
+        label: `${rate / 10} %`,
+        holds: rate === server.clockRate,
+        does: () => act(run, { kind: 'SetClock', server: id, rate }),
+      })),
+    },
+    {
+      kind: 'forget vote',
+      label: 'Restart without its vote',
+      icon: Eraser,
+      whyNot: null,
+      does: () => act(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
+    },
+    {
+      kind: 'lose disk',
+      label: 'Restart with an empty disk',
+      icon: Eraser,
+      whyNot: null,
+      does: () => act(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
+    },
+  ]
+  return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
+}
+
+/** What can be tried in a second cluster beside this one; there, nothing more is split. */
+function whatIfs(run: Run, server: ServerFrame): readonly ServerAction[] {
+  if (page.getState().whatIf !== null) return []
+  return [
+    {
+      kind: 'what if',
+      label: 'What if it …',
+      icon: Split,
+      whyNot: null,
+      does: triesWith(server).map(([label, act]) => ({
+        label,
+        holds: null,
+        does: () => tryWhatIf(run, act),
+      })),
+    },
+  ]
+}
+
+/** What can befall a server now, and how that is said of it. */
+export function triesWith({
+  id: server,
+  state,
+  role,
+}: ServerFrame): readonly (readonly [string, Intervention])[] {
+  const all: readonly (readonly [string, Intervention, boolean])[] = [
+    ['crashes', { kind: 'Crash', server }, state !== 'down'],
+    ['restarts', { kind: 'Restart', server }, state === 'down'],
+    ['is paused', { kind: 'Pause', server }, state === 'up'],
+    ['times out', { kind: 'TimeOut', server }, state === 'up' && role !== 'leader'],
+    ['is isolated', { kind: 'Isolate', server }, true],
+  ]
+  return all.flatMap(([label, act, isPossible]) => (isPossible ? [[label, act] as const] : []))
+}
+
+function membership(run: Run, frame: Frame, id: ServerId): ServerAction {
+  const members = membersOf(frame)
+  const isMember = members.includes(id)
+  const wanted = isMember ? members.filter((one) => one !== id) : [...members, id]
+  return {
+    kind: 'membership',
+    label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
+    icon: isMember ? UserMinus : UserPlus,
+    whyNot: whyNoChange(wanted, members, frame),
+    does: () => changeMembers(run, wanted, members),
+  }
+}
+
+/** Both directions of every link of a server. */
+export function linksOf({ servers, cuts }: Frame, id: ServerId) {
+  const others = servers.map((server) => server.id).filter((other) => other !== id)
+  return others
+    .flatMap((other) => [
+      { from: id, to: other },
+      { from: other, to: id },
+    ])
+    .map(({ from, to }) => ({ from, to, isCut: cuts.some((cut) => cut[0] === from && cut[1] === to) }))
+}
+
+/** What one server's disk may take; `null` is what the cluster's disks take. */
+const DISKS: readonly (Micros | null)[] = [null, ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis)]
+
+/** In thousandths of real speed. */
+const CLOCKS: readonly number[] = [500, 800, 1000, 1200, 2000]
+
+/** A scenario may bring a value that is not among the choices. */
+const including = <T>(choices: readonly T[], present: T): readonly T[] =>
+  choices.includes(present) ? choices : [...choices, present]

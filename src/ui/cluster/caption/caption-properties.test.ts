@@ -1,0 +1,229 @@
+// Checks the words of captions against the simulator's raw state. The oracles read only the text and the world, and
+// share no code with the cluster queries or with the annotation of facts.
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { plain } from '../../../content/narration/sentence.ts'
+import { tell } from '../../../content/narration/tell.ts'
+import { countWhile } from '../../../core/base/count-while.ts'
+import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
+import { draw, Purpose } from '../../../core/base/random.ts'
+import { Judges } from '../../../core/check/judges.ts'
+import { crashPlans, safePlans } from '../../../core/check/testing/plans-kit.ts'
+import { type Plan, runPlan } from '../../../core/check/testing/test-kit.ts'
+import { type Log, lastTerm, termAt } from '../../../core/raft/log.ts'
+import { configuration } from '../../../core/raft/server.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { Fact } from '../../../core/simulation/facts.ts'
+import { History } from '../../../core/simulation/history.ts'
+import type { Host } from '../../../core/simulation/host.ts'
+import type { World } from '../../../core/simulation/world.ts'
+import type { News } from '../../../engine/protocol/protocol.ts'
+import { frameOf } from '../../../engine/worker/frame.ts'
+import type { Judged } from '../../../engine/worker/safety-frame.ts'
+import { captionAt } from './caption-at.ts'
+import { describeCaption } from './describe-caption.ts'
+
+const LONG = process.env['WHITEWATER_LONG'] === '1'
+const MOMENTS = LONG ? 100_000 : 5_000
+
+interface Moment {
+  readonly world: World
+  readonly fact: Fact
+  /** The server that the fact is about. */
+  readonly self: Host
+  readonly host: (id: number) => Host
+  /** The term of each entry that any server has committed, by index. */
+  readonly committed: ReadonlyMap<number, number>
+  /** The servers for which a message entered the network in the last event. */
+  readonly sentTo: readonly number[]
+}
+
+/** A claim's wording, and its test, which gets the numbers that the pattern captured. */
+type Oracle = readonly [RegExp, (moment: Moment, a: number, b: number) => boolean]
+
+const runs = ({ up, paused }: Host) => up && !paused
+const leads = ({ world }: Moment, one: Host) =>
+  runs(one) &&
+  one.server.role === 'leader' &&
+  !world.hosts.some(
+    (other) =>
+      runs(other) && other.server.role === 'leader' && other.server.currentTerm > one.server.currentTerm,
+  )
+const reaches = ({ world }: Moment, a: Host, b: Host) =>
+  runs(a) && runs(b) && (a === b || !world.network.isCut(a.id, b.id))
+const termIn = ({ committed }: Moment, log: Log, index: number) =>
+  index > log.length ? -1 : index < log.base ? (committed.get(index) ?? 0) : termAt(log, logIndex(index))
+const agree = (m: Moment, a: Host, b: Host, index: number) =>
+  termIn(m, a.server.log, index) === termIn(m, b.server.log, index)
+
+function majority(m: Moment, { server }: Host, counts: (host: Host) => boolean): boolean {
+  const { voters, next } = configuration(server)
+  return [voters, next ?? voters].every((set) => 2 * set.map(m.host).filter(counts).length > set.length)
+}
+
+const entryOf = ({ fact }: Moment) => fact as Extract<Fact, { kind: 'CommandAppended' }>
+const hasEntry = (m: Moment, log: Log) => termIn(m, log, entryOf(m).index) === entryOf(m).term
+const isCommitted = (m: Moment) => m.committed.get(entryOf(m).index) === entryOf(m).term
+const wouldVote = ({ server: { log: mine } }: Host, { server: { log: theirs } }: Host) =>
+  lastTerm(theirs) > lastTerm(mine) || (lastTerm(theirs) === lastTerm(mine) && theirs.length >= mine.length)
+const countsLost = (m: Moment, leader: Host, follower: number) =>
+  leader.server.role === 'leader' &&
+  leader.server.peers.some(
+    ({ id, matchIndex }) => id === follower && !agree(m, leader, m.host(id), matchIndex),
+  )
+
+const CAPTION_ORACLES: readonly Oracle[] = [
+  [/leads now|It is the leader|stays leader/, (m) => leads(m, m.self)],
+  [/S(\d) leads already/, (m, a) => leads(m, m.host(a))],
+  [/no longer leads|It does not lead/, (m) => m.self.server.role !== 'leader'],
+  [/knows of no leader/, (m) => m.self.server.leaderId === null],
+  [/starts an(?:other)? election/, (m) => runs(m.self) && m.self.server.role === 'candidate'],
+  [/asks whether it could win/, (m) => runs(m.self) && m.self.server.role === 'pre-candidate'],
+  [/gives up its election|is back, as a follower/, (m) => runs(m.self) && m.self.server.role === 'follower'],
+  [/votes for S(\d)/, (m, a) => m.self.server.votedFor === a],
+  [/already voted for S(\d)/, (m, a) => m.self.server.votedFor === a],
+  [/has entries that S(\d) lacks/, (m, a) => !agree(m, m.self, m.host(a), m.self.server.log.length)],
+  [/has crashed/, (m) => !m.self.up],
+  [/^S\d is paused/, (m) => m.self.paused],
+  [/is running again/, (m) => runs(m.self)],
+  [/Its log is empty/, (m) => m.self.server.log.length === 0],
+  [/still has its log/, (m) => m.self.server.log.length > 0],
+  [
+    /is not a member yet/,
+    (m) => m.world.hosts.every(({ server }) => !configuration(server).voters.includes(m.self.id)),
+  ],
+  [/It is no longer a member/, (m) => !configuration(m.self.server).voters.includes(m.self.id)],
+  [/needs two majorities/, (m) => configuration(m.self.server).next !== null],
+  [/counts three members/, (m) => configuration(m.self.server).voters.length === 3],
+  [/All servers can reach/, (m) => m.world.hosts.every((a) => m.world.hosts.every((b) => reaches(m, a, b)))],
+  [/network is split/, (m) => m.world.hosts.some((a) => !reaches(m, a, m.host(1)))],
+  [/cannot reach the other/, (m) => m.world.hosts.every((a) => a === m.self || !reaches(m, m.self, a))],
+  [/from S(\d) no longer reach S(\d)/, (m, a, b) => m.world.network.isCut(m.host(a).id, m.host(b).id)],
+  [/from S(\d) can reach S(\d)/, (m, a, b) => reaches(m, m.host(a), m.host(b))],
+  [
+    /can still be lost/,
+    (m) =>
+      !isCommitted(m) &&
+      m.world.hosts.some(
+        (rival) => !hasEntry(m, rival.server.log) && majority(m, rival, (voter) => wouldVote(voter, rival)),
+      ),
+  ],
+  [/It is not committed yet/, (m) => !isCommitted(m)],
+  [/It is committed now/, isCommitted],
+  [/A majority has stored it/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
+  [/It is waiting for the disk/, (m) => !hasEntry(m, m.self.disk.log)],
+  [
+    /a leader was elected after/,
+    (m) => !leads(m, m.self) || m.world.hosts.some(({ server }) => lastTerm(server.log) > entryOf(m).term),
+  ],
+  [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
+  [/never to lose/, (m) => m.world.hosts.every(({ losses }) => losses === 0)],
+  [/so it must wait/, (m) => !m.committed.has(entryOf(m).index)],
+  [/A majority has entry (\d+)/, (m, index) => majority(m, m.self, (one) => agree(m, one, m.self, index))],
+  [
+    /No running server knows/,
+    (m) => m.world.hosts.filter(runs).every(({ server }) => server.commitIndex < entryOf(m).index),
+  ],
+  [/does not know that yet/, (m) => m.self.server.commitIndex < entryOf(m).index],
+  [
+    /does not know what is committed/,
+    (m) => termIn(m, m.self.server.log, m.self.server.commitIndex) < m.self.server.currentTerm,
+  ],
+  [/S(\d) still counts entries that S(\d) lost/, (m, a, b) => countsLost(m, m.host(a), b)],
+  [
+    /lacks earlier entries/,
+    (m) => m.world.hosts.some(({ server }) => server.log.length > m.self.server.log.length),
+  ],
+  [/log differs from S(\d)/, (m, a) => !agree(m, m.self, m.host(a), m.self.server.log.length)],
+  [/now has the data up to entry (\d+)/, (m, index) => m.self.server.lastApplied >= index],
+  [/Commands have to wait/, (m) => m.self.server.transfer !== null],
+]
+
+const isHeld = ({ self }: Moment, to: number) => self.writing.held.some(({ message }) => message.to === to)
+
+/** For the lines of the event list, which describe the moment just after their event. */
+const EVENT_ORACLES: readonly Oracle[] = [
+  [/sent (?:new )?(?:entr\S+ \S+|heartbeats) to S(\d)/, (m, to) => m.sentTo.includes(to)],
+  [/(?:asked|sent|told) S(\d) /, (m, to) => m.sentTo.includes(to)],
+  [/^S\d (?:voted for|repeated its vote for|refused) S(\d)(?!.*waiting)/, (m, to) => m.sentTo.includes(to)],
+  [/queued .*?for S(\d)/, isHeld],
+  [
+    /the reply is waiting|requests are waiting/,
+    (m) => m.sentTo.length === 0 && m.self.writing.held.length > 0,
+  ],
+  [/knows that S(\d) has all entries up to (\d+)/, (m, a, index) => agree(m, m.self, m.host(a), index)],
+  [/ignored S(\d).* still counts/, (m, a) => countsLost(m, m.self, a)],
+  [/cannot commit entry (\d+)/, (m, index) => !m.committed.has(index)],
+  [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
+  [/a log of (\d+) \w+ stay on disk/, (m, length) => m.self.disk.log.length === length],
+]
+
+const diskFaultPlans = safePlans.map(
+  (plan): Plan => ({
+    ...plan,
+    moves: plan.moves.map((move) => (move.kind === 'Crash' ? { ...move, kind: 'RestartWithout' } : move)),
+  }),
+)
+const plans = fc.oneof(safePlans, diskFaultPlans, crashPlans)
+
+test('captions are true of the moment on screen, and event lines of their own moment', () => {
+  const falseClaims = new Map<RegExp, string>()
+  const exercised = new Set<RegExp>()
+  let moments = 0
+  for (let seed = 1; moments < MOMENTS; seed++) {
+    const [plan] = fc.sample(plans, { seed, numRuns: 1 })
+    const trial = runPlan(plan as Plan, { mayBreak: true })
+    const history: Judged = new History(trial.setup, (world) => new Judges(world))
+    const committed = new Map<number, number>()
+    let shown: FactRecord | null = null
+    for (let events = 1; events <= trial.world.events; events++) {
+      if (history.seek(events) < events || history.end !== null) break
+      const { world, recording, happened } = history
+      for (const { server } of world.hosts)
+        for (let index = committed.size + 1; index <= server.commitIndex; index++)
+          committed.set(index, termAt(server.log, logIndex(index)))
+      const random = (n: number) => draw(seed, Purpose.ClientChoice, events, n)
+      if (random(0) % 6 !== 0) continue
+      const { facts, messages } = recording
+      const sentTo = messages
+        .slice(countWhile(messages, ({ event }) => event < world.event))
+        .map(({ to }) => to)
+        .filter(isServer)
+      const host = (id: number) => world.hostOf(id as ServerId) as Host
+      const check = (oracles: readonly Oracle[], text: string, fact: Fact) => {
+        const moment = {
+          world,
+          fact,
+          host,
+          committed,
+          sentTo,
+          self: host('server' in fact ? fact.server : 1),
+        }
+        for (const [pattern, isTrue] of oracles) {
+          const match = pattern.exec(text)
+          if (match === null) continue
+          exercised.add(pattern)
+          if (!isTrue(moment, Number(match[1]), Number(match[2])))
+            falseClaims.set(pattern, `seed ${seed}, event ${events}: ${pattern} in "${text}"`)
+        }
+      }
+      for (const fact of happened?.facts ?? []) check(EVENT_ORACLES, plain(tell(fact)), fact)
+      const latest = captionAt({ facts, factsUpTo: () => facts.length }, events)
+      if (latest === null) continue
+      // During playback, a caption stays on screen although newer events have happened.
+      if (shown === null || random(1) % 5 === 0) shown = latest
+      const frame = frameOf(history, 0, world.now, true, { first: 'head', columns: 1 }, {} as News)
+      for (const record of new Set([latest, shown])) {
+        const { headline, detail } = describeCaption(record, frame)
+        if (!headline.startsWith('Earlier:')) check(CAPTION_ORACLES, `${headline} ${detail}`, record.fact)
+      }
+      moments++
+    }
+  }
+  expect([...falseClaims.values()]).toEqual([])
+  // Rewording a sentence must not silently turn its oracle off. Rare sentences need the long run.
+  const unused = [...CAPTION_ORACLES, ...EVENT_ORACLES]
+    .map(([pattern]) => pattern)
+    .filter((pattern) => !exercised.has(pattern))
+  expect(unused.length, unused.join(' ')).toBeLessThanOrEqual(LONG ? 0 : 12)
+}, 600_000)

@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest'
+import { plain } from '../../../content/narration/sentence.ts'
+import { tell } from '../../../content/narration/tell.ts'
+import { millis } from '../../../core/base/ids.ts'
+import { Judges } from '../../../core/check/judges.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import { History } from '../../../core/simulation/history.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import type { News } from '../../../engine/protocol/protocol.ts'
+import { frameOf } from '../../../engine/worker/frame.ts'
+import type { Judged } from '../../../engine/worker/safety-frame.ts'
+import { captionAt } from './caption-at.ts'
+import { describeCaption } from './describe-caption.ts'
+
+/** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
+function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
+  const script = [...firstLeader, at(100, put('1')), ...faults]
+  const setup = setupOf({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
+  const history: Judged = new History(setup, (world) => new Judges(world))
+  const lines: string[] = []
+  while (history.until() <= millis(untilMs)) {
+    history.seek(history.world.events + 1)
+    for (const fact of history.happened?.facts ?? []) lines.push(plain(tell(fact)))
+  }
+  const { facts } = history.recording
+  const frame = frameOf(history, 0, millis(untilMs), true, { first: 'head', columns: 1 }, {} as News)
+  const record = captionAt({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
+  const { headline, detail } = describeCaption(record, frame)
+  return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
+}
+
+test('a command can be lost only until a majority has stored it', () => {
+  expect(play(115, 5).caption).toContain('It can still be lost.')
+  expect(play(125, 5).caption).toContain('A majority has stored it now.')
+})
+
+test('a command that half of the servers have stored cannot be lost', () => {
+  expect(play(115, 2).caption).toContain('It is not committed yet.')
+})
+
+test('a caption that no longer holds is marked as past', () => {
+  const { record, caption } = play(50, 3)
+  expect(caption).toContain('S1 leads now.')
+  expect(describeCaption(record, play(105, 3, at(101, { kind: 'Crash', server: 1 })).frame)).toMatchObject({
+    headline: expect.stringMatching(/^Earlier: S1 was elected/),
+    event: expect.stringMatching(/^At 21.0 ms: /),
+  })
+})
+
+test('an entry stays committed when the only server that knew it crashes', () => {
+  const { caption, events } = play(1000, 5, at(135, { kind: 'Crash', server: 1 }))
+  expect(caption).toBe('Entry 1 is committed. No running server knows that.')
+  expect(events).not.toContain('cannot commit')
+})
+
+test('messages are reported as sent only once the disk has released them', () => {
+  const slowDisk = at(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
+  const { caption, events } = play(185, 3, slowDisk)
+  expect(caption).toContain('It is waiting for the disk.')
+  const sinceAppend = events.slice(events.indexOf('S1 appended'))
+  expect(sinceAppend).toContain('S1 queued entry 1 for S2')
+  expect(sinceAppend).not.toContain('S1 sent')
+  expect(play(190, 3, slowDisk).events).toContain('S1 sent four messages that had been waiting for its disk')
+})
+
+describe('a follower whose disk is wiped', () => {
+  const wipe = at(400, { kind: 'RestartWithout', server: 3, loses: 'disk' })
+
+  test('is not said to keep its log', () => {
+    const { caption, events } = play(400, 3, wipe)
+    expect(caption).toContain('S3’s disk lost everything.')
+    expect(events).not.toContain('stay on disk')
+  })
+
+  test('stays empty because of matchIndex, until the election that the caption names', () => {
+    const { caption, events, frame } = play(2000, 3, wipe)
+    expect(caption).toBe('S1 still counts entries that S3 lost. A new election would end that.')
+    expect(events).toContain('ignored S3’s refusal: matchIndex 1 still counts entries that S3 has lost')
+    expect(frame.servers[2]?.lastIndex).toBe(0)
+    expect(play(2200, 3, wipe, at(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex).toBe(1)
+  })
+})

@@ -1,0 +1,258 @@
+import {
+  canSend,
+  commitStatus,
+  compareLogs,
+  currentLeader,
+  runningLeaders,
+} from '../../../analysis/queries/cluster.ts'
+import { ms } from '../../../content/narration/sentence.ts'
+import { tell } from '../../../content/narration/tell.ts'
+import { type LogIndex, nameOf, type ServerId, type Term } from '../../../core/base/ids.ts'
+import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/configuration.ts'
+import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { Fact } from '../../../core/simulation/facts.ts'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+
+/** The words under the stage. */
+export interface CaptionText {
+  /** True of the frame, unless it begins with "Earlier:". */
+  readonly headline: string
+  /** A second sentence that is true of the frame, or empty. */
+  readonly detail: string
+  /** The event in Raft's terms, with its time. It describes that time, not the frame. */
+  readonly event: string
+  /** The section of the paper or thesis. */
+  readonly rule: string | null
+}
+
+/**
+ * Describes a recorded fact as seen from `frame`, which must not be earlier than the fact. A caption stays on screen
+ * while the cluster moves on, so its claims are checked again: they are updated, or the caption is marked as past.
+ */
+export function describeCaption({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
+  const { meaning, who, parts, rule } = tell(fact)
+  const text = `${who} ${parts.map((part) => part.text).join('')}`.trim()
+  const event = `At ${ms(at)}: ${text}`
+  const isLatest = number === frame.events - 1
+  const [headline, detail = ''] = meaning
+  if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
+    return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
+  // With a subject, what follows the colon is the reason, which the event line gives.
+  const summary = who === '' ? text : text.split(': ')[0]
+  return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
+}
+
+const serverIn = ({ servers }: Frame, id: ServerId): ServerFrame | undefined =>
+  servers.find((server) => server.id === id)
+const leads = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
+const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
+  cuts.some(([a, b]) => a === from && b === to)
+
+/** Whether a fact's plain-language sentences are true of the frame; `null` if the frame cannot tell. */
+function stillHolds(fact: Fact, frame: Frame): boolean | null {
+  const ids = frame.servers.map(({ id }) => id)
+  const isConnected = () => ids.every((from) => ids.every((to) => canSend(frame, from, to)))
+  switch (fact.kind) {
+    // Nothing that happens later changes these.
+    case 'Committed':
+    case 'CommandSkipped':
+    case 'SessionEnded':
+    case 'ClientAnswered':
+    case 'ClientTimedOut':
+    case 'ClientGaveUp':
+    case 'ClientLostSession':
+    case 'ChangeRefused':
+    case 'CatchUpGivenUp':
+    case 'StorageLost':
+    case 'MessageLost':
+    case 'MessageDelayed':
+      return true
+    case 'Healed':
+      return isConnected()
+    case 'Partitioned': {
+      const sideOf = (id: ServerId) => fact.groups.findIndex((group) => group.includes(id))
+      if (fact.groups.filter((group) => group.length > 0).length < 2) return isConnected()
+      return (
+        frame.cuts.length > 0 &&
+        ids.every((a) => ids.every((b) => sideOf(a) === sideOf(b) || isCut(frame, a, b)))
+      )
+    }
+    case 'Isolated':
+      return ids.every((id) => id === fact.server || isCut(frame, fact.server, id))
+    case 'LinkCut':
+      return isCut(frame, fact.from, fact.to)
+    case 'LinkMended':
+      return canSend(frame, fact.from, fact.to)
+    case 'ServerCrashed':
+      return serverIn(frame, fact.server)?.state === 'down'
+    case 'ServerPaused':
+      return serverIn(frame, fact.server)?.state === 'paused'
+    default: {
+      const server = 'server' in fact ? serverIn(frame, fact.server) : undefined
+      return server === undefined ? null : server.state === 'up' && holdsForServer(fact, server, frame)
+    }
+  }
+}
+
+/** `stillHolds` for a fact about a running server. */
+function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean | null {
+  const { id, role, currentTerm, lastIndex, members, office } = server
+  const isSameTerm = 'term' in fact && fact.term === currentTerm
+  switch (fact.kind) {
+    case 'ServerResumed':
+      return true
+    case 'ServerRestarted':
+      return role === 'follower' && (lastIndex === 0) === (fact.lastIndex === 0)
+    case 'ServerAdded':
+      return lastIndex === 0 && frame.servers.every((other) => !isVoter(other.members, id))
+    case 'PreVoteStarted':
+      return role === 'pre-candidate' && fact.term === currentTerm + 1
+    case 'BecameCandidate':
+      return role === 'candidate' && isSameTerm
+    case 'TimeoutNowTaken':
+      return role === 'candidate'
+    case 'VoteGranted':
+      return isSameTerm
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return refusalHolds(fact.why, server, fact.candidate, frame)
+    case 'BecameLeader':
+    case 'LeaderHasNoElectionTimer':
+      // With a broken rule, two servers can lead the latest term.
+      return role === 'leader' && isSameTerm && currentLeader(frame.servers)?.currentTerm === currentTerm
+    case 'TermAdopted':
+    case 'SteppedDown':
+      return role === 'follower' && isSameTerm
+    case 'YieldedToLeader':
+      return role === 'follower' && leads(frame, fact.leader)
+    case 'CommandAppended':
+    case 'EntryAdded':
+    case 'NoOpAppended':
+      return role === 'leader' && isSameTerm
+    case 'CommandRedirected':
+      return role !== 'leader' && server.leaderId === fact.leader
+    case 'CommitHeld':
+      if (role !== 'leader' || !isSameTerm || server.commitIndex >= fact.index) return false
+      if (commitStatus(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
+      if (frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)) return null
+      return hasQuorum(members, (voter) => (serverIn(frame, voter)?.lastIndex ?? 0) >= fact.index) || null
+    case 'AppendRefused':
+      return rejectionHolds(fact, server, frame)
+    case 'NextBackedUp':
+      return (
+        role === 'leader' &&
+        server.peers.some((peer) => peer.id === fact.follower && peer.nextIndex === fact.to)
+      )
+    case 'EntriesErased':
+      return server.leaderId === fact.leader || null
+    case 'ReadHeld':
+      return office?.reads.some(({ client, index }) => client === fact.client && index === null) === true
+    case 'ConfigurationAppended':
+    case 'ConfigurationAdopted':
+    case 'ConfigurationRolledBack':
+      return isSameConfiguration(members, fact.configuration)
+    case 'CatchUpStarted':
+      return fact.learners.every((learner) => office?.change?.learners.includes(learner))
+    case 'TransferStarted':
+    case 'TimeoutNowSent':
+      return office?.transfer?.to === fact.to
+    case 'TransferAbandoned':
+      return leads(frame, id)
+    case 'SnapshotTaken':
+      return server.snapshot?.lastIncludedIndex === fact.last
+    case 'SnapshotSent':
+      return server.peers.some((peer) => peer.id === fact.to && peer.mode === 'snapshot')
+    case 'SnapshotInstalled':
+    case 'SnapshotIgnored':
+      return lastIndex >= fact.lastIncludedIndex
+    default:
+      return null
+  }
+}
+
+function refusalHolds(why: VoteRefusal, voter: ServerFrame, candidateId: ServerId, frame: Frame): boolean {
+  const candidate = serverIn(frame, candidateId)
+  switch (why.kind) {
+    case 'StaleTerm':
+      return voter.currentTerm === why.mine
+    case 'AlreadyVoted':
+      return voter.votedFor === why.votedFor
+    case 'HearsLeader':
+      return why.leader === voter.id ? leads(frame, voter.id) : voter.leaderId === why.leader
+    case 'LogBehind':
+      return candidate !== undefined && compareLogs(voter, candidate) > 0
+  }
+}
+
+function rejectionHolds(
+  fact: Extract<Fact, { kind: 'AppendRefused' }>,
+  follower: ServerFrame,
+  frame: Frame,
+): boolean | null {
+  const { why, staleMatchIndex } = fact
+  const leader = serverIn(frame, fact.leader)
+  if (leader === undefined) return null
+  if (why.kind === 'StaleTerm') return leader.role !== 'leader' || leader.currentTerm === why.theirs
+  if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
+  if (staleMatchIndex !== undefined) {
+    const isCounted = leader.peers.some(
+      ({ id, matchIndex }) => id === follower.id && matchIndex >= staleMatchIndex,
+    )
+    return (isCounted && follower.lastIndex < staleMatchIndex) || null
+  }
+  if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
+  return (
+    (why.index <= follower.lastIndex && follower.tail.at(why.index - follower.lastIndex - 1) === why.mine) ||
+    null
+  )
+}
+
+/** A second sentence that depends on the frame; `null` to keep the fact's own. */
+function currentDetail(fact: Fact, frame: Frame): string | null {
+  switch (fact.kind) {
+    case 'CommandAppended':
+    case 'EntryAdded':
+      return describeReplication(fact, frame)
+    case 'CommitHeld':
+      return fact.alreadyCommitted && commitStatus(frame, fact.index).knownBy.length === 0
+        ? 'No running server knows that.'
+        : null
+    case 'Committed':
+      return frame.safety.faulty.length > 0 && fact.lostBy === undefined
+        ? 'Raft’s guarantee assumes that no disk fails.'
+        : null
+    default:
+      return null
+  }
+}
+
+/** How far an entry has got. Its server must still be the leader of the entry's term. */
+function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): string {
+  const { index, term } = entry
+  const { id, commitIndex, members, writing } = serverIn(frame, entry.server) as ServerFrame
+  if (commitIndex >= index) return 'It is committed now.'
+  // A later leader may have replicated, committed or replaced the entry.
+  if (
+    frame.servers.some(({ lastTerm }) => lastTerm > term) ||
+    runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
+  )
+    return `But a leader was elected after ${nameOf(id)}.`
+  if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
+    return 'It is waiting for the disk.'
+  // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
+  const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
+  const stores = (voter: ServerId) =>
+    holders.some((holder) => holder.id === voter && (holder.writing?.durableIndex ?? index) >= index)
+  if (hasQuorum(members, stores)) return 'A majority has stored it now.'
+  // Losing it takes a leader without it (§5.4.1), which half of an even cluster cannot elect.
+  const others = frame.servers.filter((server) => !holders.includes(server))
+  const canBeLost = others.some(
+    (rival) =>
+      isVoter(rival.members, rival.id) &&
+      hasQuorum(rival.members, (voter) =>
+        others.some((one) => one.id === voter && compareLogs(rival, one) >= 0),
+      ),
+  )
+  return canBeLost ? 'It can still be lost.' : 'It is not committed yet.'
+}

@@ -1,0 +1,58 @@
+import { useStore } from 'zustand'
+import { shallow } from 'zustand/shallow'
+import { interrupts } from '../../../content/narration/weightiest.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import { createState } from '../../../engine/client/run/create-state.ts'
+import { pacedOf } from '../../../engine/client/run/paced.ts'
+import { perRun } from '../../../engine/client/run/run.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { captionAt } from './caption-at.ts'
+import { type CaptionText, describeCaption } from './describe-caption.ts'
+
+/** How long a sentence stands while time runs, in real ms, unless a leader is elected or a rule is broken. */
+const STANDS_MS = 700
+
+/** The fact on screen, and its words for the current frame. Both are `null` before the first notable event. */
+interface Caption {
+  readonly record: FactRecord | null
+  readonly text: CaptionText | null
+}
+
+/** What is told of the run in one sentence: it keeps up with the clock, and yet it can be read. */
+export const useCaption = (): Caption => useStore(captionOf(useRun()))
+
+export const captionOf = perRun((run) => {
+  const { brisk } = pacedOf(run)
+  const caption = createState<Caption>({ record: null, text: null })
+  /** What was looked at last, and when the sentence was told. */
+  let [epoch, events, toldAt] = [-1, 0, 0]
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  const show = (record: FactRecord | null): void => {
+    const { frame } = brisk.getState()
+    const text = record && frame && describeCaption(record, frame)
+    const shown = caption.getState()
+    if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
+  }
+
+  const follow = (): void => {
+    clearTimeout(timer)
+    const { frame, playing } = brisk.getState()
+    const goesOn = playing && frame !== null && frame.epoch === epoch && frame.events >= events
+    const record = frame && captionAt(run.records, frame.events, goesOn ? events : frame.events)
+    epoch = frame?.epoch ?? -1
+    events = frame?.events ?? 0
+    const before = caption.getState().record
+    if (record === before) return show(before)
+    const left = toldAt + STANDS_MS - performance.now()
+    if (goesOn && left > 0 && before !== null && record !== null && !interrupts(record.fact, before.fact)) {
+      timer = setTimeout(follow, Math.ceil(left))
+      return show(before)
+    }
+    toldAt = performance.now()
+    show(record)
+  }
+  follow()
+  brisk.subscribe(follow)
+  return caption
+})

@@ -1,0 +1,107 @@
+import { CornerDownLeft } from 'lucide-react'
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
+import { parseCommand } from '../../../content/narration/parse-command.ts'
+import type { ServerId } from '../../../core/base/ids.ts'
+import { act } from '../../../engine/client/editing/edit.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import '../../components/kit.css'
+import './clients.css'
+
+/** What was sent from any command box, oldest first: the up arrow brings it back. */
+const sent: string[] = []
+const MOST_KEPT = 50
+
+interface Props {
+  /** The receiver; `null` for the server that the client believes to lead. */
+  readonly server: ServerId | null
+  /** What it is called. */
+  readonly name: string
+  /** What its button says. */
+  readonly send?: string
+  /** Where it opens to be typed in at once: what Escape does. */
+  readonly onLeave?: () => void
+  /** So that the focus can be put there. */
+  readonly id?: string
+}
+
+/** Where commands for the cluster are typed. */
+export function CommandBox({ server, name, send: sendText = 'Send', onLeave, id }: Props) {
+  const run = useRun()
+  const ownId = useId()
+  const inputId = id ?? ownId
+  const [text, setText] = useState('')
+  const [error, setError] = useState<string | null>(null)
+  /** How many commands back the up arrow has gone. */
+  const back = useRef(0)
+  const input = useRef<HTMLInputElement>(null)
+  const isOpened = onLeave !== undefined
+  useEffect(() => {
+    if (isOpened) input.current?.focus()
+  }, [isOpened])
+  const send = () => {
+    const parsed = parseCommand(text)
+    if (!parsed.ok) return setError(parsed.sentence)
+    if (run.state.getState().frame?.end !== null)
+      return setError('The run has ended. Go back to an earlier moment first.')
+    act(run, { kind: 'Command', server, command: parsed.command })
+    if (sent.at(-1) !== text) sent.push(text)
+    if (sent.length > MOST_KEPT) sent.shift()
+    back.current = 0
+    setText('')
+    setError(null)
+  }
+  const recall = (by: 1 | -1) => {
+    back.current = Math.max(0, Math.min(sent.length, back.current + by))
+    setText(back.current === 0 ? '' : (sent[sent.length - back.current] ?? ''))
+    setError(null)
+  }
+  return (
+    <form
+      className="clients-command"
+      onSubmit={(event) => {
+        event.preventDefault()
+        send()
+      }}
+    >
+      <input
+        ref={input}
+        id={inputId}
+        className="panel-input"
+        aria-label={name}
+        placeholder="put x 3"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        enterKeyHint="send"
+        value={text}
+        aria-invalid={error !== null}
+        aria-describedby={`${inputId}-help`}
+        onChange={(event) => {
+          setText(event.target.value)
+          setError(null)
+        }}
+        onKeyDown={(event) => {
+          onArrow(event, recall)
+          if (event.key === 'Escape') onLeave?.()
+        }}
+      />
+      <button type="submit" className="button">
+        <CornerDownLeft aria-hidden="true" />
+        {sendText}
+      </button>
+      <p
+        id={`${inputId}-help`}
+        className={error === null ? 'clients-help' : 'panel-error'}
+        role={error === null ? undefined : 'alert'}
+      >
+        {error ?? 'put x 3 · get x · delete x · cas x 3 5; ↑ brings back the last one'}
+      </p>
+    </form>
+  )
+}
+
+function onArrow(event: KeyboardEvent, recall: (by: 1 | -1) => void): void {
+  if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
+  event.preventDefault()
+  recall(event.key === 'ArrowUp' ? 1 : -1)
+}

@@ -1,0 +1,110 @@
+import { memo } from 'react'
+import { unreachable } from '../../../core/base/assert.ts'
+import { type ClientId, nameOf } from '../../../core/base/ids.ts'
+import { commandWords, resultText } from '../../../core/raft/format-command.ts'
+import type { Operation } from '../../../core/simulation/clients.ts'
+import { act } from '../../../engine/client/editing/edit.ts'
+import { goToEvents } from '../../../engine/client/playback/navigate.ts'
+import { Button } from '../../components/Button.tsx'
+import { durationText } from '../../components/format.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { Countdown, Elapsed } from '../panels/Countdown.tsx'
+import { isStale } from './is-stale.ts'
+
+interface Props {
+  readonly client: ClientId
+  readonly operation: Operation
+}
+
+/** One command of a client, from its first try to its answer. */
+export const OperationRow = memo(function OperationRow({ client, operation }: Props) {
+  const run = useRun()
+  const { command, state, serial, cause } = operation
+  const open = state === 'waiting' || state === 'backing off'
+  return (
+    <li data-state={state}>
+      <span className="operation-mark" aria-hidden="true">
+        {MARKS[state]}
+      </span>
+      <span className="mono operation-command">{commandWords(command)}</span>
+      <span className="operation-state">
+        <State client={client} operation={operation} />
+      </span>
+      {open ? (
+        <Button
+          small
+          look="quiet"
+          title="Time out this request now"
+          onClick={() => act(run, { kind: 'ClientTimeOut', client, serial })}
+        >
+          {state === 'waiting' ? 'Time out' : 'Try now'}
+        </Button>
+      ) : (
+        <Button
+          small
+          look="quiet"
+          title="Go to the moment it finished"
+          onClick={() => goToEvents(run, cause + 1)}
+        >
+          Show
+        </Button>
+      )}
+    </li>
+  )
+}, isUnchanged)
+
+/** An operation changes only through events, and each frame brings a copy of it. */
+function isUnchanged(a: Props, b: Props): boolean {
+  const [old, now] = [a.operation, b.operation]
+  return (
+    old.serial === now.serial &&
+    old.state === now.state &&
+    old.attempt === now.attempt &&
+    old.cause === now.cause
+  )
+}
+
+const MARKS: Readonly<Record<Operation['state'], string>> = {
+  waiting: '…',
+  'backing off': '…',
+  'no session': '…',
+  answered: '✓',
+  'given up': '✗',
+}
+
+function State({ client, operation }: Props) {
+  const run = useRun()
+  const { state, server, attempt, issuedAt, dueAt, result, command } = operation
+  const inSession = operation.session === null ? '' : `, session ${operation.session}`
+  const tried = attempt > 1 ? `, attempt ${attempt}${inSession}` : ''
+  switch (state) {
+    case 'waiting':
+      return (
+        <>
+          waiting <Elapsed at={issuedAt} /> for {nameOf(server)}
+          {tried}
+        </>
+      )
+    case 'backing off':
+      return (
+        <>
+          knows no leader{tried}; will retry in <Countdown at={dueAt} />
+        </>
+      )
+    case 'no session':
+      return 'waiting for a session'
+    case 'answered':
+      return (
+        <>
+          {isStale(run, client, operation) && <b className="operation-stale">stale: </b>}
+          {result === null ? 'done' : resultText(command, result)}, from {nameOf(server)} after{' '}
+          {durationText(dueAt - issuedAt)}
+          {tried}
+        </>
+      )
+    case 'given up':
+      return `gave up after ${durationText(dueAt - issuedAt)}; the command may still take effect`
+    default:
+      return unreachable(state)
+  }
+}

@@ -1,0 +1,85 @@
+import { ChevronRight, SlidersHorizontal } from 'lucide-react'
+import { useState } from 'react'
+import { linkText } from '../../../content/narration/settings.ts'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { LinkSettings } from '../../../core/simulation/settings.ts'
+import { act } from '../../../engine/client/editing/edit.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { linksOf } from '../actions/server-actions.ts'
+import { LinkForm } from './LinkForm.tsx'
+
+interface Props {
+  readonly frame: Frame
+  readonly server: ServerId
+}
+
+/** Both directions of every link of a server: to cut, to repair, and to give settings of their own. */
+export function Links({ frame, server }: Props) {
+  const [open, setOpen] = useState<string | null>(null)
+  const links = linksOf(frame, server)
+  const cuts = links.filter(({ isCut }) => isCut).length
+  return (
+    <details className="inspector-links">
+      <summary>
+        <ChevronRight aria-hidden="true" /> Links{' '}
+        <small>{cuts === 0 ? 'none cut' : `${cuts} of ${links.length} cut`}</small>
+      </summary>
+      <ul>
+        {links.map(({ from, to, isCut }) => {
+          const key = `${nameOf(from)} → ${nameOf(to)}`
+          const own = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
+          return (
+            <Link
+              key={key}
+              name={key}
+              from={from}
+              to={to}
+              cut={isCut}
+              own={own}
+              cluster={frame.settings}
+              open={open === key}
+              onOpen={() => setOpen(open === key ? null : key)}
+            />
+          )
+        })}
+      </ul>
+    </details>
+  )
+}
+
+interface LinkProps {
+  readonly name: string
+  readonly from: ServerId
+  readonly to: ServerId
+  readonly cut: boolean
+  /** Settings of this link alone; `null` if the cluster's hold. */
+  readonly own: LinkSettings | null
+  readonly cluster: LinkSettings
+  readonly open: boolean
+  readonly onOpen: () => void
+}
+
+function Link({ name, from, to, cut, own, cluster, open, onOpen }: LinkProps) {
+  const run = useRun()
+  return (
+    <li>
+      <span className="mono inspector-link-name">{name}</span>
+      <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
+        {cut ? 'cut' : own === null ? 'works' : linkText(own)}
+      </span>
+      <Button
+        small
+        onClick={() => act(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
+        aria-label={`${cut ? 'Repair' : 'Cut'} ${name}`}
+      >
+        {cut ? 'Repair' : 'Cut'}
+      </Button>
+      <Button small look="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
+        <SlidersHorizontal />
+      </Button>
+      {open && <LinkForm from={from} to={to} own={own} cluster={cluster} onDone={onOpen} />}
+    </li>
+  )
+}

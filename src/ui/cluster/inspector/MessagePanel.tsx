@@ -1,0 +1,178 @@
+import { Split } from 'lucide-react'
+import { memo, useEffect, useRef, useState } from 'react'
+import { gistOf, messageTitle } from '../../../content/narration/messages.ts'
+import { type Address, nameOf } from '../../../core/base/ids.ts'
+import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import type { Flight } from '../../../core/simulation/flight.ts'
+import type { MessageName } from '../../../core/simulation/script.ts'
+import { goToEvents, goToTime, pause } from '../../../engine/client/playback/navigate.ts'
+import type { Frame, Upcoming } from '../../../engine/protocol/protocol.ts'
+import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+import { Button } from '../../components/Button.tsx'
+import { msText } from '../../components/format.ts'
+import { isSame } from '../../components/is-selected.ts'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { FlightActions } from '../upcoming/FlightActions.tsx'
+import { MessageIcon } from '../upcoming/MessageIcon.tsx'
+import { NextRow } from '../upcoming/NextRow.tsx'
+import '../upcoming/next.css'
+import './inspector.css'
+import { MessageContents } from './MessageContents.tsx'
+import { MessageProgress } from './MessageProgress.tsx'
+
+/** All there is to know about the selected message, and what can be done to it. */
+export function MessagePanel() {
+  const run = useRun()
+  const frame = useCalm((state) => state.frame)
+  const name = useCalm((state) => (state.selection?.kind === 'message' ? state.selection.message : null))
+  const known = useLastKnown(frame, name)
+  if (frame === null) return null
+  if (name === null) return <ChooseMessage frame={frame} />
+  const flight = findFlight(frame, name)
+  return (
+    <div className="panel">
+      {flight === null ? <Gone name={name} known={known} /> : <OnItsWay flight={flight} frame={frame} />}
+      <div className="inspector-ways">
+        {flight !== null && flight.cause >= 0 && (
+          <button type="button" className="panel-link" onClick={() => goToEvents(run, flight.cause + 1)}>
+            Go to the moment it was sent
+          </button>
+        )}
+        <button type="button" className="panel-link" onClick={() => run.state.setState({ selection: null })}>
+          Choose another message
+        </button>
+      </div>
+    </div>
+  )
+}
+
+function findFlight({ flights, servers }: Frame, name: MessageName): Flight | null {
+  const waiting = servers.flatMap((server) => server.waiting)
+  return [...flights, ...waiting].find((flight) => isSame(flight.name, name)) ?? null
+}
+
+/** The selected message as it last was on its way, so that it can still be read when it has arrived. */
+function useLastKnown(frame: Frame | null, name: MessageName | null): Flight | null {
+  const last = useRef<Flight | null>(null)
+  const [known, setKnown] = useState<Flight | null>(null)
+  useEffect(() => {
+    const flight = frame === null || name === null ? null : findFlight(frame, name)
+    if (flight !== null) last.current = flight
+    const stillIt = last.current !== null && name !== null && isSame(last.current.name, name)
+    setKnown(stillIt ? last.current : null)
+  }, [frame, name])
+  return known
+}
+
+const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; frame: Frame }) {
+  const run = useRun()
+  const { message } = flight
+  const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
+  return (
+    <>
+      <Title flight={flight} />
+      {waits ? (
+        <p>It has arrived and waits until {nameOf(message.to)} resumes.</p>
+      ) : (
+        <>
+          <MessageProgress flight={flight} />
+          <FlightActions message={flight.name} wordy />
+          <span className="panel-actions">
+            <Button small onClick={() => tryWhatIf(run, { kind: 'Drop', message: flight.name })}>
+              <Split aria-hidden="true" />
+              What if it is lost?
+            </Button>
+          </span>
+        </>
+      )}
+      <MessageContents message={message} />
+    </>
+  )
+})
+
+function Title({ flight }: { flight: Flight }) {
+  const { message, name } = flight
+  const { what, detail } = gistOf(message)
+  const title = messageTitle(message.kind)
+  return (
+    <header className="panel-title">
+      <MessageIcon flight={flight} />
+      <b>{title}</b>
+      <span className="mono">
+        {nameOf(message.from)} → {nameOf(message.to)}
+      </span>
+      <span>{`${what === title ? '' : what}${detail}`.trim()}</span>
+      {name.copy > 0 && <span className="chip">copy {name.copy}</span>}
+    </header>
+  )
+}
+
+function Gone({ name, known }: { name: MessageName; known: Flight | null }) {
+  const run = useRun()
+  const record = run.records.messages.findLast((one) => isSame(one, name))
+  const now = useCalm((state) => state.frame?.time ?? 0)
+  return (
+    <>
+      {known === null ? <p className="panel-title">{wayOf(name)}</p> : <Title flight={known} />}
+      <div className="panel-empty">
+        <p>
+          <b>It is not in flight now.</b>
+          {record === undefined ? 'The run so far has not sent it.' : fateOf(record, now)}
+        </p>
+        {record !== undefined && <Ways record={record} />}
+      </div>
+      {known !== null && <MessageContents message={known.message} />}
+    </>
+  )
+}
+
+function fateOf({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
+  if (now < sentAt) return `It is sent at ${msText(sentAt)} ms.`
+  if (lost) return `It was sent at ${msText(sentAt)} ms and lost at ${msText(endsAt)} ms.`
+  return `It was sent at ${msText(sentAt)} ms and reached ${nameOf(to)} at ${msText(endsAt)} ms.`
+}
+
+function Ways({ record }: { record: MessageRecord }) {
+  const run = useRun()
+  const goToItsEnd = () => {
+    pause(run)
+    goToTime(run, record.endsAt)
+  }
+  return (
+    <span className="panel-actions">
+      {record.event >= 0 && (
+        <Button small onClick={() => goToEvents(run, record.event + 1)}>
+          Go to the moment it was sent
+        </Button>
+      )}
+      <Button small onClick={goToItsEnd}>
+        Go to the moment it {record.lost ? 'was lost' : 'arrived'}
+      </Button>
+    </span>
+  )
+}
+
+const wayOf = ({ from, to }: MessageName): string =>
+  `Message ${nameOf(from as Address)} → ${nameOf(to as Address)}`
+
+function ChooseMessage({ frame }: { frame: Frame }) {
+  const script = useCalm((state) => state.scenario.script)
+  const messages = frame.upcoming.filter((next): next is Upcoming & { flight: Flight } => 'flight' in next)
+  if (messages.length === 0) {
+    return (
+      <div className="panel">
+        <p className="panel-empty">No message is in flight. Step forward until one is sent.</p>
+      </div>
+    )
+  }
+  return (
+    <div className="inspector-choice">
+      <p>Choose a message, here or on the stage.</p>
+      <ol className="next-list" aria-label="Messages in flight">
+        {messages.map((next) => (
+          <NextRow key={next.flight.serial} next={next} script={script} selected={false} />
+        ))}
+      </ol>
+    </div>
+  )
+}

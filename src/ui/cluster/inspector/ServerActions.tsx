@@ -1,0 +1,83 @@
+import { useId } from 'react'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { OUTSIDE_RAFT, type ServerAction, serverActions } from '../actions/server-actions.ts'
+
+/** The panel has parts of their own for these. */
+const ELSEWHERE: readonly ServerAction['kind'][] = ['command', 'links']
+
+/** What can be done to a server, in words. */
+export function ServerActions({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const actions = serverActions(useRun(), frame, server).filter(({ kind }) => !ELSEWHERE.includes(kind))
+  const isOutside = ({ kind }: ServerAction) => OUTSIDE_RAFT.includes(kind)
+  return (
+    <>
+      <fieldset className="panel-actions">
+        <legend className="unseen">Actions</legend>
+        {actions
+          .filter((action) => !isOutside(action))
+          .map((action) => (
+            <Action key={action.kind} action={action} />
+          ))}
+      </fieldset>
+      <fieldset className="panel-actions">
+        <legend className="inspector-outside">Outside Raft’s assumptions</legend>
+        {actions.filter(isOutside).map((action) => (
+          <Action key={action.kind} action={action} />
+        ))}
+      </fieldset>
+    </>
+  )
+}
+
+function Action({ action }: { action: ServerAction }) {
+  const { kind, label, icon: Icon, whyNot, does } = action
+  if (typeof does !== 'function' && whyNot === null) return <Choices label={label} choices={does} />
+  return (
+    <Button
+      small
+      look={kind === 'crash' && label === 'Crash' ? 'danger' : 'plain'}
+      whyNot={whyNot}
+      onClick={typeof does === 'function' ? does : undefined}
+    >
+      <Icon aria-hidden="true" />
+      {label}
+    </Button>
+  )
+}
+
+/** A list where one of them holds, else a button for each. */
+function Choices({ label, choices }: { label: string; choices: Exclude<ServerAction['does'], () => void> }) {
+  const id = useId()
+  const present = choices.findIndex(({ holds }) => holds)
+  if (present === -1)
+    return (
+      <fieldset className="inspector-choices">
+        <legend className="unseen">{label}</legend>
+        <span aria-hidden="true">{label}</span>
+        {choices.map((choice) => (
+          <Button key={choice.label} small onClick={choice.does}>
+            {choice.label}
+          </Button>
+        ))}
+      </fieldset>
+    )
+  return (
+    <span className="inspector-choices">
+      <label htmlFor={id}>{label}</label>
+      <select
+        id={id}
+        className="panel-select small"
+        value={present}
+        onChange={({ target }) => choices[Number(target.value)]?.does()}
+      >
+        {choices.map((choice, i) => (
+          <option key={choice.label} value={i}>
+            {choice.label}
+          </option>
+        ))}
+      </select>
+    </span>
+  )
+}

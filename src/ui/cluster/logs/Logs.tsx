@@ -1,0 +1,209 @@
+import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import { logIndex } from '../../../core/base/ids.ts'
+import { Button } from '../../components/Button.tsx'
+import { litEntries, useSpotlight } from '../../components/spotlight.ts'
+import { useDrawnServers } from '../../components/use-drawn-servers.ts'
+import { useBrisk, useRun, useRunState } from '../../hooks/run-context.ts'
+import { standingOf } from '../stage/members.ts'
+import { Indexes } from './Indexes.tsx'
+import { Overview } from './Overview.tsx'
+import { cellId, type Place, placeOf, show } from './places.ts'
+import { Row } from './Row.tsx'
+import { leaderOf, peerOf, RowName } from './RowName.tsx'
+import { columnsIn, columnsOf, fitted, isOneLine, LARGE_COLUMNS, SPARE, sizesFor, styleOf } from './sizes.ts'
+import { useKeys } from './use-keys.ts'
+import { useIsLow, useScroll, useWidthAround } from './use-scroll.ts'
+import './Logs.css'
+import './large.css'
+import './low.css'
+
+interface Props {
+  /** For a projector. */
+  readonly large?: boolean
+  /** For a lesson: the whole log is in view, without the marks that a newcomer cannot read. */
+  readonly plain?: boolean
+}
+
+/** The log matrix: a row per server, a column per index, as in Figure 7 of the paper. */
+export function Logs({ large = false, plain = false }: Props) {
+  const isWaiting = useBrisk(({ frame }) => frame === null)
+  return (
+    <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
+      {isWaiting ? <Waiting /> : <Matrix large={large} plain={plain} />}
+    </section>
+  )
+}
+
+function Waiting() {
+  return (
+    <>
+      <Heading />
+      <p className="logs-empty">Waiting for the first moment of the simulation.</p>
+    </>
+  )
+}
+
+const NOTE = 'colour is the term; filled is committed'
+
+function Heading({ children }: { children?: ReactNode }) {
+  return (
+    <div className="logs-head">
+      <h2 id="logs-title">Logs</h2>
+      <span className="logs-note" title={NOTE}>
+        {NOTE}
+      </span>
+      {children}
+    </div>
+  )
+}
+
+/** What the leader's marks below the rows mean. */
+function Key({ isPipelined }: { isPipelined: boolean }) {
+  return (
+    <span className="logs-key" title="What the leader keeps of each follower: nextIndex and matchIndex">
+      <i className="next" /> next
+      {isPipelined && (
+        <>
+          <i className="next probe" /> probing
+        </>
+      )}
+      <i className="match" /> match
+    </span>
+  )
+}
+
+/** What makes a table one that takes the keyboard: the arrows move about in it. */
+const asGrid = (active: string | undefined) =>
+  ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
+
+function Matrix({ large, plain }: Required<Props>) {
+  const run = useRun()
+  const servers = useBrisk(useDrawnServers())
+  const isPipelined = useBrisk(({ frame }) => frame !== null && frame.settings.pipeline > 0)
+  const hasEnded = useBrisk(({ frame }) => frame?.end != null)
+  const view = useRef<HTMLDivElement>(null)
+  const track = useRef<HTMLTableElement>(null)
+  const width = useWidthAround(view)
+  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
+  const isLow = useIsLow()
+  const isWritten = useRunState(({ scenario }) => scenario.initial !== null)
+  const longest = Math.max(...servers.map((server) => server.lastIndex))
+  // Of long logs that were written down to begin with, an audience is shown the terms.
+  const termsOnly = large && isWritten && longest >= LARGE_COLUMNS
+  const sizes =
+    plain && !large
+      ? fitted(width, servers.length, longest, isLow)
+      : { ...sizesFor(width, servers.length, { large, terms: termsOnly, low: isLow }), termsOnly }
+  const visible = columnsIn(width, sizes)
+  const columns = columnsOf(longest, width, sizes)
+  const total = sizes.names + columns * sizes.column
+  const scroll = useScroll(view, track, sizes.column, Math.max(0, total - width))
+  const { isAtHead } = scroll
+  const firstShown = Math.floor(scroll.left / sizes.column) + 1
+  const leader = leaderOf(servers)
+  const knowing = plain ? null : leader
+  const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
+
+  useEffect(() => {
+    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - SPARE))
+    run.player.setWindow({ first, columns: visible + SPARE * (isAtHead ? 1 : 2) })
+  }, [isAtHead, firstShown, visible, run.player.setWindow])
+
+  const reveal = ({ index }: Place) => {
+    const start = (index - 1) * sizes.column
+    const end = start + sizes.column - (width - sizes.names)
+    const at = scroll.left
+    if (start < at || end > at) scroll.to(start < at ? start : end)
+  }
+  const spotlight = useSpotlight()
+  const { active, isActiveHere, onKey } = useKeys(servers, firstShown, reveal)
+  return (
+    <>
+      <Heading>
+        {isAtHead && knowing !== null && knowing.peers.length > 0 && <Key isPipelined={isPipelined} />}
+        {!isAtHead && (
+          <Button small className="logs-follow" onClick={() => scroll.to(columns * sizes.column)}>
+            Follow the head
+          </Button>
+        )}
+      </Heading>
+      <div
+        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms' : isOneLine(sizes) ? ' low' : ''}`}
+        style={styleOf(sizes) as CSSProperties}
+      >
+        <div className="logs-names">
+          {servers.map((server) => (
+            <RowName
+              key={server.id}
+              id={server.id}
+              state={server.state}
+              term={server === leader ? server.currentTerm : 0}
+              standing={standingOf(servers, server).standing}
+              isSelected={server.id === selected}
+              plain={plain}
+            />
+          ))}
+        </div>
+        <div className="logs-view" ref={view}>
+          <table
+            className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
+            ref={track}
+            {...asGrid(active !== null && isActiveHere ? cellId(active.server, active.index) : undefined)}
+            aria-labelledby="logs-title"
+            aria-rowcount={servers.length + 1}
+            aria-colcount={columns}
+            style={{
+              width: (visible >= columns ? columns : Math.ceil(columns / STEP) * STEP) * sizes.column,
+            }}
+            onKeyDown={onKey}
+            onClick={(event) => {
+              const place = placeOf(event)
+              if (place !== null) show(run, servers, place)
+            }}
+          >
+            <thead>
+              <Indexes first={firstShown} columns={visible} column={sizes.column} last={columns} />
+            </thead>
+            <tbody>
+              {servers.map((server) => (
+                <Row
+                  key={server.id}
+                  server={server}
+                  peer={peerOf(knowing, server.id)}
+                  isPipelined={isPipelined}
+                  column={sizes.column}
+                  pitch={sizes.pitch}
+                  isLow={isOneLine(sizes)}
+                  left={(firstShown - 1) * sizes.column}
+                  visible={visible}
+                  active={active?.server === server.id ? active.index : null}
+                  lit={litEntries(spotlight, server.id)}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+        {longest === 0 && (
+          <p className="logs-empty">
+            {hasEnded
+              ? 'No entries were made.'
+              : run.isRecorded
+                ? 'No entries yet.'
+                : 'No entries yet: send a command.'}
+          </p>
+        )}
+      </div>
+      {visible >= columns ? (
+        NO_OVERVIEW
+      ) : (
+        <Overview scroll={scroll} share={visible / columns} width={width} compacted={compacted / columns} />
+      )}
+    </>
+  )
+}
+
+/** A table that is not whole in view grows by so many columns at a time: it is laid out anew for that. */
+const STEP = 64
+
+/** The place of it, where the whole log is in view. */
+const NO_OVERVIEW = <div className="logs-overview" data-idle="true" />

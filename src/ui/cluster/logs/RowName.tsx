@@ -1,0 +1,70 @@
+import { Crown } from 'lucide-react'
+import { memo } from 'react'
+import { leadersOf } from '../../../analysis/queries/cluster.ts'
+import { inspect } from '../../../engine/client/editing/selection.ts'
+import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { serverName, termColor } from '../../components/format.ts'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import type { Standing } from '../stage/members.ts'
+
+interface Props {
+  readonly id: ServerFrame['id']
+  readonly state: ServerFrame['state']
+  /** The term it leads; 0 if it is no leader. */
+  readonly term: number
+  readonly standing: Standing
+  readonly isSelected: boolean
+  /** Without what its leader knows of it. */
+  readonly plain: boolean
+}
+
+/** The name before a row, which selects its server. */
+export const RowName = memo(function RowName({ id, state, term, standing, isSelected, plain }: Props) {
+  const run = useRun()
+  const about = useCalm(({ frame }) => aboutOf(frame, id, plain))
+  const tag = standing === 'learner' || standing === 'outside' ? standing : null
+  return (
+    <button
+      type="button"
+      className={tag === null ? `logs-name ${state}` : `logs-name ${state} tagged`}
+      aria-label={about}
+      aria-pressed={isSelected}
+      title={about}
+      style={term > 0 ? { color: termColor(term) } : undefined}
+      onClick={() => inspect(run, { kind: 'server', server: id })}
+    >
+      {serverName(id)}
+      {term > 0 && <Crown fill="currentColor" />}
+      {state === 'paused' && <span className="logs-paused" />}
+      {tag !== null && <small>{tag}</small>}
+    </button>
+  )
+})
+
+/** A server's log in words. */
+function aboutOf(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
+  const server = frame?.servers.find((one) => one.id === id)
+  if (frame === null || server === undefined) return serverName(id)
+  const { state, lastIndex, commitIndex, snapshot } = server
+  const leader = leaderOf(frame.servers)
+  const peer = plain ? null : peerOf(leader, id)
+  const role =
+    state === 'down'
+      ? ', crashed'
+      : `${state === 'paused' ? ', paused' : ''}${server === leader ? ', leader' : ''}`
+  const base = snapshot === null ? '' : `snapshot up to ${snapshot.lastIncludedIndex}, `
+  const entries = `entries ${(snapshot?.lastIncludedIndex ?? 0) + 1} to ${lastIndex}`
+  const length =
+    lastIndex === 0
+      ? 'no entries'
+      : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}committed up to ${commitIndex}`
+  const known = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
+  return `${serverName(id)}${role}: ${length}${known}`
+}
+
+/** The leader that counts: of those that are up and think they lead, the one of the highest term. */
+export const leaderOf = (servers: readonly ServerFrame[]): ServerFrame | null => leadersOf(servers)[0] ?? null
+
+/** What a leader knows of another server. */
+export const peerOf = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
+  leader?.peers.find((peer) => peer.id === id) ?? null

@@ -1,0 +1,70 @@
+import type { CSSProperties, MouseEvent } from 'react'
+import { logIndex, serverId } from '../../../core/base/ids.ts'
+import { pointAt } from '../../../engine/client/editing/stops.ts'
+import { goToOrigin } from '../../../engine/client/playback/navigate.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { chooseEntry, isAsking } from '../../../features/ask/ask.ts'
+
+/** One server's entry at one index. */
+export interface Place {
+  readonly server: number
+  readonly index: number
+}
+
+/** The cell's element, so that the grid can point at it. */
+export const cellId = (server: number, index: number): string => `log-${server}-${index}`
+
+/** The style of something that stands so many CSS pixels from the beginning of its row. */
+export const placedAt = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
+
+/** The entry whose cell was clicked; `null` beside the cells. */
+export function placeOf(event: MouseEvent): Place | null {
+  const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
+  if (cell === null) return null
+  return { server: Number(cell.dataset['server']), index: Number(cell.dataset['index']) }
+}
+
+/** Goes to the moment at which a server got an entry; or has the open stop point at it, or asks about it. */
+export function show(run: Run, servers: readonly ServerFrame[], { server, index }: Place): void {
+  if (run.state.getState().tool === 'point')
+    return pointAt(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+  const entry = servers[server - 1]?.entries.find((one) => one.index === index)
+  if (entry !== undefined && isAsking()) return chooseEntry(run, entry)
+  const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
+  const what = isSnapshot ? 'its snapshot' : `entry ${index}`
+  void goToOrigin(run, serverId(server), logIndex(index), what)
+}
+
+/** Where a key takes the keyboard's place; the first key only brings it there. `null` for other keys. */
+export function placeAfter(
+  key: string,
+  { server, index }: Place,
+  isNew: boolean,
+  servers: readonly ServerFrame[],
+): Place | null {
+  const by = isNew ? 0 : 1
+  const within = (row: number, at: number): Place | null => {
+    const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
+    if (target === undefined) return null
+    // What is compacted is one cell, its last.
+    const first = target.snapshot?.lastIncludedIndex ?? 1
+    return { server: target.id, index: Math.max(first, Math.min(target.lastIndex, at)) }
+  }
+  switch (key) {
+    case 'ArrowLeft':
+      return within(server, index - by)
+    case 'ArrowRight':
+      return within(server, index + by)
+    case 'ArrowUp':
+      return within(server - by, index)
+    case 'ArrowDown':
+      return within(server + by, index)
+    case 'Home':
+      return within(server, 1)
+    case 'End':
+      return within(server, Infinity)
+    default:
+      return null
+  }
+}

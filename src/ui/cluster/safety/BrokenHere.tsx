@@ -1,0 +1,144 @@
+import { endTitle, whyOver } from '../../../content/narration/safety/ending.ts'
+import { operationText } from '../../../content/narration/safety/evidence.ts'
+import { PROPERTY_WORDS, tellViolation } from '../../../content/narration/safety/safety.ts'
+import { plain } from '../../../content/narration/sentence.ts'
+import { tell } from '../../../content/narration/tell.ts'
+import { undo } from '../../../engine/client/editing/edit.ts'
+import { brokenNow } from '../../../engine/client/editing/unsafe.ts'
+import { goToEvents, play } from '../../../engine/client/playback/navigate.ts'
+import { isPromisedIn, lastBreachBefore } from '../../../engine/client/run/broken.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { WalkButton } from '../../../features/counterexample/WalkButton.tsx'
+import { Button } from '../../components/Button.tsx'
+import { msText } from '../../components/format.ts'
+import { Telling } from '../../components/Telling.tsx'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { Causes } from './Causes.tsx'
+
+interface Props {
+  /** The moment at which it was broken. */
+  readonly frame: Frame
+  /** How many events are over on the screen: fewer while its causes are looked at. */
+  readonly events: number
+}
+
+/** What was broken in an event: what and why, how it came about, and the ways on. */
+export function BrokenHere({ frame, events }: Props) {
+  const run = useRun()
+  const canUndo = useCalm((state) => state.undoable.length > 0)
+  const { end, violation, epoch } = frame
+  const isHere = events === frame.events
+  const isPromised = isPromisedIn(frame)
+  const name =
+    violation === null ? endTitle(end?.fact ?? null) : `${PROPERTY_WORDS[violation.kind].name} is violated`
+  return (
+    <section className="safety-broken" data-promised={isPromised} aria-label={name}>
+      <div className="safety-what" role="status">
+        <h3>
+          <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${msText(frame.at)} ms`}
+        </h3>
+        <Words frame={frame} />
+      </div>
+      {isPromised && <BrokenRules frame={frame} />}
+      {isHere && <Evidence violation={violation} />}
+      {isHere && <p className="safety-why">{whatNow(frame, isPromised)}</p>}
+      <span className="panel-actions">
+        <WalkButton key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
+        {isHere ? (
+          <Button small onClick={() => goToEvents(run, events - 1)}>
+            Go back before it
+          </Button>
+        ) : (
+          <Button small onClick={() => goToEvents(run, frame.events)}>
+            Forward to it
+          </Button>
+        )}
+        {isHere && canUndo && (
+          <Button small onClick={() => undo(run)}>
+            Undo the last change
+          </Button>
+        )}
+        {isHere && end === null && (
+          <Button small onClick={() => play(run)}>
+            {isPromised ? 'Go on all the same' : 'Go on'}
+          </Button>
+        )}
+      </span>
+      <Causes key={`${epoch} ${frame.events}`} event={frame.events - 1} events={events} />
+    </section>
+  )
+}
+
+function whatNow({ end, at }: Frame, isPromised: boolean): string {
+  if (end !== null) return `The run ends at ${msText(end.at)} ms. ${whyOver(end.fact)}`
+  if (!isPromised)
+    return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
+  return `Play has stopped at ${msText(at)} ms. The servers agree among themselves as before, so it can go on.`
+}
+
+function Words({ frame }: { frame: Frame }) {
+  const run = useRun()
+  const { violation, end } = frame
+  if (violation !== null) {
+    const [what, why] = tellViolation(violation)
+    const breach = lastBreachBefore(run, frame)
+    return (
+      <>
+        <p>{what}</p>
+        {breach !== null && (
+          <p>
+            At {msText(breach.at)} ms, {plain(tell(breach.fact))}
+          </p>
+        )}
+        <p className="safety-why">{why}</p>
+      </>
+    )
+  }
+  if (end === null || end.fact === null) return null
+  const sentence = tell(end.fact)
+  return (
+    <p>
+      {sentence.who} <Telling sentence={sentence} />
+    </p>
+  )
+}
+
+/** What the cluster did against the rules at that moment. */
+function BrokenRules({ frame }: { frame: Frame }) {
+  const broken = useCalm((state) => brokenNow({ ...state, frame }))
+  if (broken === '') return null
+  const names = broken.split('\n')
+  return (
+    <p className="safety-why">
+      {names.length === 1 ? 'Broken on purpose: ' : 'Rules broken on purpose: '}
+      {names.map((name) => `“${name}”`).join(', ')}.
+    </p>
+  )
+}
+
+/** What clients saw that contradicts itself, each line a way to its answer. */
+function Evidence({ violation }: Pick<Frame, 'violation'>) {
+  const run = useRun()
+  if (violation?.kind !== 'Linearizability') return null
+  const { operations: core, source } = violation.evidence
+  // Where it wrote what was found, that is part of the contradiction too.
+  const operations = source === null || core.includes(source) ? core : [source, ...core]
+  return (
+    <>
+      <h4>What contradicts itself</h4>
+      <ol className="safety-chain">
+        {operations.map((operation) => {
+          const { client, serial, invoked, answered } = operation
+          const { event } = answered ?? invoked
+          return (
+            <li key={`${client} ${serial}`}>
+              <button type="button" onClick={() => goToEvents(run, event + 1)}>
+                {operationText(operation)}
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+    </>
+  )
+}

@@ -1,0 +1,103 @@
+import { useEffect, useRef, useState } from 'react'
+import { goToEvents } from '../../../engine/client/playback/navigate.ts'
+import { causesOf, type Causes as Links } from '../../../engine/client/run/causes.ts'
+import { Button } from '../../components/Button.tsx'
+import { msText } from '../../components/format.ts'
+import { Telling } from '../../components/Telling.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+
+interface Props {
+  readonly event: number
+  /** How many events are over on the screen. */
+  readonly events: number
+}
+
+/** The chain of causes of an event, to be walked along: each link leads to its moment. */
+export function Causes({ event, events }: Props) {
+  const run = useRun()
+  const [links, setLinks] = useState<Links | null>(null)
+  const [isWhole, setWhole] = useState(false)
+  useEffect(() => {
+    let isWanted = true
+    void causesOf(run, event).then((found) => {
+      if (isWanted) setLinks(found)
+    })
+    return () => {
+      isWanted = false
+    }
+  }, [event, run])
+  const all = links ?? []
+  const steps = all.filter(({ isStep }) => isStep)
+  const shown = isWhole ? all : steps
+  if (shown.length === 0) return null
+  return (
+    <>
+      <h4 className="safety-way">
+        How it came about
+        <Walk links={shown} events={events} />
+      </h4>
+      <ol className="safety-chain" aria-label="How it came about">
+        {shown.map((link) => (
+          <Link key={link.event} link={link} isHere={link.event === shown[placeIn(shown, events)]?.event} />
+        ))}
+      </ol>
+      {all.length > steps.length && (
+        <Button small onClick={() => setWhole(!isWhole)}>
+          {isWhole ? 'Show the main steps alone' : `Show all ${all.length} steps`}
+        </Button>
+      )}
+    </>
+  )
+}
+
+/** The link that the screen shows, or the last one before it; −1 before the first. */
+const placeIn = (links: Links, events: number): number => links.findLastIndex(({ event }) => event < events)
+
+function Walk({ links, events }: { links: Links; events: number }) {
+  const run = useRun()
+  const place = placeIn(links, events)
+  const isOn = links[place]?.event === events - 1
+  const earlier = links[isOn ? place - 1 : place]
+  const later = links[place + 1]
+  const go = (link: Links[number] | undefined) => () => {
+    if (link !== undefined) goToEvents(run, link.event + 1)
+  }
+  return (
+    <span className="safety-walk">
+      <Button small onClick={go(earlier)} disabled={earlier === undefined}>
+        Earlier
+      </Button>
+      <Button small onClick={go(later)} disabled={later === undefined}>
+        Later
+      </Button>
+    </span>
+  )
+}
+
+function Link({ link: { event, at, sentences }, isHere }: { link: Links[number]; isHere: boolean }) {
+  const run = useRun()
+  const item = useRef<HTMLLIElement>(null)
+  const wasHere = useRef(isHere)
+  useEffect(() => {
+    // The viewer comes from the last one. The words above it are to be read first.
+    if (isHere && !wasHere.current) item.current?.scrollIntoView({ block: 'nearest' })
+    wasHere.current = isHere
+  }, [isHere])
+  return (
+    <li ref={item}>
+      <button
+        type="button"
+        aria-current={isHere ? 'step' : undefined}
+        onClick={() => goToEvents(run, event + 1)}
+      >
+        <time>{msText(at)} ms</time>{' '}
+        {sentences.map((sentence, i) => (
+          <span key={i}>
+            <b>{sentence.who}</b> <Telling sentence={sentence} />
+            {'. '}
+          </span>
+        ))}
+      </button>
+    </li>
+  )
+}

@@ -1,0 +1,108 @@
+import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
+import { type PropertyState, stateOf } from '../../../content/narration/safety/states.ts'
+import { PAPER } from '../../../content/narration/sections.ts'
+import type { PropertyId } from '../../../core/check/properties.ts'
+import { goToEvents } from '../../../engine/client/playback/navigate.ts'
+import { brokenOnes } from '../../../engine/client/run/broken.ts'
+import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
+import { FindButton } from '../../../features/counterexample/FindButton.tsx'
+import { HowLikely } from '../../../features/likelihood/HowLikely.tsx'
+import { msText } from '../../components/format.ts'
+import { Section } from '../../components/Section.tsx'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { BrokenHere } from './BrokenHere.tsx'
+import './safety.css'
+
+const IDS = Object.keys(PROPERTY_WORDS) as PropertyId[]
+const CLIENTS: readonly PropertyId[] = ['ExactlyOnce', 'Linearizability']
+const PROMISES = IDS.filter((id) => PROPERTY_WORDS[id].section === 'Fig. 3')
+const LEMMAS = IDS.filter((id) => !PROMISES.includes(id) && !CLIENTS.includes(id))
+
+/** What Raft promises, and whether it has been kept at every event so far. */
+export function SafetyPanel() {
+  const run = useRun()
+  const frame = useCalm((state) => state.frame)
+  if (frame === null) return null
+  const { safety } = frame
+  return (
+    <div className="panel">
+      {brokenOnes(run, frame).map((broken) => (
+        <BrokenHere key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
+      ))}
+      {!run.isRecorded && <FindButton />}
+      <Properties ids={PROMISES} safety={safety} name="safety properties" note="checked after every event" />
+      {!run.isRecorded && (
+        <>
+          <Properties ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
+          <Properties
+            ids={CLIENTS}
+            safety={safety}
+            name="promises to clients"
+            note="checked at every answer"
+          />
+        </>
+      )}
+      <p className="safety-why">
+        The names and sections are those of{' '}
+        <a href={PAPER} target="_blank" rel="noreferrer">
+          the Raft paper
+        </a>{' '}
+        by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
+        moment on the screen, from what the servers hold and what clients see, never from what servers say.
+      </p>
+      {!run.isRecorded && <HowLikely />}
+    </div>
+  )
+}
+
+interface PropertiesProps {
+  readonly ids: readonly PropertyId[]
+  readonly safety: SafetyFrame
+  readonly name: string
+  readonly note: string
+}
+
+function Properties({ ids, safety, name, note }: PropertiesProps) {
+  const states = ids.map((id) => stateOf(id, safety))
+  const kept = states.filter(({ kind }) => kind === 'holds').length
+  return (
+    <section>
+      <h3>
+        {kept} of {ids.length} {name} hold <small>{note}</small>
+      </h3>
+      <ul className="safety-list">
+        {ids.map((id, i) => (
+          <PropertyRow key={id} id={id} state={states[i] as PropertyState} />
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+const SIGNS = { holds: '✓', broken: '✗', unknown: '?' } as const
+
+function PropertyRow({ id, state }: { id: PropertyId; state: PropertyState }) {
+  const run = useRun()
+  const { name, statement, section } = PROPERTY_WORDS[id]
+  return (
+    <li data-state={state.kind} data-promised={state.kind === 'broken' ? state.promised : undefined}>
+      <span className="safety-state">
+        <span aria-hidden="true">{SIGNS[state.kind]}</span>
+        {state.kind === 'broken' ? 'violated' : state.kind}
+      </span>
+      <div>
+        <p>
+          <b>{name}</b>
+          {statement}
+        </p>
+        {state.kind === 'broken' && (
+          <button type="button" className="safety-when" onClick={() => goToEvents(run, state.event + 1)}>
+            at {msText(state.at)} ms
+          </button>
+        )}
+        {state.note !== null && <p className="safety-why">{state.note}</p>}
+      </div>
+      <Section className="safety-section" rule={section} />
+    </li>
+  )
+}

@@ -1,0 +1,66 @@
+import { memo } from 'react'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { ClientFrame } from '../../../engine/protocol/protocol.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { isStale } from '../clients/is-stale.ts'
+import { showPanel } from '../panels/show-panel.ts'
+import type { Layout } from './geometry.ts'
+
+/** The clients that have sent something, each a small terminal at the stage's edge. */
+export const Clients = memo(function Clients({ layout }: { layout: Layout }) {
+  const run = useRun()
+  const clients = useRunState(({ frame }) => clientWords(run, frame?.clients ?? []))
+  return <ClientMarks layout={layout} clients={clients} />
+})
+
+/** `clients` tells of each what `clientWords` has made of it. */
+export function ClientMarks({ layout, clients }: { layout: Layout; clients: string }) {
+  return clients.split(',').map((word, i) => {
+    const waiting = Number.parseInt(word, 10)
+    const stale = word.endsWith('stale')
+    const place = layout.clients[i]
+    if (place === undefined || word === '') return null
+    const name = `C${i + 1}`
+    return (
+      <g
+        key={name}
+        className={stale ? 'client stale' : 'client'}
+        transform={`translate(${place.x} ${place.y}) scale(${layout.clientScale})`}
+        role="button"
+        tabIndex={0}
+        aria-label={`Client ${name}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
+        onClick={() => showPanel('clients')}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter' || event.key === ' ') showPanel('clients')
+        }}
+      >
+        <rect x={-18} y={-14} width={36} height={28} rx={6} />
+        <text y={4.5}>{name}</text>
+        {waiting > 0 && (
+          <g className="client-open" transform="translate(17 -13)">
+            <circle r={8} />
+            <text y={3.5}>{waiting}</text>
+          </g>
+        )}
+        {stale && (
+          <g className="client-stale" transform="translate(25 3)">
+            <path d="M7-7 14 6H0zM7-2.5v4M7 3.4v.6" />
+            <text x={18} y={4.5}>
+              stale
+            </text>
+          </g>
+        )}
+      </g>
+    )
+  })
+}
+
+export const clientWords = (run: Run, clients: readonly ClientFrame[]): string =>
+  clients.map((client) => wordOf(run, client)).join()
+
+/** How many commands of a client are open, and whether its last answer misses a write; nothing before its first command. */
+function wordOf(run: Run, { id, open, done }: ClientFrame): string {
+  const last = done.at(-1)
+  if (last === undefined) return open.length > 0 ? `${open.length}` : ''
+  return `${open.length}${isStale(run, id, last) ? ' stale' : ''}`
+}

@@ -1,0 +1,36 @@
+import { serverId } from '../../../core/base/ids.ts'
+import type { Target } from '../../../core/scenario/stops.ts'
+import type { Layout } from './geometry.ts'
+
+/** The links that the words on the page speak of, from disc to disc. */
+export function LitLinks({ layout, targets }: { layout: Layout; targets: readonly Target[] }) {
+  return targets.map((target) => {
+    if (target.kind !== 'link') return null
+    const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
+    if (a === undefined || b === undefined) return null
+    const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
+    const [x, y] = [(b.x - a.x) * trim, (b.y - a.y) * trim]
+    const key = `${target.from}-${target.to}`
+    return <line key={key} className="lit-link" x1={a.x + x} y1={a.y + y} x2={b.x - x} y2={b.y - y} />
+  })
+}
+
+const REACH = 10
+
+/** The link between two servers that is nearest to a point, if any is near. */
+export function linkAt({ servers }: Layout, x: number, y: number): (Target & { kind: 'link' }) | null {
+  let least = REACH
+  let found: (Target & { kind: 'link' }) | null = null
+  for (const [i, a] of servers.entries()) {
+    for (const [j, b] of servers.entries()) {
+      if (j <= i) continue
+      const length = Math.hypot(b.x - a.x, b.y - a.y)
+      const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
+      const away = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
+      if (along < 0 || along > 1 || away >= least) continue
+      least = away
+      found = { kind: 'link', from: serverId(i + 1), to: serverId(j + 1) }
+    }
+  }
+  return found
+}

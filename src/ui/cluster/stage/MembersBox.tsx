@@ -1,0 +1,96 @@
+import { Plus } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { addServer, changeMembers, newcomer, whyNoChange } from '../../../engine/client/editing/members.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { page } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import './members-box.css'
+import { membersOf } from './members.ts'
+
+/** Adds a server in one step, or changes members: of several at once, where the rules allow it. */
+export function MembersBox() {
+  const frame = useCalm((state) => state.frame)
+  return frame === null ? null : <Box frame={frame} members={membersOf(frame)} />
+}
+
+function Box({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
+  const run = useRun()
+  const add = useAdding(frame.servers.length)
+  const [wanted, setWanted] = useState(members)
+  const [seen, setSeen] = useState(members)
+  if (seen.join() !== members.join()) {
+    // The ticks were about the members before.
+    setSeen(members)
+    setWanted(members)
+  }
+  const next = newcomer(frame)
+  const why = whyNoChange(wanted, members, frame)
+  const changed = wanted.join() !== members.join()
+  const toggle = (id: ServerId) =>
+    setWanted(
+      wanted.includes(id) ? wanted.filter((one) => one !== id) : [...wanted, id].sort((a, b) => a - b),
+    )
+  return (
+    <fieldset className="members-box">
+      <legend className="unseen">Members of the cluster</legend>
+      <Button
+        small
+        look={changed ? 'plain' : 'primary'}
+        whyNot={next === null ? 'A cluster has at most nine servers.' : null}
+        title="It starts with an empty log and joins the cluster"
+        onClick={add}
+      >
+        <Plus aria-hidden="true" />
+        Add {next === null ? 'a server' : nameOf(next)}
+      </Button>
+      <span className="members-list">
+        {frame.servers.map(({ id }) => (
+          <label key={id}>
+            <input type="checkbox" checked={wanted.includes(id)} onChange={() => toggle(id)} />
+            {nameOf(id)}
+          </label>
+        ))}
+      </span>
+      <Button
+        small
+        look={changed && why === null ? 'primary' : 'plain'}
+        whyNot={why}
+        onClick={() => changeMembers(run, wanted, members)}
+      >
+        Change
+      </Button>
+      {changed && why !== null && (
+        <span className="members-why" role="status">
+          {why}{' '}
+          {frame.settings.membership === 'single' && wanted.length > 0 && (
+            <button type="button" className="panel-link" onClick={() => page.setState({ dialog: 'rules' })}>
+              Rules
+            </button>
+          )}
+        </span>
+      )}
+    </fieldset>
+  )
+}
+
+/** Adds a server, and moves the focus to it: on the button, the next key would add another. */
+function useAdding(servers: number): () => void {
+  const run = useRun()
+  const before = useRef(Infinity)
+  useEffect(() => {
+    if (servers <= before.current) return
+    before.current = Infinity
+    // It is drawn once the others begin to move over.
+    return run.player.onTick(() => {
+      const glyph = document.querySelector<SVGElement>(`.stage-picture [aria-label^="S${servers},"]`)
+      glyph?.focus()
+      return glyph === null ? undefined : 'done'
+    })
+  }, [servers, run.player.onTick])
+  return () => {
+    before.current = servers
+    addServer(run)
+  }
+}

@@ -1,0 +1,109 @@
+import { Menu } from '@base-ui/react/menu'
+import { ChevronRight } from 'lucide-react'
+import type { KeyboardEvent } from 'react'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { useCalm, useRun } from '../../hooks/run-context.ts'
+import {
+  type Choice,
+  OUTSIDE_RAFT,
+  QUICK,
+  type ServerAction,
+  serverActions,
+} from '../actions/server-actions.ts'
+import './more-actions.css'
+
+interface Props {
+  readonly id: ServerId
+  /** The button that it belongs to. */
+  readonly anchor: HTMLElement | null
+  readonly onClose: () => void
+}
+
+/** The actions on a server that have no button beside it, as a menu. */
+export function MoreActions({ id, anchor, onClose }: Props) {
+  const run = useRun()
+  const frame = useCalm((state) => state.frame)
+  const server = frame?.servers[id - 1]
+  if (frame === null || server === undefined) return null
+  const actions = serverActions(run, frame, server).slice(QUICK)
+  const isOutside = ({ kind }: ServerAction) => OUTSIDE_RAFT.includes(kind)
+  return (
+    <Menu.Root open onOpenChange={(open) => !open && onClose()}>
+      <Menu.Portal>
+        <Menu.Positioner className="more-place" anchor={anchor} side="bottom" align="end" sideOffset={6}>
+          <Menu.Popup className="more" finalFocus={false} onKeyDown={keepKeys} aria-label={nameOf(id)}>
+            {actions
+              .filter((action) => !isOutside(action))
+              .map((action) => (
+                <Item key={action.kind} action={action} />
+              ))}
+            <Menu.Separator className="more-line" />
+            <Menu.Group>
+              <Menu.GroupLabel className="more-label">Outside Raft’s assumptions</Menu.GroupLabel>
+              {actions.filter(isOutside).map((action) => (
+                <Item key={action.kind} action={action} />
+              ))}
+            </Menu.Group>
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  )
+}
+
+/** The page's own keys rest while the menu is open; Escape closes it and nothing else. */
+function keepKeys(event: KeyboardEvent): void {
+  if (event.key === 'Escape') event.preventDefault()
+  else event.stopPropagation()
+}
+
+function Item({ action: { kind, label, whyNot, does } }: { action: ServerAction }) {
+  if (typeof does === 'function')
+    return (
+      <Menu.Item className="more-item" disabled={whyNot !== null} onClick={does}>
+        {label}
+        {whyNot !== null && <small>{whyNot}</small>}
+      </Menu.Item>
+    )
+  return (
+    <Menu.SubmenuRoot>
+      <Menu.SubmenuTrigger className="more-item" disabled={whyNot !== null}>
+        {label}
+        {whyNot === null ? <ChevronRight aria-hidden="true" /> : <small>{whyNot}</small>}
+      </Menu.SubmenuTrigger>
+      <Menu.Portal>
+        <Menu.Positioner className="more-place" sideOffset={2} alignOffset={-5}>
+          <Menu.Popup className="more" onKeyDown={keepKeys}>
+            {kind === 'links' ? <Ticks choices={does} /> : <OneOf choices={does} />}
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.SubmenuRoot>
+  )
+}
+
+/** Choices of which any number hold: the menu stays open for the next. */
+const Ticks = ({ choices }: { choices: readonly Choice[] }) =>
+  choices.map(({ label, holds, does }) => (
+    <Menu.CheckboxItem key={label} className="more-item" checked={holds === true} onCheckedChange={does}>
+      {label}
+      <Menu.CheckboxItemIndicator className="more-chosen">✓</Menu.CheckboxItemIndicator>
+    </Menu.CheckboxItem>
+  ))
+
+const OneOf = ({ choices }: { choices: readonly Choice[] }) => (
+  <Menu.RadioGroup value={choices.find(({ holds }) => holds)?.label}>
+    {choices.map(({ label, holds, does }) =>
+      holds === null ? (
+        <Menu.Item key={label} className="more-item" onClick={does}>
+          {label}
+        </Menu.Item>
+      ) : (
+        <Menu.RadioItem key={label} className="more-item" value={label} closeOnClick onClick={does}>
+          {label}
+          <Menu.RadioItemIndicator className="more-chosen">✓</Menu.RadioItemIndicator>
+        </Menu.RadioItem>
+      ),
+    )}
+  </Menu.RadioGroup>
+)

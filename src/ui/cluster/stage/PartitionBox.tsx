@@ -1,0 +1,23 @@
+import { nameOf } from '../../../core/base/ids.ts'
+import { applyPartition, chosenGroups } from '../../../engine/client/editing/tools.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+
+/** Says which groups have been clicked together, and cuts them apart. */
+export function PartitionBox() {
+  const run = useRun()
+  const groups = useRunState((state) => state.groups)
+  const chosen = chosenGroups(groups)
+  const text =
+    chosen === null
+      ? 'Click the servers on one side.'
+      : chosen.map((side) => side.map(nameOf).join(' ')).join(' | ')
+  return (
+    <>
+      <span>{text}</span>
+      <Button look="primary" small disabled={chosen === null} onClick={() => applyPartition(run)}>
+        Partition
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,69 @@
+import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { pickServer } from '../../../engine/client/editing/tools.ts'
+import { asksForServer, choose, isServerQuestion } from '../../../engine/client/playback/questions.ts'
+import { isAtStop, tourOf } from '../../../engine/client/playback/tour.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import { litServers, useSpotlight } from '../../components/spotlight.ts'
+import { useDrawnServers } from '../../components/use-drawn-servers.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
+import { Clients } from './Clients.tsx'
+import { Cluster } from './Cluster.tsx'
+import type { Layout } from './geometry.ts'
+import { LitLinks } from './LitLinks.tsx'
+import { LitMessages } from './LitMessages.tsx'
+import type { Beside } from './Stage.tsx'
+import { Transfer } from './Transfer.tsx'
+
+interface Props {
+  readonly layout: Layout
+  /** The least size of words, in CSS pixels. */
+  readonly words: number
+  readonly isLesson: boolean
+  readonly beside: Beside | null
+}
+
+/** The servers of the run in view, and all that stands still around them. */
+export function Picture({ layout, words, isLesson, beside }: Props) {
+  const run = useRun()
+  const servers = useRunState(useDrawnServers())
+  const cuts = useRunState(({ frame }) => frame?.cuts)
+  const selection = useRunState((state) => state.selection)
+  const groups = useRunState((state) => state.groups)
+  const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
+  const spokenOf = useSpotlight()
+  // Two runs have no such words.
+  const spotlight = beside === null ? spokenOf : NOTHING
+  const speaker = configurationSource(servers)
+  return (
+    <Cluster
+      layout={layout}
+      words={words}
+      servers={servers}
+      cuts={cuts ?? []}
+      selection={selection}
+      groups={groups}
+      chosen={chosen}
+      lit={litServers(spotlight)}
+      of={beside?.name}
+      onPick={(id) => (isLesson || isAsked(run) ? choose(run, id) : pickServer(run, id))}
+    >
+      <LitLinks layout={layout} targets={spotlight} />
+      <LitMessages layout={layout} targets={spotlight} />
+      {beside?.marks(layout)}
+      {speaker?.office?.transfer != null && (
+        <Transfer leader={speaker} transfer={speaker.office.transfer} layout={layout} />
+      )}
+      <Clients layout={layout} />
+    </Cluster>
+  )
+}
+
+/** Whether a click on a server is an answer just now. A server that has not changed is not drawn anew to know it. */
+function isAsked(run: Run): boolean {
+  const tour = tourOf(run).getState()
+  return asksForServer(tour) && isAtStop(run, tour) && run.state.getState().tool === 'select'
+}
+
+const NO_SERVERS: readonly number[] = []
+const NOTHING: ReturnType<typeof useSpotlight> = []

@@ -1,0 +1,117 @@
+import { Ellipsis } from 'lucide-react'
+import { lazy, type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { Button } from '../../components/Button.tsx'
+import { Part } from '../../errors/Part.tsx'
+import { useCalm, useRun, useRunState } from '../../hooks/run-context.ts'
+import { QUICK, serverActions } from '../actions/server-actions.ts'
+import { type Box, placeActions } from './actions-place.ts'
+import type { Layout } from './geometry.ts'
+import './server-actions.css'
+
+const MoreActions = lazy(() => import('./MoreActions.tsx').then((it) => ({ default: it.MoreActions })))
+
+/** What can be done to the selected server, right beside it. */
+export function ServerActions({ layout, isBeside }: { layout: Layout; isBeside: boolean }) {
+  const run = useRun()
+  const id = useRunState(({ selection, tool }) =>
+    selection?.kind === 'server' && tool !== 'partition' ? selection.server : null,
+  )
+  const frame = useCalm((state) => state.frame)
+  const bar = useRef<HTMLDivElement>(null)
+  const boxes = useBoxes(bar, id)
+  const server = id === null ? undefined : frame?.servers[id - 1]
+  if (frame === null || server === undefined) return null
+  const ballots = configurationSource(frame.servers)?.members.next != null
+  const { x: left, y: top } = placeActions(layout, server.id, { ballots, boxes, isBeside })
+  const name = nameOf(server.id)
+  return (
+    <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
+      {serverActions(run, frame, server)
+        .slice(0, QUICK)
+        .map(({ kind, label, fullLabel = `${label} ${name}`, icon: Icon, hotkey, whyNot, does }) => (
+          <Button
+            key={kind}
+            look="quiet"
+            small
+            label={fullLabel}
+            hotkey={hotkey}
+            whyNot={whyNot}
+            onClick={typeof does === 'function' ? does : undefined}
+          >
+            <Icon aria-hidden="true" />
+          </Button>
+        ))}
+      <More key={server.id} id={server.id} />
+    </div>
+  )
+}
+
+/** What stands over the picture: the vital signs, and the legend's rows for what is beyond §5. */
+function useBoxes(bar: RefObject<HTMLElement | null>, id: ServerId | null): readonly Box[] {
+  const [boxes, setBoxes] = useState<readonly Box[]>([])
+  useLayoutEffect(() => {
+    const stage = bar.current?.parentElement
+    if (id === null || stage == null) return
+    const measure = () => {
+      const { left, top } = stage.getBoundingClientRect()
+      const found = [...stage.querySelectorAll('.vitals .chip, .legend[open] .legend-later')].map((one) => {
+        const box = one.getBoundingClientRect()
+        return {
+          left: box.left - left,
+          top: box.top - top,
+          right: box.right - left,
+          bottom: box.bottom - top,
+        }
+      })
+      setBoxes(found)
+    }
+    // Their rows come and go; that one grows by a letter is no reason to move.
+    const observer = new ResizeObserver(measure)
+    // The majority's chip changes with the members, and in length.
+    const watch = () => {
+      for (const one of stage.querySelectorAll('.vitals .majority, .legend')) observer.observe(one)
+    }
+    watch()
+    measure()
+    observer.observe(stage)
+    const chips = new MutationObserver(() => {
+      watch()
+      measure()
+    })
+    for (const one of stage.querySelectorAll('.vitals')) chips.observe(one, { childList: true })
+    return () => {
+      observer.disconnect()
+      chips.disconnect()
+    }
+  }, [bar, id])
+  return boxes
+}
+
+/** The rest, which is wanted less often, and loaded then. */
+function More({ id }: { id: ServerId }) {
+  const [open, setOpen] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  const close = () => setOpen(false)
+  return (
+    <>
+      <Button
+        ref={button}
+        look="quiet"
+        small
+        label={`More for ${nameOf(id)}`}
+        aria-haspopup="menu"
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
+        <Ellipsis aria-hidden="true" />
+      </Button>
+      {open && (
+        <Part onMissing={close}>
+          <MoreActions id={id} anchor={button.current} onClose={close} />
+        </Part>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,51 @@
+import { useEffect, useState } from 'react'
+import { stopSimulating } from '../../../engine/client/playback/navigate.ts'
+import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
+import { Button } from '../../components/Button.tsx'
+import { grouped } from '../../components/format.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import './simulating.css'
+
+/** What takes no longer needs no words. */
+const SOON_MS = 300
+
+/** How far the simulation has come on its way to a far moment, and a way to stop it there. */
+export function Simulating() {
+  const run = useRun()
+  const isFar = useRunState(
+    ({ status, frame }) => status.kind === 'ready' && frame?.reached === false && run.player.goal !== null,
+  )
+  const [isLong, setLong] = useState(false)
+  useEffect(() => {
+    if (!isFar) return
+    const timer = setTimeout(() => setLong(true), SOON_MS)
+    return () => {
+      clearTimeout(timer)
+      setLong(false)
+    }
+  }, [isFar])
+  return isFar && isLong ? <Progress /> : null
+}
+
+function Progress() {
+  const run = useRun()
+  const text = useRunState(({ frame }) => progressText(run.player.goal, frame))
+  return (
+    <div className="simulating">
+      <p>
+        <b role="status">Simulating …</b> <span className="tabular">{text}</span>
+      </p>
+      <Button small look="primary" onClick={() => stopSimulating(run)}>
+        Stop
+      </Button>
+    </div>
+  )
+}
+
+function progressText(goal: Position | null, frame: Frame | null): string {
+  if (goal === null || frame === null) return ''
+  if (goal.kind === 'events') return `${grouped(frame.events)} of ${grouped(goal.events)} events`
+  return `${seconds(frame.time)} of ${seconds(goal.at)} s`
+}
+
+const seconds = (micros: number): string => grouped(Math.round(micros / 100_000) / 10)

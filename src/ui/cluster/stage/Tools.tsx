@@ -1,0 +1,131 @@
+import { MousePointer2, Network, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
+import { lazy, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
+import { nameOf } from '../../../core/base/ids.ts'
+import { putToolAway, takeTool } from '../../../engine/client/editing/tools.ts'
+import type { Tool } from '../../../engine/client/run/state.ts'
+import { page, usePage } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { Part } from '../../errors/Part.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { CommandBox } from '../clients/CommandBox.tsx'
+import './tools.css'
+
+const TOOLS: readonly { tool: Tool; name: string; hotkey: string; icon: typeof Power }[] = [
+  { tool: 'select', name: 'Select', hotkey: 'V', icon: MousePointer2 },
+  { tool: 'crash', name: 'Crash', hotkey: 'X', icon: Power },
+  { tool: 'timeout', name: 'Time out', hotkey: 'T', icon: TimerOff },
+  { tool: 'partition', name: 'Partition', hotkey: 'C', icon: Scissors },
+  { tool: 'command', name: 'Client command', hotkey: '↵', icon: Terminal },
+  { tool: 'members', name: 'Members', hotkey: 'M', icon: Users },
+]
+
+const PartitionBox = lazy(() => import('./PartitionBox.tsx').then((it) => ({ default: it.PartitionBox })))
+const MembersBox = lazy(() => import('./MembersBox.tsx').then((it) => ({ default: it.MembersBox })))
+const SelectedMessage = lazy(() =>
+  import('./SelectedMessage.tsx').then((it) => ({ default: it.SelectedMessage })),
+)
+
+interface Props {
+  readonly onHeight: (height: number) => void
+  /** Without the bar: tools are taken elsewhere. */
+  readonly isBare?: boolean
+}
+
+/** The bar of tools, and with it what the tool in hand needs. It tells how much of the stage they take. */
+export function Tools({ onHeight, isBare = false }: Props) {
+  const run = useRun()
+  const tool = useRunState((state) => state.tool)
+  const presenting = usePage((state) => state.presenting)
+  const place = useRef<HTMLDivElement>(null)
+  useHeight(place, onHeight)
+  const bar = (
+    <div className="tools" role="toolbar" aria-label="Tools">
+      {TOOLS.map(({ tool: each, name, hotkey, icon: Icon }) => (
+        <Button
+          key={each}
+          look="quiet"
+          title={name}
+          aria-pressed={tool === each}
+          hotkey={hotkey}
+          onClick={() => takeTool(run, each)}
+        >
+          <Icon aria-hidden="true" className="tools-icon" />
+          <span className="tools-name">{name}</span>
+        </Button>
+      ))}
+      <Button look="quiet" title="Network" onClick={() => page.setState({ dialog: 'settings' })}>
+        <Network aria-hidden="true" className="tools-icon" />
+        <span className="tools-name">Network</span>
+      </Button>
+    </div>
+  )
+  return (
+    <>
+      <div className="tools-place" ref={place}>
+        <InHand tool={tool} hasPanel={!presenting && !isBare} />
+        {!presenting && !isBare && bar}
+      </div>
+      {/* Before an audience it stands in a corner, and takes no room from the servers. */}
+      {presenting && !isBare && bar}
+    </>
+  )
+}
+
+/** Says what the tool in hand does, or has its controls, and puts it away. */
+function InHand({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
+  const run = useRun()
+  const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
+  if (tool === 'select') {
+    // Elsewhere a selected message has its panel.
+    return !hasPanel && hasMessage ? (
+      <Part>
+        <SelectedMessage />
+      </Part>
+    ) : null
+  }
+  return (
+    <div className="tools-help">
+      <Part onMissing={() => putToolAway(run)}>{HELP[tool]}</Part>
+      <Button small look="quiet" label="Put the tool away" hotkey="Esc" onClick={() => putToolAway(run)}>
+        <X aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}
+
+const HELP: Readonly<Record<Exclude<Tool, 'select'>, ReactNode>> = {
+  crash: <p>Click a server to crash or restart it.</p>,
+  timeout: <p>Click a server to make it start an election now.</p>,
+  point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,
+  partition: <PartitionBox />,
+  command: <ClientCommand />,
+  members: <MembersBox />,
+}
+
+/** It goes to the selected server, or else to the one that the client believes to lead. */
+function ClientCommand() {
+  const run = useRun()
+  const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const to = server === null ? 'the leader' : nameOf(server)
+  return <CommandBox server={server} name="Command" send={`Send to ${to}`} onLeave={() => putToolAway(run)} />
+}
+
+/** Between the tools and the words under the servers. */
+const APART = 7
+
+function useHeight(place: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
+  useLayoutEffect(() => {
+    const element = place.current
+    const stage = element?.parentElement
+    if (element === null || stage == null) return
+    const observer = new ResizeObserver(() => {
+      // Hidden, it has no place.
+      if (element.offsetParent === null) return
+      const height = stage.clientHeight - element.offsetTop + APART
+      onHeight(height)
+      stage.style.setProperty('--stage-foot', `${height}px`)
+    })
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [place, onHeight])
+}

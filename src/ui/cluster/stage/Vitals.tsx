@@ -1,0 +1,108 @@
+import { Check, X } from 'lucide-react'
+import { leadersOf, type ServerStatus } from '../../../analysis/queries/cluster.ts'
+import { unsafeCount } from '../../../engine/client/editing/unsafe.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { usePage } from '../../../services/ui-state/page.ts'
+import { serverName } from '../../components/format.ts'
+import { useRunState } from '../../hooks/run-context.ts'
+import { showPanel } from '../panels/show-panel.ts'
+import { Cuts } from './Cuts.tsx'
+import { majorityText } from './members.ts'
+import { UnsafeChip } from './UnsafeChip.tsx'
+import './vitals.css'
+
+/** Figure 3's. */
+export const PROPERTIES = 5
+
+/** The state of the whole cluster in a few chips. */
+export function Vitals({ isOpen = true }: { isOpen?: boolean }) {
+  const text = useRunState(({ frame }) => (frame === null ? '' : vitalsOf(frame).join('|')))
+  const held = useRunState(({ frame }) => frame?.safety.held ?? PROPERTIES)
+  const others = useRunState(({ frame }) =>
+    frame === null ? 0 : frame.safety.broken.length + frame.safety.held - PROPERTIES,
+  )
+  const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
+  const broken = hasEnded || others > 0
+  const name = `${held} of ${PROPERTIES} safety properties hold`
+  // A server that was to do the impossible did not do it.
+  const hasStopped = hasEnded && held === PROPERTIES && others === 0
+  const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
+  // In present mode there is no header to say so.
+  const presenting = usePage((state) => state.presenting)
+  const isUnsafe = useRunState(unsafeCount) > 0 && presenting
+  const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
+  return (
+    <div className="vitals">
+      {/* An audience sees them in the ring and the logs. */}
+      {!presenting && (
+        <>
+          <span className="chip">
+            Term <b>{term}</b>
+          </span>
+          <span className="chip">
+            Leader <b>{leader}</b>
+          </span>
+          <span className="chip">
+            Committed <b>{committed}</b>
+          </span>
+        </>
+      )}
+      {(!presenting || broken) && (
+        <button
+          type="button"
+          className={`chip safety ${broken ? 'bad' : 'good'}`}
+          aria-label={
+            broken
+              ? `${hasStopped ? 'Stopped' : name}${others > 0 ? `, ${others} more violated` : ''}: see Safety`
+              : name
+          }
+          onClick={() => showPanel('safety')}
+        >
+          {broken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
+          <span>
+            {hasStopped ? (
+              <>
+                Stopped<span className="safety-wide">: see Safety</span>
+              </>
+            ) : others === 0 ? (
+              <>
+                {held} of {PROPERTIES}
+                <span className="safety-words">
+                  <span className="safety-wide"> safety properties</span> hold
+                </span>
+              </>
+            ) : (
+              <>
+                <span className="safety-wide">
+                  {held} of {PROPERTIES} hold, {others} more violated
+                </span>
+                <span className="safety-narrow">{PROPERTIES - held + others} violated</span>
+              </>
+            )}
+          </span>
+        </button>
+      )}
+      {hasCuts && <Cuts isOpen={isOpen} />}
+      {isUnsafe && <UnsafeChip />}
+      {majority !== '' && (
+        <span className="chip majority">
+          Majority <b>{majority}</b>
+        </span>
+      )}
+    </div>
+  )
+}
+
+/** The values of the Term, Leader, Committed and Majority chips. */
+export function vitalsOf({ servers, committed }: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
+  const term = Math.max(...servers.map((server) => server.currentTerm))
+  return [term, leadersText(servers, term), committed, majorityText(servers)]
+}
+
+/** Who leads, the latest first. A leader that others have left behind in an earlier term comes with that term. */
+export function leadersText(servers: readonly ServerStatus[], term: number): string {
+  const texts = leadersOf(servers).map(
+    ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
+  )
+  return texts.length === 0 ? 'none' : texts.join(', ')
+}

@@ -1,0 +1,176 @@
+import type { ReactNode } from 'react'
+import { candidateColor } from '../../components/format.ts'
+
+export interface Mark {
+  readonly name: string
+  readonly mark: ReactNode
+}
+
+export const MARKS: readonly Mark[] = [
+  {
+    name: 'AppendEntries',
+    mark: (
+      <>
+        <rect x="-8" y="-6" width="16" height="12" rx="3.5" className="legend-append" />
+        <rect x="-3" y="-3" width="6" height="6" rx="1.5" style={{ fill: 'var(--term-4)' }} />
+      </>
+    ),
+  },
+  { name: 'Heartbeat', mark: <circle r="3.8" className="legend-beat" /> },
+  {
+    name: 'RequestVote',
+    mark: <Diamond />,
+  },
+  {
+    name: 'Accepted',
+    mark: (
+      <>
+        <circle r="6" style={{ fill: 'var(--msg-accept)' }} />
+        <path d="M-2.5.2l1.7 1.8L2.7-2" className="legend-sign" />
+      </>
+    ),
+  },
+  {
+    name: 'Refused',
+    mark: (
+      <>
+        <circle r="6" style={{ fill: 'var(--msg-refuse)' }} />
+        <path d="M-2-2l4 4M2-2l-4 4" className="legend-sign" />
+      </>
+    ),
+  },
+  { name: 'Client', mark: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
+  {
+    name: 'Lost',
+    mark: (
+      <path d="M0-3v-4M0 3v4M-3 0h-4M3 0h4M2-2l3-3M-2-2l-3-3M2 2l3 3M-2 2l-3 3" className="legend-lost" />
+    ),
+  },
+  {
+    name: 'Votes',
+    mark: (
+      <>
+        <circle cx="4.5" r="5" style={{ fill: candidateColor(2) }} />
+        <path d="M2.4.2l1.4 1.4L6.7-1.6" className="legend-sign" />
+        <circle cx="-4.5" r="5" style={{ fill: candidateColor(1) }} />
+        <path d="M-6.6.2l1.4 1.4L-2.3-1.6" className="legend-sign" />
+      </>
+    ),
+  },
+]
+
+/** A mark beyond §5 that can be on the stage now. */
+export type LaterMark = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
+
+/** What the present settings bring beyond §5. */
+export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
+  preVote: [
+    {
+      name: 'PreVote',
+      mark: <Diamond dashes="2 2" />,
+    },
+    {
+      name: 'Would grant',
+      mark: (
+        <g fill="none" stroke="var(--msg-accept)" strokeWidth="1.5">
+          <circle r="6" strokeDasharray="2 2" />
+          <path d="M-2.5.2l1.7 1.8L2.7-2" />
+        </g>
+      ),
+    },
+  ],
+  snapshot: [
+    {
+      name: 'InstallSnapshot',
+      mark: (
+        <>
+          <rect x="-6" y="-7" width="12" height="14" rx="2.5" className="legend-append" />
+          <path d="M-3-3h6M-3 0h6M-3 3h6" stroke="var(--term-4)" strokeWidth="1.6" />
+        </>
+      ),
+    },
+  ],
+  transfer: [
+    {
+      name: 'TimeoutNow',
+      mark: (
+        <path
+          d="M-6.5 5.5-7.5-4.5-3-.5 0-6.5 3-.5 7.5-4.5 6.5 5.5z"
+          className="legend-vote"
+          strokeLinejoin="round"
+        />
+      ),
+    },
+  ],
+  lease: [
+    {
+      name: 'Lease',
+      mark: <Countdown disc={3.6} arc={6.2} color="var(--msg-accept)" width={2} />,
+    },
+  ],
+  checkQuorum: [
+    {
+      name: 'CheckQuorum',
+      mark: <Countdown disc={7} arc={4.5} color="var(--surface)" width={1.6} />,
+    },
+  ],
+  disk: [
+    {
+      name: 'Disk writes',
+      mark: (
+        <g stroke="var(--ink-2)" strokeWidth="2.4" strokeLinecap="round">
+          <path d="M-8 0H8" opacity=".25" />
+          <path d="M-8 0H2" />
+        </g>
+      ),
+    },
+    {
+      name: 'Not on disk',
+      mark: (
+        <rect
+          x="-5.5"
+          y="-5.5"
+          width="11"
+          height="11"
+          rx="2"
+          fill="var(--surface)"
+          stroke="var(--term-4)"
+          strokeWidth="1.5"
+          strokeDasharray="1.6 1.8"
+        />
+      ),
+    },
+  ],
+}
+
+/** A question to vote; dashed, it binds no server. */
+function Diamond({ dashes }: { dashes?: string }) {
+  return (
+    <rect
+      x="-4.5"
+      y="-4.5"
+      width="9"
+      height="9"
+      transform="rotate(45)"
+      className="legend-vote"
+      strokeDasharray={dashes}
+    />
+  )
+}
+
+interface CountdownProps {
+  /** The radius of the leader's disc, and of the arc that runs out on it or around it. */
+  readonly disc: number
+  readonly arc: number
+  readonly color: string
+  readonly width: number
+}
+
+function Countdown({ disc, arc, color, width }: CountdownProps) {
+  return (
+    <>
+      <circle r={disc} fill="var(--term-4)" />
+      <path d={`M0-${arc}A${arc} ${arc} 0 1 1-${arc} 0`} fill="none" stroke={color} strokeWidth={width} />
+    </>
+  )
+}

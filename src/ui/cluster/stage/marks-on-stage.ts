@@ -1,0 +1,53 @@
+import { unreachable } from '../../../core/base/assert.ts'
+import type { Message } from '../../../core/raft/messages.ts'
+import { createState } from '../../../engine/client/run/create-state.ts'
+import { pacedOf } from '../../../engine/client/run/paced.ts'
+import { perRun } from '../../../engine/client/run/run.ts'
+
+/** How long a mark stays in the legend once the last message that has it is gone, in real ms: else the list would flicker. */
+const LINGERS_MS = 2500
+
+/** The names of the marks that messages on the stage have, in the legend's words. While time runs, of late. */
+export const marksOnStage = perRun((run) => {
+  const { calm } = pacedOf(run)
+  const marks = createState({ names: '' })
+  const seen = new Map<string, number>()
+  const look = (): void => {
+    const { frame, playing } = calm.getState()
+    const now = performance.now()
+    if (!playing) seen.clear()
+    for (const { message } of frame?.flights ?? []) seen.set(nameOf(message), now)
+    for (const [name, at] of seen) if (now - at > LINGERS_MS) seen.delete(name)
+    const names = [...seen.keys()].sort().join()
+    if (names !== marks.getState().names) marks.setState({ names })
+  }
+  look()
+  calm.subscribe(look)
+  return marks
+})
+
+function nameOf(message: Message): string {
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+    case 'InstallSnapshot':
+    case 'TimeoutNow':
+      return message.kind
+    case 'RequestVoteReply':
+      return message.voteGranted ? 'Votes' : 'Refused'
+    case 'PreVoteReply':
+      return message.voteGranted ? 'Would grant' : 'Refused'
+    case 'AppendEntries':
+      return message.entries.length === 0 ? 'Heartbeat' : 'AppendEntries'
+    case 'AppendEntriesReply':
+      return message.success ? 'Accepted' : 'Refused'
+    case 'InstallSnapshotReply':
+      return 'Accepted'
+    case 'ClientRequest':
+      return 'Client'
+    case 'ClientReply':
+      return message.result === null ? 'Refused' : 'Accepted'
+    default:
+      return unreachable(message)
+  }
+}

@@ -1,0 +1,216 @@
+import { describe, expect, test } from 'vitest'
+import { logIndex, type Micros, micros, NEVER, serverId, term } from '../../../core/base/ids.ts'
+import type { Entry } from '../../../core/raft/log.ts'
+import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
+import type { Flight } from '../../../core/simulation/flight.ts'
+import { section5Defaults } from '../../../core/simulation/settings.ts'
+import type { OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { openVoteOf } from './Cluster.tsx'
+import { candidateOf, cellsOf, DIGITS } from './cells.ts'
+import { lookOf } from './flights.ts'
+import { between, hallInsets, insetsOf, layOut } from './geometry.ts'
+import { DISC, LEAST_WORDS, roleLine, roleSize } from './glyph-size.ts'
+import { packTimers, TIMER, TIMERS } from './moment.ts'
+import { colorOfLook, type Palette } from './palette.ts'
+
+const insets = { top: 50, bottom: 78 }
+/** Less than this between a label and a disc looks like one thing. */
+const APART = 6
+
+describe('a layout on the way to another number of servers', () => {
+  const [five, six] = [layOut(5, 900, 600, insets), layOut(6, 900, 600, insets)]
+
+  test('begins where they stood, with the newcomer in its place, and ends at the goal', () => {
+    expect(between(five, six, 0).servers.slice(0, 5)).toEqual(five.servers)
+    expect(between(five, six, 0).servers[5]).toEqual(six.servers[5])
+    expect(between(five, six, 1)).toEqual(six)
+  })
+
+  test('has as many servers as the goal on the way back too', () => {
+    expect(between(six, five, 0.5).servers).toHaveLength(5)
+    expect(between(six, five, 0.5).scale).toBeCloseTo((five.scale + six.scale) / 2)
+  })
+})
+
+test.for([
+  [688, 540],
+  [1032, 810],
+  [550, 614],
+  [2064, 1620],
+] as const)(
+  'for a projector no server stands under the vital signs, or over an edge: %i×%i',
+  ([width, height]) => {
+    for (const count of [1, 2, 3, 4, 5, 6, 7, 8, 9]) {
+      const insets = hallInsets(count, 1, width / 36)
+      const { servers, scale } = layOut(count, width, height, insets)
+      for (const { x, y } of servers) {
+        expect(x + (DISC + 20) * scale).toBeLessThanOrEqual(width)
+        expect(x - DISC * scale).toBeGreaterThan(0)
+        expect(y - DISC * scale).toBeGreaterThan(insets.top)
+      }
+    }
+  },
+)
+
+test.for([
+  // As low as stage.css lets a stage be.
+  [320, 484, 9],
+  [390, 484, 9],
+  [640, 338, 5],
+  [640, 380, 9],
+  [844, 338, 5],
+  [560, 330, 5],
+  [782, 376, 9],
+  [782, 449, 9],
+  [1024, 700, 9],
+] as const)('no server stands on the label of the one above it: %i×%i', ([width, height, most]) => {
+  for (let count = 2; count <= most; count++) {
+    const { servers, scale, radius } = layOut(count, width, height, insetsOf(width))
+    const size = roleSize(scale, LEAST_WORDS)
+    const halfLabel = 2.4 * size * scale // “Candidate”, half
+    for (const { x, y } of servers) {
+      const foot = y + (roleLine(size) + 2) * scale
+      const under = servers.filter((other) => other.y > y && Math.abs(other.x - x) < radius + halfLabel)
+      for (const other of under) expect(other.y - radius).toBeGreaterThanOrEqual(foot + APART)
+    }
+  }
+})
+
+test('another row of vital signs moves the ring down', () => {
+  for (const width of [782, 390]) {
+    const [top, lower] = [0, 1].map((rows) => layOut(9, width, 449, insetsOf(width, rows)).servers[0]?.y)
+    expect(lower).toBeGreaterThan(top ?? Infinity)
+  }
+})
+
+const [s1, s2] = [serverId(1), serverId(2)]
+const envelope = { from: s1, to: s2, leader: s1, term: term(2) }
+const chunk = (offset: number, bytes: number): InstallSnapshot => ({
+  ...envelope,
+  kind: 'InstallSnapshot',
+  leaderId: s1,
+  lastIncludedIndex: logIndex(9),
+  lastIncludedTerm: term(2),
+  offset,
+  bytes,
+  done: offset + bytes === 100,
+  snapshot: {
+    lastIncludedIndex: logIndex(9),
+    lastIncludedTerm: term(2),
+    store: new Map(),
+    sessions: new Map(),
+    configuration: { index: logIndex(0), configuration: { voters: [s1, s2], next: null } },
+    bytes: 100,
+  },
+  rpcId: 1,
+})
+
+describe('what messages look like', () => {
+  const look = (message: Message) => lookOf({ message } as Flight)
+  const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
+
+  test('a vote that is only asked about looks otherwise than a vote (D 9.6)', () => {
+    const asked = [
+      look({ ...answer, kind: 'PreVoteReply' }),
+      look({ ...answer, kind: 'PreVoteReply', voteGranted: false }),
+    ]
+    expect(asked).toEqual(['preAccept', 'preRefuse'])
+    expect(look({ ...answer, kind: 'RequestVoteReply' })).toBe('accept')
+    expect(look({ ...envelope, kind: 'TimeoutNow' })).toBe('timeoutNow')
+  })
+
+  test('a snapshot’s block fills layer by layer, in its last term’s colour (§7)', () => {
+    const layers = [chunk(0, 20), chunk(20, 40), chunk(60, 40)].map((message) =>
+      Math.floor(cellsOf(message) / DIGITS),
+    )
+    expect(layers).toEqual([0, 2, 4])
+    expect(cellsOf(chunk(0, 100)) % DIGITS).toBe(2)
+  })
+
+  test('a vote has its candidate’s colour, whoever sends it; a refusal has none (§5.2)', () => {
+    const request = { candidateId: s1, lastLogIndex: logIndex(0), lastLogTerm: term(0), transfer: false }
+    const vote: Message = { ...answer, from: s2, to: s1, kind: 'RequestVoteReply' }
+    expect(candidateOf({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
+    expect(candidateOf(vote)).toBe(1)
+    expect(candidateOf({ ...vote, voteGranted: false })).toBeNull()
+    const palette = {
+      terms: ['teal', 'orange'],
+      looks: { accept: 'green', refuse: 'red' },
+    } as unknown as Palette
+    const color = (message: Message) => colorOfLook(palette, look(message), cellsOf(message))
+    expect(color(vote)).toBe('teal')
+    expect(color({ ...vote, to: s2 })).toBe('orange')
+    expect(color({ ...vote, voteGranted: false })).toBe('red')
+  })
+
+  test('the terms of Figure 7 have eight colours in flight, too', () => {
+    const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as Entry)
+    const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
+    expect([cellsOf(sent) % DIGITS, Math.floor(cellsOf(sent) / DIGITS)]).toEqual([7, 8])
+  })
+})
+
+test('a follower shows whom it voted for until that election is decided (§5.2)', () => {
+  const server = (id: number, role: string, votedFor: number, currentTerm = 1) =>
+    ({ id, role, state: 'up', votedFor, currentTerm }) as unknown as ServerFrame
+  const voter = server(2, 'follower', 1)
+  expect(openVoteOf(voter, [server(1, 'candidate', 1), voter])).toBe(1)
+  expect(openVoteOf(voter, [server(1, 'leader', 1), voter])).toBeNull()
+  expect(openVoteOf(voter, [server(1, 'candidate', 1, 2), voter])).toBeNull()
+})
+
+describe('timers', () => {
+  const office: OfficeFrame = {
+    transfer: null,
+    change: null,
+    reads: [],
+    leaseUntil: micros(400_000),
+    quorumDue: micros(450_000),
+    batchDue: NEVER,
+    batchFrom: logIndex(0),
+  }
+  const writing = {
+    until: micros(310_000),
+    durableIndex: logIndex(3),
+    durableTerm: term(1),
+    held: 0,
+  }
+  const server = (more: Partial<ServerFrame>) =>
+    ({
+      id: s1,
+      state: 'up',
+      currentTerm: term(1),
+      electionSetAt: 0 as Micros,
+      electionDue: NEVER,
+      clockRate: 1000,
+      office: null,
+      writing: null,
+      diskLatency: null,
+      ...more,
+    }) as ServerFrame
+  const told = (one: ServerFrame) => {
+    const packed = packTimers([one], { ...section5Defaults, diskLatency: micros(20_000) })
+    return Array.from({ length: packed.length / TIMER }, (_, i) => {
+      const [which = 0, , , , from, to] = packed.subarray(i * TIMER, (i + 1) * TIMER)
+      return [TIMERS[which], from, to]
+    })
+  }
+
+  test('a leader’s lease and its look for a majority run for the shortest election timeout', () => {
+    expect(told(server({ office }))).toEqual([
+      ['lease', 250_000, 400_000],
+      ['quorum', 300_000, 450_000],
+    ])
+  })
+
+  test('with a clock at half speed, they run twice as long', () => {
+    expect(told(server({ office, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
+  })
+
+  test('a write runs for its disk’s latency, and not at all on a server that stands still', () => {
+    expect(told(server({ writing }))).toEqual([['write', 290_000, 310_000]])
+    expect(told(server({ writing, diskLatency: micros(5000) }))).toEqual([['write', 305_000, 310_000]])
+    expect(told(server({ writing: { ...writing, until: NEVER } }))).toEqual([])
+    expect(told(server({ writing, state: 'down' }))).toEqual([])
+  })
+})

@@ -1,0 +1,206 @@
+import {
+  type KeyboardEvent,
+  lazy,
+  type ReactNode,
+  useEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
+import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../engine/client/playback/navigate.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import { usePage } from '../../../services/ui-state/page.ts'
+import { usePainterGeneration } from '../../canvas/painter.ts'
+import { Button } from '../../components/Button.tsx'
+import { serverName } from '../../components/format.ts'
+import { Part } from '../../errors/Part.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { camera } from './camera.ts'
+import { laneY, layoutOf } from './layout.ts'
+import { Scene } from './scene.ts'
+import './Timeline.css'
+
+// Shown once something is broken: they are loaded then.
+const BrokenMarks = lazy(() => import('./BrokenMarks.tsx').then((it) => ({ default: it.BrokenMarks })))
+
+/** How far Page Up and Page Down go, in µs. */
+const PAGE = 100_000
+
+interface Props {
+  readonly label?: string
+  /** What else stands on the picture. */
+  readonly children?: ReactNode
+}
+
+/** The space-time diagram: a lane per server, messages between them, and a playhead to pull through time. */
+export function Timeline({ label = 'Timeline', children }: Props) {
+  const [height, setHeight] = useState(190)
+  const [servers, setServers] = useState<number | null>(null)
+  const presenting = usePage((state) => state.presenting)
+  const broken = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
+  useWholeRun(presenting)
+  return (
+    <section className={presenting ? 'timeline low' : 'timeline'} aria-label={label}>
+      <LaneNames height={height} lanes={servers} presenting={presenting} />
+      <Plot key={usePainterGeneration()} onHeight={setHeight} onServers={setServers}>
+        {broken > 0 && (
+          <Part>
+            <BrokenMarks height={height} lanes={servers} presenting={presenting} />
+          </Part>
+        )}
+        {children}
+      </Plot>
+      <FollowButton />
+    </section>
+  )
+}
+
+/** The least of a run that is shown as a whole, in µs. */
+const SHORTEST = 500_000
+
+/** An audience sees the whole run, with all that is planned for it. */
+function useWholeRun(presenting: boolean): void {
+  const run = useRun()
+  useEffect(() => {
+    if (!presenting) return
+    const { scenario, frame } = run.state.getState()
+    const planned = [...scenario.script, ...scenario.stops].map(({ at }) => at)
+    camera.showWhole(Math.max(SHORTEST, frame?.time ?? 0, ...planned))
+    return () => camera.showPart()
+  }, [run, presenting])
+}
+
+interface PlotProps {
+  readonly onHeight: (height: number) => void
+  readonly onServers: (servers: number) => void
+  /** What stands on the picture. */
+  readonly children: ReactNode
+}
+
+function Plot({ onHeight, onServers, children }: PlotProps) {
+  const plot = useRef<HTMLDivElement>(null)
+  const canvas = useRef<HTMLDivElement>(null)
+  const term = useRef<HTMLDivElement>(null)
+  const run = useRun()
+  const playhead = useRef<HTMLDivElement>(null)
+  const tip = useRef<HTMLDivElement>(null)
+
+  useEffect(() => {
+    const parts = {
+      plot: present(plot.current),
+      canvas: present(canvas.current),
+      term: present(term.current),
+      playhead: present(playhead.current),
+      tip: present(tip.current),
+      onServers,
+    }
+    const observer = new ResizeObserver(() => onHeight(parts.plot.clientHeight))
+    observer.observe(parts.plot)
+    const scene = new Scene(run, parts)
+    return () => {
+      observer.disconnect()
+      scene.stop()
+    }
+  }, [run, onHeight, onServers])
+
+  return (
+    <div className="timeline-plot" ref={plot}>
+      <div aria-hidden="true">
+        <div className="timeline-canvas" ref={canvas} />
+        <div className="timeline-term" ref={term} hidden />
+      </div>
+      {children}
+      <div
+        className="timeline-playhead"
+        ref={playhead}
+        role="slider"
+        tabIndex={0}
+        aria-label="Simulated time"
+        aria-valuemin={0}
+        aria-valuenow={0}
+        onKeyDown={(event) => onKey(run, event)}
+      />
+      <div className="timeline-tip" ref={tip} hidden aria-hidden="true" />
+    </div>
+  )
+}
+
+interface LaneNamesProps {
+  readonly height: number
+  /** As many as servers ever come; `null` before that is known. */
+  readonly lanes: number | null
+  readonly presenting: boolean
+}
+
+function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
+  const known = useRunState((state) => state.frame?.servers.length ?? state.scenario.servers)
+  const servers = lanes ?? known
+  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
+  const layout = layoutOf(height, servers, presenting)
+  const isTight = layout.gap < 1.25 * layout.text && servers > 1
+  return (
+    <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label="Lanes">
+      {Array.from({ length: servers }, (_, i) => (
+        <li
+          key={i}
+          hidden={presenting && isTight}
+          className={i + 1 === selected ? 'selected' : undefined}
+          style={{ top: laneY(layout, i + 1) }}
+        >
+          {serverName(i + 1)}
+        </li>
+      ))}
+      <li className="timeline-unit" style={{ top: layout.bandTop + layout.bandHeight / 2 }}>
+        Term
+      </li>
+    </ol>
+  )
+}
+
+const isFollowing = () => camera.following
+
+function FollowButton() {
+  const following = useSyncExternalStore(camera.subscribe, isFollowing, isFollowing)
+  if (following) return null
+  return (
+    <Button small className="timeline-follow" onClick={() => camera.follow(true)}>
+      Follow the playhead
+    </Button>
+  )
+}
+
+function onKey(run: Run, event: KeyboardEvent): void {
+  const move =
+    event.altKey || event.ctrlKey || event.metaKey ? undefined : moveOf(run, event.key, event.shiftKey)
+  if (move === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  camera.follow(true)
+  move()
+}
+
+function moveOf(run: Run, key: string, byBeats: boolean): (() => void) | undefined {
+  switch (key) {
+    case 'ArrowLeft':
+    case 'ArrowDown':
+      return () => (byBeats ? void jump(run, 'beat', -1) : stepEvent(run, -1))
+    case 'ArrowRight':
+    case 'ArrowUp':
+      return () => (byBeats ? void jump(run, 'beat', 1) : stepEvent(run, 1))
+    case 'PageUp':
+      return () => stepTime(run, PAGE)
+    case 'PageDown':
+      return () => stepTime(run, -PAGE)
+    case 'Home':
+      return () => goToStart(run)
+    case 'End':
+      return () => goToEnd(run, run.records.knownTo)
+    default:
+      return undefined
+  }
+}
+
+function present<T>(element: T | null): T {
+  if (element === null) throw new Error('an element of the timeline is not there')
+  return element
+}

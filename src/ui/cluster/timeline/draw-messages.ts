@@ -1,0 +1,103 @@
+import { group, range } from 'd3'
+import type { Pen } from '../../canvas/painting.ts'
+import type { Layout } from './layout.ts'
+import { LINE, type Lines, LOOKS, type Look } from './message-lines.ts'
+import { colorOfTerm, type Palette } from './palette.ts'
+
+interface Stroke {
+  readonly color: keyof Palette
+  readonly width: number
+  readonly alpha: number
+  /** Refusals, votes and questions differ in their strokes too, not in colour alone. */
+  readonly dash: readonly number[]
+}
+
+const STROKES: Readonly<Record<Look, Stroke>> = {
+  beat: { color: 'msg-beat', width: 0.9, alpha: 0.38, dash: [] },
+  beatAnswer: { color: 'msg-accept', width: 0.8, alpha: 0.28, dash: [] },
+  client: { color: 'msg-client', width: 1.4, alpha: 0.9, dash: [] },
+  append: { color: 'msg-append', width: 1.4, alpha: 0.85, dash: [] },
+  snapshot: { color: 'msg-append', width: 3.4, alpha: 0.85, dash: [] },
+  preVote: { color: 'msg-vote', width: 1.4, alpha: 0.95, dash: [1.5, 3] },
+  preAccept: { color: 'msg-accept', width: 1.4, alpha: 0.95, dash: [1.5, 3] },
+  timeoutNow: { color: 'msg-vote', width: 3, alpha: 0.95, dash: [] },
+  accept: { color: 'msg-accept', width: 1.3, alpha: 0.85, dash: [] },
+  vote: { color: 'msg-vote', width: 1.7, alpha: 0.95, dash: [7, 2] },
+  refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
+}
+
+/** The order of a line's numbers. */
+const [LOOK, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
+
+const CROSS = 3
+/** Where lanes stand as near as this, lines are drawn finer. */
+const TIGHT = 15
+
+/** Draws messages as slanted lines; a lost one ends in a cross where it is lost. */
+export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette: Palette): void {
+  const finer = layout.gap < TIGHT && layout.servers > 1 ? 0.75 : 1
+  const byLook = group(
+    range(0, lines.length, LINE),
+    (i) => lines[i + LOOK],
+    (i) => lines[i + CANDIDATE] ?? 0,
+  )
+  for (const [i, look] of LOOKS.entries()) {
+    const { color, width, alpha, dash } = STROKES[look]
+    for (const [candidate, own] of byLook.get(i) ?? []) {
+      // A vote has the colour of its candidate, so that a split vote can be seen.
+      context.strokeStyle = candidate === 0 ? palette[color] : colorOfTerm(palette, candidate)
+      context.lineWidth = width * finer
+      context.globalAlpha = alpha
+      context.setLineDash([...dash])
+      strokeLines(context, lines, own)
+      context.setLineDash([])
+      context.globalAlpha = Math.max(alpha, 0.7)
+      context.lineWidth = 1.3
+      strokeCrosses(context, lines, own)
+    }
+  }
+  context.globalAlpha = 1
+}
+
+interface Ends {
+  readonly x1: number
+  readonly y1: number
+  readonly x2: number
+  readonly y2: number
+}
+
+/** `starts` says where each line's numbers begin. An object for each line would be half of the painter's garbage. */
+function strokeLines(context: Pen, lines: Lines, starts: readonly number[]): void {
+  context.beginPath()
+  for (const i of starts) {
+    context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
+    context.lineTo(lines[i + X2] ?? 0, lines[i + Y2] ?? 0)
+  }
+  context.stroke()
+}
+
+function strokeCrosses(context: Pen, lines: Lines, starts: readonly number[]): void {
+  const lost = starts.filter((i) => lines[i + LOST] === 1)
+  if (lost.length === 0) return
+  context.beginPath()
+  for (const i of lost) {
+    const [x = 0, y = 0] = [lines[i + X2], lines[i + Y2]]
+    context.moveTo(x - CROSS, y - CROSS)
+    context.lineTo(x + CROSS, y + CROSS)
+    context.moveTo(x + CROSS, y - CROSS)
+    context.lineTo(x - CROSS, y + CROSS)
+  }
+  context.stroke()
+}
+
+/** Draws one message once more, so that it stands out. */
+export function drawStress(context: Pen, line: Ends, palette: Palette, width: number): void {
+  context.strokeStyle = palette.accent
+  context.lineWidth = width
+  context.lineCap = 'round'
+  context.beginPath()
+  context.moveTo(line.x1, line.y1)
+  context.lineTo(line.x2, line.y2)
+  context.stroke()
+  context.lineCap = 'butt'
+}

@@ -1,0 +1,20 @@
+import { type RefObject, useEffect } from 'react'
+import { useRun } from '../../hooks/run-context.ts'
+import { camera } from './camera.ts'
+
+/** Keeps what stands in a box at its times on the timeline: each says its own in `data-at`, in µs. */
+export function useMarks(box: RefObject<HTMLElement | null>): void {
+  const run = useRun()
+  useEffect(
+    () =>
+      run.player.onTick(() => {
+        for (const mark of box.current?.children ?? []) {
+          if (!(mark instanceof HTMLElement)) continue
+          const x = camera.xOf(Number(mark.dataset['at']))
+          mark.hidden = x < 0 || x > camera.width
+          mark.style.transform = `translateX(${x}px)`
+        }
+      }),
+    [run.player.onTick, box],
+  )
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { type Explained, GLOSSARY } from '../../content/narration/glossary.ts'
+import './words.css'
+
+const BY_FORM = new Map(
+  GLOSSARY.flatMap((one) => one.forms.map((form) => [form.toLowerCase(), one] as const)),
+)
+// The longest first: an election timeout is more than its first word.
+const FORMS = [...BY_FORM.keys()].sort((a, b) => b.length - a.length)
+const ANY = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
+
+/** A text whose Raft words explain themselves on a tap, each the first time it appears. */
+export function Words({ text }: { text: string }) {
+  return explained(text, new Set())
+}
+
+/** The same for a part of a text; `seen` holds what the parts before it have explained. */
+export function explained(text: string, seen: Set<Explained>): ReactNode[] {
+  const parts = text.split(new RegExp(ANY, 'gi'))
+  let tail = ''
+  return parts.map((whole, i) => {
+    const part = whole.slice(tail.length)
+    tail = ''
+    const found = i % 2 === 1 ? BY_FORM.get(part.toLowerCase()) : undefined
+    if (found === undefined || seen.has(found)) return part
+    seen.add(found)
+    // A browser may break a line after any button, so what belongs to the word is kept with it: `log.`, `leader’s`.
+    tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
+    return (
+      <span key={i} className="word-whole">
+        <Word about={found}>{part}</Word>
+        {tail}
+      </span>
+    )
+  })
+}
+
+/** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
+function Word({ about, children }: { about: Explained; children: string }) {
+  const id = useId()
+  const button = useRef<HTMLButtonElement>(null)
+  const card = useRef<HTMLDivElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  useEffect(() => {
+    if (!isOpen) return
+    const closeIfOutside = ({ target }: Event) => {
+      const isInside = target instanceof Node && [button, card].some((it) => it.current?.contains(target))
+      if (!isInside) setOpen(false)
+    }
+    const closeOnKey = (event: KeyboardEvent) => {
+      // Space and Enter toggle the card through its button. Any other key may open something beneath it.
+      if (event.key === ' ' || event.key === 'Enter') return
+      if (event.key === 'Escape') event.stopPropagation()
+      setOpen(false)
+    }
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    addEventListener('pointerdown', closeIfOutside, options)
+    addEventListener('click', closeIfOutside, options)
+    addEventListener('keydown', closeOnKey, options)
+    return () => listeners.abort()
+  }, [isOpen])
+  return (
+    <>
+      <button
+        type="button"
+        className="word"
+        ref={button}
+        aria-expanded={isOpen}
+        aria-describedby={isOpen ? id : undefined}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {children}
+      </button>
+      {isOpen &&
+        createPortal(
+          <div id={id} ref={card} role="alert" className="word-card">
+            <b>{about.word}</b> {about.sentence}
+          </div>,
+          document.body,
+        )}
+    </>
+  )
+}

@@ -1,0 +1,75 @@
+import { useEffect } from 'react'
+import { useRun } from '../hooks/run-context.ts'
+
+interface Visit {
+  readonly element: Element
+  /** What it was called: the same control may be drawn anew elsewhere. */
+  readonly name: string
+}
+
+/** Far enough back to leave a dialog in which much was done. */
+const MOST = 50
+
+const LAST_RESORT = '.stage'
+
+/** What had the focus, the latest last. */
+const visits: Visit[] = []
+/** What has it now; `null` once the viewer clicked on nothing. */
+let holder: Element | null = null
+let clicked = false
+
+/** Whether the focus came by a click or a tap, not by keyboard. */
+export const isFocusClicked = (): boolean => clicked
+
+/** Keeps the focus on the page: when what has it disappears, it goes back to what had it before. */
+export function useFocus(): void {
+  const { player } = useRun()
+  useEffect(() => {
+    document.addEventListener('focusin', onFocus)
+    // No event tells of an element that was removed, so each picture looks.
+    const stop = player.onTick(() => keepFocus())
+    return () => {
+      document.removeEventListener('focusin', onFocus)
+      stop()
+    }
+  }, [player])
+}
+
+function onFocus({ target }: FocusEvent): void {
+  if (!(target instanceof Element)) return
+  holder = target
+  clicked = !target.matches(':focus-visible')
+  if (!target.matches(LAST_RESORT)) visits.push({ element: target, name: nameOf(target) })
+  if (visits.length > MOST) visits.shift()
+}
+
+function keepFocus(): void {
+  if (holder === null || document.activeElement !== document.body) return
+  const wasClicked = clicked
+  const next = isThere(holder) ? null : placeBefore()
+  holder = null
+  next?.focus({ preventScroll: true })
+  // A click that closes something is still a click, whatever takes the focus after it.
+  clicked = wasClicked
+}
+
+/** The last that is still there, else one of the same name, else the stage. */
+function placeBefore(): HTMLElement | null {
+  const before = visits.toReversed()
+  const kept = before.find(({ element }) => isThere(element))?.element
+  return (kept ?? drawnAnew(before) ?? document.querySelector(LAST_RESORT)) as HTMLElement | null
+}
+
+function drawnAnew(before: readonly Visit[]): Element | undefined {
+  for (const { element, name } of before) {
+    const alike = [...document.querySelectorAll(element.tagName)]
+    const found = alike.find((one) => nameOf(one) === name && isThere(one))
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
+const isThere = (element: Element): boolean =>
+  element.isConnected && element.getClientRects().length > 0 && !element.matches(':disabled')
+
+const nameOf = (element: Element): string => element.getAttribute('aria-label') ?? element.textContent ?? ''

@@ -1,0 +1,36 @@
+import { useRef } from 'react'
+import type { RunState } from '../../engine/client/run/state.ts'
+import type { PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
+
+/**
+ * Makes a selector of the servers, for views that show none of their timers. Each heartbeat sets timers and changes nothing
+ * else: then it gives the same servers as before, and nothing is rendered.
+ */
+export function useDrawnServers(): (state: RunState) => readonly ServerFrame[] {
+  const drawn = useRef<readonly ServerFrame[]>([])
+  return ({ frame }) => {
+    const servers = frame?.servers ?? []
+    if (!lookAlike(drawn.current, servers)) drawn.current = servers
+    return drawn.current
+  }
+}
+
+type Key = keyof ServerFrame | keyof PeerFrame
+
+const TIMES: ReadonlySet<Key> = new Set([
+  'electionDue',
+  'electionSetAt',
+  'heardAt',
+  'heartbeatDue',
+  'retryDue',
+])
+
+/** A part that has not changed is the same object as in the frame before (worker/wire.ts). */
+export const lookAlike = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
+  a === b || (a.length === b.length && a.every((one, i) => one === b[i] || isAlike(one, b[i] ?? {})))
+
+function isAlike(a: Partial<ServerFrame & PeerFrame>, b: typeof a): boolean {
+  let key: Key
+  for (key in a) if (a[key] !== b[key] && key !== 'peers' && !TIMES.has(key)) return false
+  return lookAlike(a.peers ?? [], b.peers ?? [])
+}

@@ -1,0 +1,58 @@
+import { useEffect } from 'react'
+import { pause } from '../../engine/client/playback/navigate.ts'
+import { isChunkLoadError } from '../../engine/client/run/faults.ts'
+import { openFresh } from '../../services/persistence/current.ts'
+import { placeIn } from '../../services/routing/routes.ts'
+import { rescue } from '../../services/sharing/files.ts'
+import { useRun } from '../hooks/run-context.ts'
+import { ReloadButton } from './ReloadButton.tsx'
+import './failure.css'
+
+/**
+ * The simulation or the page itself has failed: what is known of it, and how to recover. Nothing of the scenario is lost.
+ * Whatever failed is not used here: no other view, nothing that has yet to be loaded, and no answer of the worker.
+ */
+export function Failure({ message }: { message: string }) {
+  const run = useRun()
+  // Its cluster is part of it.
+  const isLesson = placeIn(location.hash).kind === 'lesson'
+  useEffect(() => pause(run), [run])
+  // Restarting cannot help, because the browser remembers a failed import.
+  if (isChunkLoadError(message))
+    return (
+      <div className="failure" role="alert">
+        <h2>This page could not be loaded</h2>
+        <p>The site may have been updated. Check the connection, then reload the page.</p>
+        <div className="failure-ways">
+          <ReloadButton />
+        </div>
+      </div>
+    )
+  return (
+    <div className="failure" role="alert">
+      <h2>The simulation stopped working</h2>
+      <p>Your scenario is safe. The fault is in this page, and it says: “{message}”</p>
+      <div className="failure-ways">
+        <button type="button" className="button primary" onClick={() => run.restart()}>
+          Start it again here
+        </button>
+        <button type="button" className="button" onClick={() => rescue(run)}>
+          Save the scenario
+        </button>
+        {!isLesson && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => {
+              run.restart()
+              void openFresh(run)
+            }}
+          >
+            Open a fresh cluster
+          </button>
+        )}
+        <ReloadButton />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,158 @@
+import { Check, X } from 'lucide-react'
+import { tellCandidacy, winnersHeading } from '../../content/narration/futures/candidacy.ts'
+import type { Question } from '../../core/scenario/stops.ts'
+import { choose, rightServers } from '../../engine/client/playback/questions.ts'
+import { serverName } from '../components/format.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useTour } from '../hooks/use-tour.ts'
+import { Marked } from './Marked.tsx'
+
+/** The question of a stop, with what can be chosen, and then the answer with its reason. */
+export function Ask({ question }: { question: Question }) {
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  const isTried = question.kind === 'winners' && isAnswered
+  return (
+    <div className="ask">
+      {!isTried && <h2>{question.text}</h2>}
+      {question.kind === 'choice' && <Options question={question} />}
+      {question.kind === 'servers' && !isAnswered && <Servers isOne={question.right.length === 1} />}
+      {question.kind === 'winners' && !isAnswered && <Servers isOne={false} />}
+      {question.kind === 'number' && <NumberField isAnswered={isAnswered} />}
+      {isTried && <Candidacies />}
+      {question.kind === 'servers' && isAnswered && <RightServers />}
+      {isAnswered && 'reply' in question && question.reply !== '' && <Reply text={question.reply} />}
+    </div>
+  )
+}
+
+function Options({ question: { options, right } }: { question: Question & { kind: 'choice' } }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen[0] ?? -1)
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  return (
+    <>
+      <div className="ask-options">
+        {options.map(({ text }, i) => (
+          <button
+            key={i}
+            type="button"
+            className="ask-option"
+            aria-pressed={chosen === i}
+            data-right={isAnswered && right === i ? '' : undefined}
+            disabled={isAnswered}
+            onClick={() => choose(run, i)}
+          >
+            {isAnswered && right === i && <Check aria-label="Right:" />}
+            {text}
+          </button>
+        ))}
+      </div>
+      {isAnswered && <Reply text={replyTo(options, chosen, right)} />}
+    </>
+  )
+}
+
+function Reply({ text }: { text: string }) {
+  return (
+    <p className="ask-reply" ref={bringIntoView}>
+      <Marked text={text} />
+    </p>
+  )
+}
+
+/** On a small screen the answer may be below what was asked. */
+const bringIntoView = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
+
+/** A wrong answer is met with its own reason, and then with that of the right one; both may be the same. */
+function replyTo(options: readonly { readonly reply: string }[], chosen: number, right: number | null) {
+  const replies = [chosen, right ?? (chosen === -1 ? 0 : -1)].map((i) => options[i]?.reply ?? '')
+  return [...new Set(replies)].join(' ').trim()
+}
+
+function Servers({ isOne }: { isOne: boolean }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen)
+  const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
+  return (
+    <>
+      <p className="ask-how">
+        {isOne
+          ? 'Choose it here or in the picture.'
+          : 'Choose here or in the picture. There may be more than one.'}
+      </p>
+      <div className="ask-options">
+        {states.split(',').map((state, i) => (
+          <button
+            key={i}
+            type="button"
+            className="ask-option"
+            aria-pressed={chosen.includes(i + 1)}
+            disabled={state === 'down'}
+            title={state === 'down' ? `${serverName(i + 1)} is down` : undefined}
+            onClick={() => choose(run, i + 1)}
+          >
+            {serverName(i + 1)}
+          </button>
+        ))}
+      </div>
+    </>
+  )
+}
+
+function NumberField({ isAnswered }: { isAnswered: boolean }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen[0])
+  return (
+    <input
+      className="ask-number"
+      type="number"
+      min={0}
+      inputMode="numeric"
+      aria-label="Your answer"
+      disabled={isAnswered}
+      value={chosen ?? ''}
+      onChange={(event) => event.target.value !== '' && choose(run, Number(event.target.value))}
+    />
+  )
+}
+
+/** Each server started an election in a future of its own: who wins, with whose votes, and who loses, and why. */
+function Candidacies() {
+  const candidacies = useTour((tour) => tour.candidacies) ?? []
+  const chosen = useTour((tour) => tour.chosen)
+  return (
+    <>
+      <h2>{winnersHeading(candidacies)}</h2>
+      <p className="ask-how">
+        <Marked text="Each server tried to become leader, in its own copy of this cluster." />
+      </p>
+      <ul className="ask-results">
+        {candidacies
+          .filter(({ instead }) => instead !== 'down')
+          .map((candidacy) => {
+            const { server, wins } = candidacy
+            const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
+            return (
+              <li key={server} className={isSurprise ? 'surprise' : undefined}>
+                <span className={wins ? 'ask-mark good' : 'ask-mark bad'}>
+                  {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+                </span>
+                <b>{serverName(server)}</b>
+                <span>{tellCandidacy(candidacy)}</span>
+              </li>
+            )
+          })}
+      </ul>
+    </>
+  )
+}
+
+function RightServers() {
+  const right = useTour(rightServers) ?? []
+  return (
+    <p className="ask-how">
+      <Check aria-hidden="true" />{' '}
+      <b>{right.length === 0 ? 'None of them' : right.map(serverName).join(', ')}</b>
+    </p>
+  )
+}

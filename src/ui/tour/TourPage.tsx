@@ -1,0 +1,156 @@
+import { ChevronLeft, Image, Printer } from 'lucide-react'
+import { useEffect } from 'react'
+import { OpenDialog } from '../../app/Dialogs.tsx'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { actIn, comeBack } from '../../engine/client/playback/tour.ts'
+import { AskButton } from '../../features/ask/AskButton.tsx'
+import { JoinButton } from '../../features/join/JoinButton.tsx'
+import { Hall } from '../../features/presentation/Hall.tsx'
+import { recallWhatIf } from '../../features/what-if/state/remember.ts'
+import { useWhatIf } from '../../features/what-if/use-what-if.tsx'
+import { WhatIfButton } from '../../features/what-if/WhatIfButton.tsx'
+import { handoutAddress, visit } from '../../services/routing/routes.ts'
+import { presentScenario } from '../../services/sharing/moment.ts'
+import { page, usePage } from '../../services/ui-state/page.ts'
+import { Logs } from '../cluster/logs/Logs.tsx'
+import { Stage } from '../cluster/stage/Stage.tsx'
+import { Timeline } from '../cluster/timeline/Timeline.tsx'
+import { Button } from '../components/Button.tsx'
+import { useFocus } from '../components/focus.ts'
+import { Notice } from '../components/Notice.tsx'
+import { Area } from '../errors/Area.tsx'
+import { RunContext, useRun } from '../hooks/run-context.ts'
+import { useIsAway, useTour } from '../hooks/use-tour.ts'
+import { StopPanel } from './StopPanel.tsx'
+import { useExplore } from './use-explore.ts'
+import { useLessonKeys } from './use-lesson-keys.ts'
+import { type ActWithScenes, useTourRun } from './use-tour-run.ts'
+import type { Onward } from './Ways.tsx'
+import './lesson.css'
+
+interface Props {
+  /** What is told, act by act. The same list as long as the same is told. */
+  readonly acts: readonly ActWithScenes[]
+  /** Where to begin; from then on `onStop` is told where the viewer is. Both count from 1. */
+  readonly stop: number
+  readonly onStop: (stop: number, isLast: boolean) => void
+  /** Where Back leads, and what is there. */
+  readonly home: { readonly label: string; readonly address: string }
+  readonly onward: Onward | null
+}
+
+interface OpenProps extends Props {
+  readonly onExplore: (scenario: Scenario) => void
+}
+
+/** A lesson or a lecture: stop by stop, in a run of its own, at a desk or in a hall. */
+export function TourPage(props: Props) {
+  const run = useTourRun(props.acts, props.stop)
+  const explore = useExplore()
+  if (run === null) return <div className="lesson" aria-busy="true" />
+  return (
+    <RunContext value={run}>
+      <Open {...props} onExplore={explore} />
+    </RunContext>
+  )
+}
+
+function Open(props: OpenProps) {
+  const { onStop, onward } = props
+  const index = useTour((tour) => tour.index)
+  const count = useTour((tour) => tour.legs.length)
+  const presenting = usePage((state) => state.presenting)
+  const whatIf = useWhatIf(props.onExplore)
+  useEffect(() => {
+    // What was tried elsewhere stays there.
+    page.setState({ whatIf: null })
+    recallWhatIf()
+    return () => page.setState({ whatIf: null })
+  }, [])
+  useFocus()
+  useEffect(() => {
+    if (index >= 0) onStop(index + 1, index === count - 1)
+  }, [onStop, index, count])
+  if (whatIf !== null) return whatIf
+  return presenting ? <Hall onward={onward} /> : <Desk {...props} />
+}
+
+function Desk({ home, onward, onExplore }: OpenProps) {
+  const title = useTour((tour) => actIn(tour).title)
+  const index = useTour((tour) => tour.index)
+  const count = useTour((tour) => tour.legs.length)
+  const shows = useTour((tour) => tour.legs[tour.index]?.stop.shows ?? NOTHING)
+  const run = useRun()
+  useLessonKeys()
+  // Nothing that was tried before an audience changes what is told.
+  const isAway = useIsAway()
+  useEffect(() => {
+    if (isAway) void comeBack(run)
+  }, [run, isAway])
+  const takeOver = () => onExplore({ ...presentScenario(run), stops: [] })
+  return (
+    <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
+      <header className="lesson-head">
+        <Button look="quiet" label={home.label} onClick={() => visit(home.address)}>
+          <ChevronLeft aria-hidden="true" />
+        </Button>
+        <h1>{title}</h1>
+        <Notice />
+        <span className="lesson-count">
+          {index + 1} / {count}
+        </span>
+        <WhatIfButton />
+        <AskButton />
+        <JoinButton />
+        <Button
+          look="quiet"
+          className="lesson-picture"
+          label="Save a picture or film"
+          hotkey="S"
+          onClick={() => page.setState({ dialog: 'picture' })}
+        >
+          <Image aria-hidden="true" />
+        </Button>
+        <Button
+          look="quiet"
+          className="lesson-print"
+          label="Print as a hand-out"
+          onClick={() => visit(handoutAddress(location.hash))}
+        >
+          <Printer aria-hidden="true" />
+        </Button>
+        <Button look="quiet" onClick={takeOver}>
+          Try it yourself
+        </Button>
+        <Button hotkey="P" onClick={() => page.setState({ presenting: true })}>
+          Present
+        </Button>
+      </header>
+      <main className="lesson-main">
+        <div className="lesson-stage">
+          <Stage isLesson />
+        </div>
+        <div className="lesson-side">
+          {shows.includes('logs') && (
+            <div className="lesson-logs">
+              <Area name="The log view">
+                <Logs plain />
+              </Area>
+            </div>
+          )}
+          <StopPanel onward={onward} onTry={takeOver} />
+        </div>
+      </main>
+      {shows.includes('timeline') && (
+        <footer className="lesson-time">
+          <Area name="The timeline">
+            <Timeline />
+          </Area>
+        </footer>
+      )}
+      <OpenDialog />
+    </div>
+  )
+}
+
+const NOTHING: readonly string[] = []

@@ -1,0 +1,31 @@
+import { useEffect, useState } from 'react'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { type Act, startTour } from '../../engine/client/playback/tour.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { background } from '../../engine/client/workers/background.ts'
+
+export interface ActWithScenes extends Act {
+  readonly scenes: readonly Scenario[]
+}
+
+/** A run of its own for what is told, beside the viewer's. It ends with the page. */
+export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | null {
+  const [run, setRun] = useState<Run | null>(null)
+  // The stop is where to begin; from then on the address follows the viewer.
+  const [first] = useState(stop)
+  useEffect(() => {
+    const scene = acts.flatMap(({ scenes }) => scenes)[0]
+    if (scene === undefined || background.engine === null) return
+    const made = new Run(scene)
+    made.state.setState({ playing: false })
+    made.player.start()
+    made.start(background.engine)
+    void startTour(made, acts, first - 1)
+    setRun(made)
+    return () => {
+      setRun(null)
+      made.close()
+    }
+  }, [acts, first])
+  return run
+}
