@@ -1,9 +1,9 @@
 import type { View } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
-import { progress, syncProgress } from '../features/course/state/progress.ts'
 import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
 import { titleOf } from '../services/persistence/names.ts'
 import { takeOver } from '../services/persistence/old-works.ts'
+import { progress, syncProgress } from '../services/persistence/progress.ts'
 import { isBehind, shelf, type Work } from '../services/persistence/shelf.ts'
 import {
   BESIDE,

@@ -5,8 +5,8 @@ import type { Candidacy } from '../../analysis/search/elections.ts'
 import { nameOf, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
+import { viewNow } from '../../engine/client/run/current-view.ts'
 import { perRun, positionOf, type Run } from '../../engine/client/run/run.ts'
-import { viewNow } from '../../services/sharing/moment.ts'
 import { page } from '../../services/ui-state/page.ts'
 
 /** What can be asked of any cluster, and what can be asked about one of its entries. */

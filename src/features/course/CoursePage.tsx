@@ -5,10 +5,10 @@ import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
 import { COURSE } from '../../content/lessons/course.ts'
 import { CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
 import { QUESTIONS } from '../../content/lessons/questions.ts'
+import { progress } from '../../services/persistence/progress.ts'
 import { handoutAddress, lessonAddress } from '../../services/routing/routes.ts'
-import { CourseFrame } from './CourseFrame.tsx'
-import { progress } from './state/progress.ts'
-import { Vignette } from './Vignette.tsx'
+import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { Vignette } from '../../ui/course/Vignette.tsx'
 
 interface Props {
   readonly part: 'lessons' | 'challenges'

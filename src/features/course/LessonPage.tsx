@@ -1,10 +1,10 @@
 import { useCallback, useMemo } from 'react'
 import { COURSE } from '../../content/lessons/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
+import { finish } from '../../services/persistence/progress.ts'
 import { COURSE_ADDRESS, lessonAddress, noteStop, visit } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
-import { finish } from './state/progress.ts'
 
 interface Props {
   readonly id: string

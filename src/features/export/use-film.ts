@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { download } from '../../services/sharing/files.ts'
+import { download } from '../../services/persistence/files.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { type Film, makeFilm } from './film.ts'
 

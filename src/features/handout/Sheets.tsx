@@ -1,6 +1,6 @@
 import { invitationAddress } from '../../services/sharing/join.ts'
+import { isForHalls, qrCode } from '../../services/sharing/qr.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
-import { isForHalls, qrCode } from '../join/qr.ts'
 import type { Handout } from './HandoutPage.tsx'
 import { QuestionOnPaper } from './Question.tsx'
 import { Solution } from './Solution.tsx'

@@ -1,12 +1,12 @@
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { findLecture } from '../../services/lectures/find-lecture.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { isLink } from '../../services/routing/opens-fresh.ts'
 import { placeIn } from '../../services/routing/routes.ts'
 import { meetAt } from '../../services/sharing/join.ts'
 import { readAddress } from '../../services/sharing/library-address.ts'
 import type { ActWithScenes } from '../../ui/tour/use-tour-run.ts'
-import { findLecture } from '../lecture/state/find-lecture.ts'
 
 /** What is told at an address. */
 export interface Told {
@@ -60,7 +60,7 @@ async function ofLesson(id: string): Promise<readonly ActWithScenes[] | string> 
 async function ofLecture(of: string): Promise<readonly ActWithScenes[] | string> {
   const lecture = await findLecture(of)
   if (typeof lecture === 'string') return lecture
-  const { programmeOf, stopsIn } = await import('../lecture/programme.ts')
+  const { programmeOf, stopsIn } = await import('../../services/lectures/programme.ts')
   const acts = programmeOf(lecture).filter((act) => stopsIn(act) > 0)
   return acts.length === 0 ? 'There is nothing in this lecture yet.' : acts
 }

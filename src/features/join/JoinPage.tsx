@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { lessonAddress } from '../../services/routing/routes.ts'
+import { Vignette } from '../../ui/course/Vignette.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
-import { Vignette } from '../course/Vignette.tsx'
 import type { Invitation } from './invitation.ts'
 import { useInvitation } from './use-invitation.ts'
 import './join-page.css'

@@ -1,4 +1,4 @@
-import { saveToFile } from '../../services/sharing/files.ts'
+import { saveToFile } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'

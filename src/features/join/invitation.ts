@@ -1,11 +1,11 @@
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { findLecture } from '../../services/lectures/find-lecture.ts'
+import { lectureTitle } from '../../services/lectures/lectures.ts'
 import { talkAddress } from '../../services/routing/lecture-routes.ts'
 import { isLink, LIBRARY_ADDRESS } from '../../services/routing/opens-fresh.ts'
 import { lessonAddress, placeIn } from '../../services/routing/routes.ts'
 import { readAddress } from '../../services/sharing/library-address.ts'
 import { count } from '../../ui/components/format.ts'
-import { findLecture } from '../lecture/state/find-lecture.ts'
-import { lectureTitle } from '../lecture/state/lectures.ts'
 
 /** What an address leads to, in words for people who may never have heard of Raft. */
 export interface Invitation {
@@ -59,7 +59,7 @@ async function toLesson(id: string, stop: number): Promise<Invitation | string> 
 async function toLecture(of: string, stop: number): Promise<Invitation | string> {
   const lecture = await findLecture(of)
   if (typeof lecture === 'string') return lecture
-  const { programmeOf, stopsIn } = await import('../lecture/programme.ts')
+  const { programmeOf, stopsIn } = await import('../../services/lectures/programme.ts')
   const steps = programmeOf(lecture).reduce((sum, act) => sum + stopsIn(act), 0)
   return {
     title: lectureTitle(lecture),

@@ -2,10 +2,10 @@ import { Plus } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { COURSE } from '../../content/lessons/course.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
+import { addPart } from '../../services/lectures/lectures.ts'
+import { actOf, stopsIn } from '../../services/lectures/programme.ts'
 import { libraryGroups } from '../../services/persistence/library.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { actOf, stopsIn } from './programme.ts'
-import { addPart } from './state/lectures.ts'
 import { type OwnScenario, ownScenarios } from './state/own-scenarios.ts'
 
 interface Props {

@@ -1,10 +1,10 @@
 import { Presentation } from 'lucide-react'
 import type { Lecture } from '../../core/scenario/lecture.ts'
+import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
 import { talkAddress } from '../../services/routing/lecture-routes.ts'
 import { visit } from '../../services/routing/routes.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { programmeOf, stopsIn } from './programme.ts'
 
 /** Shows a lecture on the whole screen, from its first stop. */
 export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {

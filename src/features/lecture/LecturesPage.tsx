@@ -2,16 +2,7 @@ import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { chooseFile } from '../../app/open-file.ts'
-import { lectureAddress } from '../../services/routing/lecture-routes.ts'
-import { visit } from '../../services/routing/routes.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
-import { CourseFrame } from '../course/CourseFrame.tsx'
-import { GiveButton } from './GiveButton.tsx'
-import { sizeOf } from './programme.ts'
-import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
-import { StorageStatus } from './StorageStatus.tsx'
-import type { KeptLecture } from './state/kept-lectures.ts'
+import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
 import {
   addLecture,
   lectures,
@@ -19,7 +10,16 @@ import {
   removeLecture,
   restoreLecture,
   watchLectures,
-} from './state/lectures.ts'
+} from '../../services/lectures/lectures.ts'
+import { sizeOf } from '../../services/lectures/programme.ts'
+import { lectureAddress } from '../../services/routing/lecture-routes.ts'
+import { visit } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { GiveButton } from './GiveButton.tsx'
+import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
+import { StorageStatus } from './StorageStatus.tsx'
 import './lectures.css'
 
 /** The lectures made in this browser, and the ways to a new one. */

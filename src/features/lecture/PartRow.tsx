@@ -1,11 +1,11 @@
 import { ChevronDown, ChevronUp, NotebookPen, X } from 'lucide-react'
 import { useId, useState } from 'react'
 import { type LecturePart, LONGEST_NOTES } from '../../core/scenario/lecture.ts'
+import { changePart, movePart } from '../../services/lectures/lectures.ts'
+import { actOf, stopsIn } from '../../services/lectures/programme.ts'
 import { typedLines } from '../../services/persistence/names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
-import { actOf, stopsIn } from './programme.ts'
-import { changePart, movePart } from './state/lectures.ts'
 
 interface Props {
   /** The lecture's id. */

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand'
-import { saveUnreadable } from '../../services/sharing/files.ts'
+import { lectures } from '../../services/lectures/lectures.ts'
+import { saveUnreadable } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
-import { lectures } from './state/lectures.ts'
 
 /** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
 export function StorageStatus() {

@@ -1,12 +1,12 @@
 import { useCallback, useMemo } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
+import { lectures } from '../../services/lectures/lectures.ts'
+import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
 import { LECTURES_ADDRESS, lectureAddress, talkAddress } from '../../services/routing/lecture-routes.ts'
 import { noteStop, visit } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
-import { programmeOf, stopsIn } from './programme.ts'
-import { lectures } from './state/lectures.ts'
 import { useLecture } from './use-lecture.ts'
 
 interface Props {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { findLecture } from './state/find-lecture.ts'
+import { findLecture } from '../../services/lectures/find-lecture.ts'
 
 /** A lecture by its id or link; why it cannot be had, in a sentence; `null` until that is known. */
 export function useLecture(of: string): Lecture | string | null {

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react'
 import { useStore } from 'zustand'
+import { progress } from '../../services/persistence/progress.ts'
 import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
-import { progress } from '../course/state/progress.ts'
 import { ASK, PUZZLES, solvedId } from './puzzles.ts'
 
 /** The puzzles, and how far the reader has come. */

@@ -1,4 +1,4 @@
-import { download } from '../../services/sharing/files.ts'
+import { download } from '../../services/persistence/files.ts'
 import FONT from '../../ui/fonts/inter.woff2?url'
 import type { Picture } from './picture.ts'
 

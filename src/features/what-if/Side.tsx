@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { presentScenario } from '../../services/sharing/moment.ts'
+import { presentScenario } from '../../engine/client/run/current-view.ts'
 import type { Layout } from '../../ui/cluster/stage/geometry.ts'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'

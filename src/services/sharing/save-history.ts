@@ -1,8 +1,8 @@
 import { historyDiagram, historyJson, historyText } from '../../content/narration/history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { download } from '../persistence/files.ts'
 import { fileName } from '../persistence/names.ts'
 import { say } from '../ui-state/page.ts'
-import { download } from './files.ts'
 
 const ENDINGS = { text: '.txt', json: '.history.json', mermaid: '.mmd' } as const
 

@@ -1,12 +1,12 @@
 import { encodeLink, fitsLink, LINK_BUDGET } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { settledScenario } from '../../engine/client/run/current-view.ts'
 import { positionOf, type Run } from '../../engine/client/run/run.ts'
 import { openAnother } from '../persistence/current.ts'
 import { fullAddress } from '../routing/routes.ts'
 import { page, say } from '../ui-state/page.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { LIBRARY_LOAD_ERROR, readAddress } from './library-address.ts'
-import { settledScenario } from './moment.ts'
 import { strayedText } from './strayed.ts'
 
 export interface Link {

@@ -1,4 +1,4 @@
-import { progress } from '../../features/course/state/progress.ts'
+import { progress } from '../../services/persistence/progress.ts'
 import { opensFresh } from '../../services/routing/opens-fresh.ts'
 import { isOneLine, lowScreen, sizesFor, styleOf } from '../../ui/cluster/logs/sizes.ts'
 import { insetsOf, placeServers, placeText } from '../../ui/cluster/stage/geometry.ts'

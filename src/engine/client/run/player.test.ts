@@ -3,7 +3,6 @@ import { LIBRARY } from '../../../content/library/library.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { fresh } from '../../../core/scenario/fresh.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { presentScenario, settledScenario } from '../../../services/sharing/moment.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { SlowPort } from '../../worker/testing/test-port.ts'
 import { rename } from '../editing/edit.ts'
@@ -19,6 +18,7 @@ import {
   stepTime,
   stopSimulating,
 } from '../playback/navigate.ts'
+import { presentScenario, settledScenario } from './current-view.ts'
 import { Run } from './run.ts'
 import { holdFrames, tick } from './testing/test-frames.ts'
 

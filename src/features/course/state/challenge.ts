@@ -2,8 +2,8 @@ import { createStore } from 'zustand/vanilla'
 import type { Challenge } from '../../../content/lessons/challenges.ts'
 import { perRun, type Run } from '../../../engine/client/run/run.ts'
 import { openAnother } from '../../../services/persistence/current.ts'
+import { finish } from '../../../services/persistence/progress.ts'
 import { GOALS } from './goals.ts'
-import { finish } from './progress.ts'
 
 /** The challenge that a run is at. */
 export interface Attempt {

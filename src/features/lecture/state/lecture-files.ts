@@ -1,8 +1,8 @@
 import { fromLectureFile } from '../../../core/scenario/lecture-file.ts'
+import { addLecture } from '../../../services/lectures/lectures.ts'
 import { lectureAddress } from '../../../services/routing/lecture-routes.ts'
 import { visit } from '../../../services/routing/routes.ts'
 import { say } from '../../../services/ui-state/page.ts'
-import { addLecture } from './lectures.ts'
 
 /** Keeps the lecture of a file from now on, and shows it; or says why not. */
 export function openLecture(text: string): boolean {

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { presentScenario } from '../../../engine/client/run/current-view.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { earlierWorks } from '../../../services/persistence/current.ts'
 import { readJournal } from '../../../services/persistence/journal.ts'
-import { presentScenario } from '../../../services/sharing/moment.ts'
 
 export interface OwnScenario {
   readonly id: string

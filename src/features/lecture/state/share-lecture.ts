@@ -1,11 +1,11 @@
 import type { Lecture } from '../../../core/scenario/lecture.ts'
 import { encodeLecture } from '../../../core/scenario/lecture-link.ts'
 import { fitsLink } from '../../../core/scenario/link.ts'
+import { saveLecture } from '../../../services/lectures/save-lecture.ts'
 import { talkAddress } from '../../../services/routing/lecture-routes.ts'
 import { fullAddress } from '../../../services/routing/routes.ts'
 import { copyText } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
-import { saveLecture } from './save-lecture.ts'
 
 /** A link that holds the whole lecture, but not the speaker's notes. */
 export async function copyLecture(lecture: Lecture): Promise<void> {

@@ -1,6 +1,6 @@
 import { encodeLink, fitsLink } from '../../../core/scenario/link.ts'
+import { presentScenario } from '../../../engine/client/run/current-view.ts'
 import { fullAddress } from '../../../services/routing/routes.ts'
-import { presentScenario } from '../../../services/sharing/moment.ts'
 import { AND, copyText, makeLink } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'

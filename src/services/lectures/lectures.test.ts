@@ -1,8 +1,8 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { type Lecture, MOST_PARTS } from '../../../core/scenario/lecture.ts'
-import { toLectureFile } from '../../../core/scenario/lecture-file.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { type Lecture, MOST_PARTS } from '../../core/scenario/lecture.ts'
+import { toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { page } from '../ui-state/page.ts'
 import { lectureShelf } from './kept-lectures.ts'
 import {
   addLecture,

@@ -1,13 +1,13 @@
-import { type Micros, MOST_SERVERS } from '../../core/base/ids.ts'
+import { type Micros, MOST_SERVERS } from '../../../core/base/ids.ts'
 import {
   ENGINE,
   type Scenario,
   type Selection,
   serversEver,
   type View,
-} from '../../core/scenario/scenario.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { RunState } from '../../engine/client/run/state.ts'
+} from '../../../core/scenario/scenario.ts'
+import type { Run } from './run.ts'
+import type { RunState } from './state.ts'
 
 /**
  * The scenario as it is now: it opens at the moment on the screen, or at the one that is to be there next, and its

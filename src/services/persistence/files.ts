@@ -1,11 +1,11 @@
 import { toFile } from '../../core/scenario/file.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { presentScenario, settledScenario } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { fileName } from '../persistence/names.ts'
-import type { Unreadable } from '../persistence/repository.ts'
-import { compactFile } from '../persistence/shelf.ts'
 import { say } from '../ui-state/page.ts'
-import { presentScenario, settledScenario } from './moment.ts'
+import { fileName } from './names.ts'
+import type { Unreadable } from './repository.ts'
+import { compactFile } from './shelf.ts'
 
 /** Saves at once, without waiting for anything: the page may have failed. */
 export function rescue(run: Run): void {

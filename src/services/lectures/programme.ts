@@ -1,10 +1,10 @@
 import { COURSE } from '../../content/lessons/course.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
-import { libraryEntry } from '../../services/persistence/library.ts'
-import { titleOf } from '../../services/persistence/names.ts'
-import { lessonAddress } from '../../services/routing/routes.ts'
-import { scenarioAddress } from '../../services/sharing/library-address.ts'
 import type { ActWithScenes } from '../../ui/tour/use-tour-run.ts'
+import { libraryEntry } from '../persistence/library.ts'
+import { titleOf } from '../persistence/names.ts'
+import { lessonAddress } from '../routing/routes.ts'
+import { scenarioAddress } from '../sharing/library-address.ts'
 
 /** One part of a lecture as it is told. */
 export interface PlannedAct extends ActWithScenes {

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { lasting } from '../../../services/storage/safe-storage.ts'
+import { lasting } from '../storage/safe-storage.ts'
 
 /** What this browser remembers of the course. */
 export interface Progress {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { LECTURES_ADDRESS } from '../../services/routing/lecture-routes.ts'
 import { BOARD_ADDRESS, COURSE_ADDRESS, TRACE_ADDRESS } from '../../services/routing/routes.ts'
-import { Notice } from '../../ui/components/Notice.tsx'
+import { Notice } from '../components/Notice.tsx'
 import './learn.css'
 
 const PARTS = {

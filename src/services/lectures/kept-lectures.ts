@@ -1,6 +1,6 @@
-import type { Lecture } from '../../../core/scenario/lecture.ts'
-import { fromLectureFile, toLectureFile } from '../../../core/scenario/lecture-file.ts'
-import { Repository } from '../../../services/persistence/repository.ts'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { Repository } from '../persistence/repository.ts'
 import { type LecturePatch, readPatches } from './history.ts'
 
 /** For each page load that edited a lecture, a number that grows with each of its edits. */

@@ -1,5 +1,5 @@
-import { CROWN } from '../../ui/cluster/stage/ServerGlyph.tsx'
-import { termColor } from '../../ui/components/format.ts'
+import { CROWN } from '../cluster/stage/ServerGlyph.tsx'
+import { termColor } from '../components/format.ts'
 import './vignette.css'
 
 const WIDTH = 220
