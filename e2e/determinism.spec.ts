@@ -1,5 +1,5 @@
 import { corpusHashes } from '../src/core/check/corpus.ts'
-import { EXPECTED_HASHES } from '../src/core/check/expected-hashes.ts'
+import { EXPECTED_HASHES } from '../src/core/check/testing/expected-hashes.ts'
 import { open } from './screen.ts'
 import { expect, test } from './visit.ts'
 

@@ -1,6 +1,6 @@
+import { tell } from '../content/narration/facts/tell.ts'
 import { tellViolation } from '../content/narration/safety/safety.ts'
 import { plain } from '../content/narration/sentence.ts'
-import { tell } from '../content/narration/tell.ts'
 import { undo } from '../engine/client/editing/edit.ts'
 import { goToEvents, play } from '../engine/client/playback/navigate.ts'
 import { isPromisedIn, isTold, lastBreachBefore } from '../engine/client/run/broken.ts'

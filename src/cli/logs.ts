@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { answerBoard, type BoardAnswer } from '../analysis/log-board/answer.ts'
 import type { Board } from '../analysis/log-board/board.ts'
-import { parseBoard } from '../analysis/log-board/parse.ts'
+import { parseBoard } from '../content/log-board/parse.ts'
 import { tellAnswer, tellCandidate } from '../content/narration/board.ts'
 import { nameOf } from '../core/base/ids.ts'
 import { encodeLink } from '../core/scenario/link.ts'

@@ -6,11 +6,11 @@ import {
   settingsWith,
   shownBy,
 } from '../analysis/search/breakages.ts'
-import { endingOf, FOUND_KINDS } from '../analysis/search/endings.ts'
 import type { Broken, FoundKind } from '../analysis/search/finding.ts'
-import { type FoundScenario, foundScenario, linkOf } from '../analysis/search/found-scenario.ts'
 import { Search } from '../analysis/search/search.ts'
 import { shrunk } from '../analysis/search/shrink.ts'
+import { endingOf, FOUND_KINDS } from '../content/counterexample/endings.ts'
+import { type FoundScenario, foundScenario, linkOf } from '../content/counterexample/found-scenario.ts'
 import { tellViolation } from '../content/narration/safety/safety.ts'
 import { plain } from '../content/narration/sentence.ts'
 import { defaultSettings, type Settings } from '../core/simulation/settings.ts'

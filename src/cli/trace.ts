@@ -1,7 +1,12 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
-import { type ReportedProblem, reportOf, type ToldLine, type TraceReport } from '../analysis/trace/report.ts'
+import {
+  type ReportedProblem,
+  reportOf,
+  type ToldLine,
+  type TraceReport,
+} from '../content/narration/trace/report.ts'
 import { escapeControls } from '../core/base/visible.ts'
 import { Mistake, print, printError, runTool } from './tool.ts'
 

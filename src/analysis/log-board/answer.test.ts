@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { parseBoard } from '../../content/log-board/parse.ts'
 import { tellCandidate, tellImpossible, tellPast, tellWay } from '../../content/narration/board.ts'
 import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import { validate } from '../../core/scenario/validate.ts'
@@ -7,7 +8,6 @@ import { World } from '../../core/simulation/world.ts'
 import { whoCanWin } from '../search/elections.ts'
 import { answerBoard, type BoardAnswer, type Possible } from './answer.ts'
 import type { Board } from './board.ts'
-import { parseBoard } from './parse.ts'
 import { boardOf, combinations, logsUpTo } from './testing/test-kit.ts'
 
 function answerTo(text: string): BoardAnswer {

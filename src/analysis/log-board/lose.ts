@@ -1,6 +1,6 @@
+import { slowdownFor } from '../../content/counterexample/found-scenario.ts'
 import { micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
-import { slowdownFor } from '../search/found-scenario.ts'
 import type { Board, Cell } from './board.ts'
 import { type Candidate, candidatesOf } from './electable.ts'
 import { sharedLength } from './past.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { addressOf, readAddress } from './address.ts'
+import { addressOf, readAddress } from '../../content/log-board/address.ts'
 import { answerBoard } from './answer.ts'
 import { disagreementsWithVotes } from './testing/everywhere-kit.ts'
 import { boardOf, mistakesAbout } from './testing/wander-kit.ts'

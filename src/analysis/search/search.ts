@@ -1,7 +1,7 @@
+import { FOUND_KINDS } from '../../content/counterexample/endings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { BREAKAGES, type Breakage, breakagesOf, NO_SESSIONS } from './breakages.ts'
 import { Draws } from './draws.ts'
-import { FOUND_KINDS } from './endings.ts'
 import type { Broken, FoundKind, Wanted } from './finding.ts'
 import { AIMS_OF, ALL_AIMS } from './guidance.ts'
 import type { MoveKind } from './moves.ts'

@@ -5,8 +5,8 @@ import type { Target } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { MessageName } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
+import { tell } from '../narration/facts/tell.ts'
 import { plain } from '../narration/sentence.ts'
-import { tell } from '../narration/tell.ts'
 import { LIBRARY } from './library.ts'
 
 /*

@@ -3,7 +3,7 @@ import type { Setup } from '../simulation/script.ts'
 import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { CHECKPOINTS, CORPUS, corpusHashes, hashesOf } from './corpus.ts'
-import { EXPECTED_HASHES } from './expected-hashes.ts'
+import { EXPECTED_HASHES } from './testing/expected-hashes.ts'
 import { Watch } from './watch.ts'
 
 const corpus = Object.entries(CORPUS)

@@ -11,7 +11,7 @@ import { ENGINE } from './scenario.ts'
  * ever, and play as they did when they were made. A link here is never changed: a
  * new format, or a new engine, adds new ones.
  */
-const CORPUS = new URL('./corpus/', import.meta.url)
+const CORPUS = new URL('./testing/corpus/', import.meta.url)
 const names = readdirSync(CORPUS).filter((name) => name.endsWith('.txt'))
 
 /** Links whose history a later engine changed on purpose. They open with a notice. */

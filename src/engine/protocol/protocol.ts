@@ -1,7 +1,7 @@
 import type { Answered, Asked } from '../../analysis/ask/ask.ts'
 import type { RunDifferences } from '../../analysis/compare/course.ts'
-import type { Caption } from '../../analysis/search/chain.ts'
 import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { Caption } from '../../content/counterexample/chain.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type { Note, PropertyId, Violation } from '../../core/check/properties.ts'
 import type { Entry } from '../../core/raft/log.ts'

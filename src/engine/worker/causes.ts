@@ -1,5 +1,5 @@
-import { type Caption, captionsOf } from '../../analysis/search/chain.ts'
-import { stopsOf } from '../../analysis/search/stops.ts'
+import { type Caption, captionsOf } from '../../content/counterexample/chain.ts'
+import { stopsOf } from '../../content/counterexample/stops.ts'
 import type { Answers } from '../protocol/protocol.ts'
 import { type Judged, violationIn } from './safety-frame.ts'
 

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { FoundKind } from '../../analysis/search/finding.ts'
-import type { FoundScenario } from '../../analysis/search/found-scenario.ts'
+import type { FoundScenario } from '../../content/counterexample/found-scenario.ts'
 import { many } from '../../content/narration/sentence.ts'
 import { changeText } from '../../content/narration/settings.ts'
 import { unreachable } from '../../core/base/assert.ts'

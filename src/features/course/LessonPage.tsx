@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { COURSE } from '../../content/lessons/course.ts'
+import { COURSE } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { finish } from '../../services/persistence/progress.ts'
 import { COURSE_ADDRESS, lessonAddress, noteStop, visit } from '../../services/routing/routes.ts'

@@ -37,7 +37,7 @@ export async function findTold(fragment: string, { from }: EmbedOptions): Promis
 
 async function findLesson(id: string, stop: number): Promise<Told | string> {
   const [{ COURSE }, { lessonAct }] = await Promise.all([
-    import('../../content/lessons/course.ts'),
+    import('../../content/lessons/course/course.ts'),
     import('../course/LessonPage.tsx'),
   ])
   const lesson = COURSE.find((one) => one.id === id)

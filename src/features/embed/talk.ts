@@ -1,6 +1,6 @@
+import { tell } from '../../content/narration/facts/tell.ts'
 import { tellViolation } from '../../content/narration/safety/safety.ts'
 import { plain } from '../../content/narration/sentence.ts'
-import { tell } from '../../content/narration/tell.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import { pause, play, stepEvent } from '../../engine/client/playback/navigate.ts'
 import { isAtStop, tourOf } from '../../engine/client/playback/tour.ts'

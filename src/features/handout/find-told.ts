@@ -50,7 +50,7 @@ const ofScenario = (scenario: Scenario): readonly ActWithScenes[] | string =>
 
 async function ofLesson(id: string): Promise<readonly ActWithScenes[] | string> {
   const [{ COURSE }, { lessonAct }] = await Promise.all([
-    import('../../content/lessons/course.ts'),
+    import('../../content/lessons/course/course.ts'),
     import('../course/LessonPage.tsx'),
   ])
   const lesson = COURSE.find((one) => one.id === id)

@@ -42,7 +42,7 @@ const TO_BOARD: Invitation = {
 }
 
 async function toLesson(id: string, stop: number): Promise<Invitation | string> {
-  const { COURSE } = await import('../../content/lessons/course.ts')
+  const { COURSE } = await import('../../content/lessons/course/course.ts')
   const lesson = COURSE.find((one) => one.id === id)
   if (lesson === undefined) return 'There is no lesson at this address.'
   const steps = lesson.scenes.reduce((sum, { scenario }) => sum + scenario.stops.length, 0)

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { COURSE } from '../../content/lessons/course.ts'
+import { COURSE } from '../../content/lessons/course/course.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
 import { addPart } from '../../services/lectures/lectures.ts'
 import { actOf, stopsIn } from '../../services/lectures/programme.ts'

@@ -1,6 +1,6 @@
+import { tell } from '../../content/narration/facts/tell.ts'
 import { percentText } from '../../content/narration/futures/likely.ts'
 import type { Sentence } from '../../content/narration/sentence.ts'
-import { tell } from '../../content/narration/tell.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { goToEvents } from '../../engine/client/playback/navigate.ts'
 import { msText } from '../../ui/components/format.ts'

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import type { Board } from '../../analysis/log-board/board.ts'
-import { parseBoard, textOf } from '../../analysis/log-board/parse.ts'
+import { parseBoard, textOf } from '../../content/log-board/parse.ts'
 import type { Change } from './use-board.ts'
 
 interface Typed {

@@ -1,6 +1,6 @@
 import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { addressOf } from '../../analysis/log-board/address.ts'
+import { addressOf } from '../../content/log-board/address.ts'
 import { inWords } from '../../content/narration/sentence.ts'
 import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { BOARD_ADDRESS, fullAddress, type Place } from '../../services/routing/routes.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readAddress } from '../../analysis/log-board/address.ts'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { findLoss } from '../../analysis/log-board/lose.ts'
+import { readAddress } from '../../content/log-board/address.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { EXAMPLES } from './examples.ts'

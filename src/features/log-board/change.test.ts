@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { addressOf, readAddress } from '../../analysis/log-board/address.ts'
 import type { Board } from '../../analysis/log-board/board.ts'
+import { addressOf, readAddress } from '../../content/log-board/address.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withoutEntry, withSize, withTerm, withVote } from './change.ts'
 import { afterKey } from './keys.ts'

@@ -1,5 +1,5 @@
 import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
-import { LATEST_TERM, MOST_ENTRIES } from '../../analysis/log-board/parse.ts'
+import { LATEST_TERM, MOST_ENTRIES } from '../../content/log-board/parse.ts'
 import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
 // What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.

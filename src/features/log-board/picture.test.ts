@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readAddress } from '../../analysis/log-board/address.ts'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { readAddress } from '../../content/log-board/address.ts'
 import { INKS, pictureOf } from './picture.ts'
 
 const font = 'AAAA'

@@ -1,4 +1,4 @@
-import type { ReportedProblem, ToldLine } from '../../analysis/trace/report.ts'
+import type { ReportedProblem, ToldLine } from '../../content/narration/trace/report.ts'
 import { grouped } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { Excerpt } from './Excerpt.tsx'

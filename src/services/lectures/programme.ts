@@ -1,4 +1,4 @@
-import { COURSE } from '../../content/lessons/course.ts'
+import { COURSE } from '../../content/lessons/course/course.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
 import type { ActWithScenes } from '../../ui/tour/use-tour-run.ts'
 import { libraryEntry } from '../persistence/library.ts'

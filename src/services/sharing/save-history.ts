@@ -1,4 +1,4 @@
-import { historyDiagram, historyJson, historyText } from '../../content/narration/history.ts'
+import { historyDiagram, historyJson, historyText } from '../../content/narration/facts/history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { download } from '../persistence/files.ts'
 import { fileName } from '../persistence/names.ts'

@@ -1,5 +1,5 @@
+import { addressOf } from '../../../content/log-board/address.ts'
 import { serverId, type Term } from '../../../core/base/ids.ts'
-import { addressOf } from '../address.ts'
 import type { Board } from '../board.ts'
 import { fatesOf } from '../committed.ts'
 import { findPast } from '../past.ts'

@@ -1,6 +1,6 @@
+import { addressOf } from '../../../content/log-board/address.ts'
 import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
-import { addressOf } from '../address.ts'
 import { type Board, isUpToDate, lastOf } from '../board.ts'
 import { fatesOf } from '../committed.ts'
 import { candidatesOf } from '../electable.ts'

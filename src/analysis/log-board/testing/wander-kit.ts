@@ -1,6 +1,6 @@
+import { addressOf } from '../../../content/log-board/address.ts'
 import { serverId, type Term, term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
-import { addressOf } from '../address.ts'
 import { answerBoard } from '../answer.ts'
 import type { Board } from '../board.ts'
 import { sharedLength } from '../past.ts'

@@ -1,5 +1,5 @@
-import { Fields } from '../reading/fields.ts'
 import type { LineRead, RecordedPlace, RecordedState, Said } from '../recorded.ts'
+import { Fields } from './fields.ts'
 import { FollowedLogs } from './followed-logs.ts'
 import type { Format, LineReader } from './format.ts'
 import { roleOf } from './own.ts'

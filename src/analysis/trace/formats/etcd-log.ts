@@ -1,6 +1,6 @@
-import { numberOf, textOf } from '../reading/fields.ts'
 import type { EventKind, LineRead, Recorded, RecordedState, Said } from '../recorded.ts'
 import { type EtcdMessage, saidBy } from './etcd-messages.ts'
+import { numberOf, textOf } from './fields.ts'
 import type { Format, LineReader } from './format.ts'
 import { roleOf } from './own.ts'
 

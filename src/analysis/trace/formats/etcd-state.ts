@@ -1,6 +1,6 @@
-import { Fields } from '../reading/fields.ts'
 import type { EventKind, LineRead, RecordedState } from '../recorded.ts'
 import { type EtcdMessage, saidBy } from './etcd-messages.ts'
+import { Fields } from './fields.ts'
 import { FollowedLogs } from './followed-logs.ts'
 import type { Format, LineReader } from './format.ts'
 import { roleOf } from './own.ts'

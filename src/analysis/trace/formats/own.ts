@@ -1,5 +1,4 @@
 import type { Role } from '../../../core/raft/server.ts'
-import { Fields, isObject, numberOf, textOf } from '../reading/fields.ts'
 import type {
   EventKind,
   LineRead,
@@ -9,6 +8,7 @@ import type {
   RecordedState,
   Said,
 } from '../recorded.ts'
+import { Fields, isObject, numberOf, textOf } from './fields.ts'
 import type { Format } from './format.ts'
 
 /** The format of docs/trace.md. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { tell } from '../../../content/narration/facts/tell.ts'
 import { plain } from '../../../content/narration/sentence.ts'
-import { tell } from '../../../content/narration/tell.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'

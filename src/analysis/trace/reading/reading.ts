@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../event.ts'
+import { isObject } from '../formats/fields.ts'
 import type { LineReader } from '../formats/format.ts'
 import { FORMATS } from '../formats/formats.ts'
 import type { LineRead, Recorded } from '../recorded.ts'
-import { isObject } from './fields.ts'
 import { LogBuilder } from './log-builder.ts'
 import { type Habits, ServerStates } from './server-states.ts'
 

@@ -1,5 +1,5 @@
 import type { FoundKind } from '../../../analysis/search/finding.ts'
-import type { FoundScenario } from '../../../analysis/search/found-scenario.ts'
+import type { FoundScenario } from '../../../content/counterexample/found-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** What the page tells a worker that searches. */

@@ -1,8 +1,8 @@
 import { type Breakage, brokenRulesOf, shownBy } from '../../../analysis/search/breakages.ts'
 import type { Broken, FoundKind } from '../../../analysis/search/finding.ts'
-import { foundScenario, linkOf } from '../../../analysis/search/found-scenario.ts'
 import { Search } from '../../../analysis/search/search.ts'
 import { shrink } from '../../../analysis/search/shrink.ts'
+import { foundScenario, linkOf } from '../../../content/counterexample/found-scenario.ts'
 import type { SearchJob, SearchReport } from './search-messages.ts'
 
 type Task = Extract<SearchJob, { kind: 'search' }>

@@ -4,7 +4,7 @@ import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import { shownNames } from '../../../analysis/trace/playing/shown-names.ts'
 import type { Recording } from '../../../analysis/trace/reading/reading.ts'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { reportOf, type TraceReport } from '../../../analysis/trace/report.ts'
+import { reportOf, type TraceReport } from '../../../content/narration/trace/report.ts'
 import type { FileLines } from './file-lines.ts'
 import type { JudgedTrace, ShownProblem } from './trace-messages.ts'
 

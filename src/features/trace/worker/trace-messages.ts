@@ -1,4 +1,4 @@
-import type { ReportedProblem, ToldLine, TraceReport } from '../../../analysis/trace/report.ts'
+import type { ReportedProblem, ToldLine, TraceReport } from '../../../content/narration/trace/report.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 
 /** What the page asks the worker that judges traces. With it comes a port for questions about the run that it shows. */

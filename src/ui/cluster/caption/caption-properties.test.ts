@@ -2,8 +2,8 @@
 // share no code with the cluster queries or with the annotation of facts.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { tell } from '../../../content/narration/facts/tell.ts'
 import { plain } from '../../../content/narration/sentence.ts'
-import { tell } from '../../../content/narration/tell.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { draw, Purpose } from '../../../core/base/random.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { tell } from '../../../content/narration/facts/tell.ts'
 import { plain } from '../../../content/narration/sentence.ts'
-import { tell } from '../../../content/narration/tell.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { Judges } from '../../../core/check/judges.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'

@@ -5,8 +5,8 @@ import {
   currentLeader,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
+import { tell } from '../../../content/narration/facts/tell.ts'
 import { ms } from '../../../content/narration/sentence.ts'
-import { tell } from '../../../content/narration/tell.ts'
 import { type LogIndex, nameOf, type ServerId, type Term } from '../../../core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/configuration.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'

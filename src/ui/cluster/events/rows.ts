@@ -1,5 +1,5 @@
+import { tell, tellNothing } from '../../../content/narration/facts/tell.ts'
 import type { Sentence } from '../../../content/narration/sentence.ts'
-import { tell, tellNothing } from '../../../content/narration/tell.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'

@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest'
+import { whoCanWin } from '../../../analysis/search/elections.ts'
+import { logIndex, type ServerId } from '../../../core/base/ids.ts'
+import { Judges } from '../../../core/check/judges.ts'
+import { entryAt, firstIndex, lastIndex, termAt } from '../../../core/raft/log.ts'
+import type { Stop, Target } from '../../../core/scenario/stops.ts'
+import { runTo } from '../../../core/simulation/position.ts'
+import { World } from '../../../core/simulation/world.ts'
+import type { Claims, Scene } from '../lesson.ts'
+import { QUESTIONS } from '../questions.ts'
+import { COURSE } from './course.ts'
+
+/** The world at a stop, and which promises have been broken by then. */
+function played({ scenario }: Scene, stop: Stop): { world: World; broken: string[] } {
+  const world = new World(scenario)
+  const judges = new Judges(world)
+  const broken = new Set<string>()
+  const advance = world.advance.bind(world)
+  world.advance = () => {
+    const isOn = advance()
+    const violation = judges.after(world)
+    for (const { kind } of [...(violation === null ? [] : [violation]), ...judges.noted]) broken.add(kind)
+    return isOn
+  }
+  runTo(world, stop.at, stop.skip)
+  return { world, broken: [...broken] }
+}
+
+const termsOf = (world: World, id: number): string => {
+  const log = world.hosts[id - 1]?.server.log
+  if (log === undefined) return 'no such server'
+  const indexes = Array.from({ length: lastIndex(log) - firstIndex(log) + 1 }, (_, i) => firstIndex(log) + i)
+  return indexes.map((index) => termAt(log, logIndex(index))).join('')
+}
+
+const hasEntry = (world: World, id: number, index: number, term?: number): boolean => {
+  const log = world.hosts[id - 1]?.server.log
+  if (log === undefined || index > log.length) return false
+  return term === undefined || (index > log.base && entryAt(log, logIndex(index)).term === term)
+}
+
+/** What of the claims is not so, as it is. */
+function untrue(claims: Claims, world: World, broken: readonly string[], scene: Scene): object {
+  const { hosts } = world
+  const ids = (which: (host: World['hosts'][number]) => boolean) => hosts.filter(which).map(({ id }) => id)
+  const facts: { [K in keyof Claims]-?: () => unknown } = {
+    leaders: () => ids(({ up, server }) => up && server.role === 'leader'),
+    terms: () => pick(claims.terms, (id) => hosts[id - 1]?.server.currentTerm),
+    down: () => ids(({ up }) => !up),
+    committed: () => world.committed,
+    stored: () => {
+      const { index = 0, term = 0 } = claims.stored ?? {}
+      return { index, term, on: ids(({ id }) => hasEntry(world, id, index, term)) }
+    },
+    logs: () => pick(claims.logs, (id) => termsOf(world, id)),
+    winners: () =>
+      whoCanWin(scene.scenario, world.snapshot()).flatMap(({ server, wins }) => (wins ? [server] : [])),
+    data: () => claims.data?.map(([id, key]) => [id, key, hosts[id - 1]?.server.store.get(key) ?? null]),
+    broken: () => broken,
+    // It is so elsewhere.
+    tried: () => claims.tried,
+  }
+  const wrong = (Object.keys(claims) as (keyof Claims)[])
+    .map((name) => [name, { said: claims[name], is: facts[name]() }] as const)
+    .filter(([, { said, is }]) => JSON.stringify(said) !== JSON.stringify(is))
+  return Object.fromEntries(wrong)
+}
+
+const pick = <T>(wanted: object | undefined, of: (id: number) => T): Record<string, T> =>
+  Object.fromEntries(Object.keys(wanted ?? {}).map((id) => [id, of(Number(id))]))
+
+/** Whether what a stop points at is there. */
+function exists(target: Target, world: World): boolean {
+  switch (target.kind) {
+    case 'server':
+      return target.server <= world.hosts.length
+    case 'entry': {
+      const on = target.server === null ? world.ids() : [target.server]
+      return on.some((id) => hasEntry(world, id, target.index))
+    }
+    case 'link':
+      return Math.max(target.from, target.to) <= world.hosts.length
+    case 'message':
+      return world.network.flights
+        .all()
+        .some(({ name }) => JSON.stringify(name) === JSON.stringify(target.message))
+  }
+}
+
+test('every lesson has an address of its own', () => {
+  expect(new Set(COURSE.map(({ id }) => id)).size).toBe(COURSE.length)
+})
+
+test('every question that people ask is answered by a stop that exists', () => {
+  const stopsIn = (id: string) =>
+    COURSE.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops).length ?? 0
+  expect(QUESTIONS.filter(({ lesson, stop }) => stop > stopsIn(lesson))).toEqual([])
+  expect(QUESTIONS.length).toBeGreaterThanOrEqual(25)
+})
+
+describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
+  const stops = scenes.flatMap((scene) =>
+    scene.scenario.stops.map((stop, i) => ({ scene, stop, claims: scene.claims[i] ?? {} })),
+  )
+
+  test('has 5 to 9 stops and a question', () => {
+    expect(stops.length).toBeGreaterThanOrEqual(5)
+    expect(stops.length).toBeLessThanOrEqual(9)
+    expect(stops.some(({ stop }) => stop.question !== null)).toBe(true)
+    const answers = stops.filter(({ stop: { question } }) => question !== null && question.kind !== 'do')
+    expect(
+      stops.length - 1 + answers.length,
+      'presses of the one button to the last stop',
+    ).toBeLessThanOrEqual(9)
+  })
+
+  test.each(stops.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop, claims }) => {
+    const { world, broken } = played(scene, stop)
+    const before = scene.scenario.stops[scene.scenario.stops.indexOf(stop) - 1]
+    expect(stop.at, 'comes after the stop before it').toBeGreaterThan(before?.at ?? -1)
+    expect(world.halted?.at ?? stop.at, 'is reached').toBeGreaterThanOrEqual(stop.at)
+    expect(
+      stop.targets.filter((target) => !exists(target, world)),
+      'points at what is there',
+    ).toEqual([])
+    expect(untrue(claims, world, broken, scene), 'claims what is so').toEqual({})
+    const { question } = stop
+    if (question?.kind === 'servers') {
+      const isThere = (id: ServerId) => id <= world.hosts.length
+      expect(question.right.every(isThere)).toBe(true)
+    }
+    if (question?.kind === 'what if') {
+      const { act, until } = question
+      const { script } = scene.scenario
+      const isPast = (item: (typeof script)[number]) => item.at <= stop.at
+      const other = [
+        ...script.filter(isPast),
+        { at: stop.at, skip: 0, act },
+        ...script.filter((item) => !isPast(item)),
+      ]
+      const tried = { ...scene, scenario: { ...scene.scenario, script: other } }
+      const end = played(tried, { ...stop, at: until, skip: null })
+      expect(claims.tried, 'a claim for what is tried').toBeDefined()
+      expect(untrue(claims.tried ?? {}, end.world, end.broken, tried), 'is so where it is tried').toEqual({})
+    }
+    if (question?.kind === 'winners')
+      expect(claims.winners, 'a claim for what the cluster answers').toBeDefined()
+  })
+})

@@ -1,0 +1,107 @@
+import {
+  at,
+  crash,
+  put,
+  restart,
+  steadfast,
+  tell,
+  timeOut,
+} from '../../../../core/scenario/script-builders.ts'
+import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+
+export const logTooLong: Lesson = {
+  id: 'log-too-long',
+  title: 'What if the log gets too long?',
+  about: 'Snapshots: the data instead of its history',
+  chapter: 'Growing up',
+  minutes: 3,
+  picture: 'L1 f1 x',
+  cures: 'A server must keep its whole log forever.',
+  scenes: [
+    scene(
+      {
+        seed: 5,
+        servers: 3,
+        settings: { ...steadfast, snapshotAt: 6 },
+        script: [
+          at(10, timeOut(1)),
+          at(60, tell(1, put('x', '1'))),
+          at(130, crash(3)),
+          at(150, tell(1, put('x', '2'))),
+          at(210, tell(1, put('y', '1'))),
+          at(270, tell(1, put('x', '3'))),
+          at(330, tell(1, put('y', '2'))),
+          at(400, tell(1, put('x', '4'))),
+          at(600, tell(1, put('y', '3'))),
+          at(750, restart(3)),
+        ],
+      },
+      stop(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {
+        points: [1, 2, 3, 4, 5].flatMap((index) => entry(index, 1, 2)),
+        shows: ['logs'],
+        question: choice(
+          'Which of these five commands still matter?',
+          ['All of them', 'The older values of x and y have been replaced.'],
+          ['Only the last ones for x and for y', 'The older values of x and y have been replaced.', 'right'],
+        ),
+        claims: {
+          down: [3],
+          leaders: [1],
+          committed: 5,
+          data: [
+            [1, 'x', '3'],
+            [1, 'y', '2'],
+          ],
+        },
+      }),
+      stop(
+        500,
+        'With entry 6, x became 4. Then S1 and S2 each saved their data: x = 4 and y = 2. This **snapshot** replaces the six committed entries.',
+        {
+          points: servers(1, 2),
+          shows: ['logs'],
+          claims: {
+            logs: { 1: '', 2: '' },
+            data: [
+              [1, 'x', '4'],
+              [1, 'y', '2'],
+            ],
+          },
+        },
+      ),
+      stop(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
+        points: [...servers(3), ...entry(1, 3)],
+        shows: ['logs'],
+        question: choice(
+          'How does S3 catch up?',
+          ['It cannot', 'The leader has something better than the old entries.'],
+          ['It gets the snapshot', 'The snapshot holds the result of entries 1 to 6.', 'right'],
+        ),
+        claims: { logs: { 1: '1', 2: '1', 3: '1' }, down: [] },
+      }),
+      stop(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
+        points: servers(3),
+        shows: ['logs'],
+        claims: {
+          logs: { 3: '' },
+          data: [
+            [3, 'x', '4'],
+            [3, 'y', '2'],
+          ],
+        },
+      }),
+      stop(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
+        points: entry(7),
+        shows: ['logs'],
+        claims: {
+          data: [
+            [1, 'y', '3'],
+            [3, 'y', '3'],
+            [3, 'x', '4'],
+          ],
+        },
+      }),
+    ),
+  ],
+}
