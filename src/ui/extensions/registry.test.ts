@@ -1,0 +1,25 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { afterEach, expect, test } from 'vitest'
+import { isSlotFilled, registerFeatures, Slot } from './registry.ts'
+
+const render = () =>
+  renderToStaticMarkup(createElement(Slot<'violationActions'>, { name: 'violationActions', event: 7 }))
+
+afterEach(() => registerFeatures([]))
+
+test('a slot passes its props to each of its components, in registration order', () => {
+  registerFeatures([
+    { slots: { violationActions: ({ event }) => createElement('b', null, event) } },
+    {},
+    { slots: { violationActions: ({ event }) => createElement('i', null, event) } },
+  ])
+  expect(render()).toBe('<b>7</b><i>7</i>')
+  expect(isSlotFilled('violationActions')).toBe(true)
+})
+
+test('a slot that no feature fills renders nothing', () => {
+  registerFeatures([{ slots: { tourToolbar: () => 'elsewhere' } }])
+  expect(render()).toBe('')
+  expect(isSlotFilled('violationActions')).toBe(false)
+})

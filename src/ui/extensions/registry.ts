@@ -1,0 +1,105 @@
+/**
+ * How features extend the shared UI without being imported by it. Each feature describes what it adds in its
+ * `feature.ts`, `app/features.ts` lists them, and the UI reads that list from here.
+ */
+import type { LucideIcon } from 'lucide-react'
+import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
+import type { EntryName } from '../../analysis/queries/entry.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Dialog, Panel, WhatIf } from '../../services/ui-state/page.ts'
+
+/** What one feature adds to the shared UI. */
+export interface Feature {
+  readonly dialogs?: { readonly [Id in NonNullable<Dialog>]?: ComponentType }
+  /** Extra tabs in the side panel of a simulation. */
+  readonly panels?: readonly PanelDefinition[]
+  readonly slots?: { readonly [Name in keyof SlotProps]?: ComponentType<SlotProps[Name]> }
+  /** Extra items for a server's menu and inspector. */
+  readonly serverActions?: (run: Run, server: ServerFrame) => readonly ServerAction[]
+  /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
+  readonly onLogEntryClick?: (run: Run, entry: EntryName) => boolean
+  /** Reopens what was open at this URL before a reload, once its run is loaded. Returns whether there was anything. */
+  readonly restoreSession?: () => boolean
+}
+
+/** The places where features can render, each with the props that it passes. `object` means no props. */
+export interface SlotProps {
+  /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
+  comparisonView: { whatIf: WhatIf; onExplore: ((scenario: Scenario) => void) | null }
+  /** Replaces the workspace in present mode. `onward` is offered after the last stop. */
+  presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
+  /** Mounted by another view in present mode so that a remote control can drive it. */
+  remoteControl: { onNext: () => void; onBack: () => void }
+  /** Icon buttons in the header of a lesson and the footer of present mode. */
+  tourToolbar: object
+  /** Buttons in the playback bar of a simulation. */
+  playbackToolbar: object
+  /** Directly above the timeline, on the same time axis. */
+  aboveTimeline: { presenting: boolean }
+  /** Buttons for a message in flight: icons on the stage (`compact`), labeled in the inspector. */
+  messageActions: { message: Frame['flights'][number]['name']; compact: boolean }
+  /** Buttons next to the safety properties and the rules that can break them. */
+  safetyActions: object
+  /** The end of the safety panel of a simulation. */
+  safetyPanelFooter: object
+  /** Buttons below a safety violation. `event` is the index of the event that caused it. */
+  violationActions: { event: number }
+}
+
+/** A tab of the side panel. */
+export interface PanelDefinition {
+  readonly id: Panel
+  readonly label: string
+  /** Replaces the label where space is tight. */
+  readonly short?: string
+  readonly Body: ComponentType
+}
+
+/** An operation on one server, shown on the stage and in the inspector. */
+export interface ServerAction {
+  /** Unique among the actions of a server. */
+  readonly kind: string
+  readonly label: string
+  /** Used where the context does not name the server. Defaults to the label followed by the server's name. */
+  readonly fullLabel?: string
+  readonly icon: LucideIcon
+  /** The key that applies the action to the selected server. */
+  readonly hotkey?: string
+  /** Why the action is disabled, or `null` if it is enabled. */
+  readonly whyNot: string | null
+  /** The handler, or the items of a submenu. */
+  readonly does: (() => void) | readonly ServerActionChoice[]
+}
+
+/** An item in the submenu of a server action. */
+export interface ServerActionChoice {
+  readonly label: string
+  /** Whether the item is checked, or `null` if it has no checked state. */
+  readonly holds: boolean | null
+  readonly does: () => void
+}
+
+let features: readonly Feature[] = []
+
+/** Replaces the list of features. Call it before the first render: components do not subscribe to it. */
+export function registerFeatures(all: readonly Feature[]): void {
+  features = all
+}
+
+/** Returns the features in registration order, which is also their display order. */
+export const registeredFeatures = (): readonly Feature[] => features
+
+/** Whether any feature fills a slot. Use it to hide controls that would open an empty view. */
+export const isSlotFilled = (name: keyof SlotProps): boolean =>
+  features.some(({ slots }) => slots?.[name] !== undefined)
+
+/** Renders every component registered for the slot `name` with the given props, without a wrapper element. */
+export function Slot<Name extends keyof SlotProps>(props: { name: Name } & Attributes & SlotProps[Name]) {
+  const children = features.map(({ slots }) => {
+    const component: ComponentType<SlotProps[Name]> | undefined = slots?.[props.name]
+    return component && createElement<SlotProps[Name]>(component, props)
+  })
+  return createElement(Fragment, null, ...children)
+}
