@@ -1,6 +1,6 @@
 import { StrictMode, useLayoutEffect } from 'react'
-import { messageOf } from '../engine/client/run/faults.ts'
 import type { Run } from '../engine/client/run/run.ts'
+import { messageOf } from '../services/ui-state/faults.ts'
 import { page } from '../services/ui-state/page.ts'
 import { Failure } from '../ui/errors/Failure.tsx'
 import { Guard } from '../ui/errors/Guard.tsx'

@@ -1,6 +1,6 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { actIn, leaveTour } from '../../engine/client/playback/tour.ts'
+import { actIn, leaveTour } from '../../services/tour/tour.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'

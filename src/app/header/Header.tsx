@@ -1,5 +1,5 @@
 import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun } from 'lucide-react'
-import { unsafeCount } from '../../engine/client/editing/unsafe.ts'
+import { unsafeCount } from '../../services/actions/unsafe.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
 import { type Dialog, page } from '../../services/ui-state/page.ts'

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { brokenNow } from '../../engine/client/editing/unsafe.ts'
+import { brokenNow } from '../../services/actions/unsafe.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 

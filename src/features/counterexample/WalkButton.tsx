@@ -1,6 +1,6 @@
 import { Footprints } from 'lucide-react'
 import { useState } from 'react'
-import { explain } from '../../engine/client/playback/tour.ts'
+import { explain } from '../../services/tour/tour.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { messageOf } from '../../engine/client/run/faults.ts'
+import { messageOf } from '../../services/ui-state/faults.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'
 import { Failure } from '../../ui/errors/Failure.tsx'
 import { Guard } from '../../ui/errors/Guard.tsx'

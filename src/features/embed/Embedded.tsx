@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { Now } from '../../app/caption-bar/NowBar.tsx'
-import { stepEvent, togglePlay } from '../../engine/client/playback/navigate.ts'
+import { stepEvent, togglePlay } from '../../services/actions/navigate.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'

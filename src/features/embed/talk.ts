@@ -2,11 +2,11 @@ import { tell } from '../../content/narration/facts/tell.ts'
 import { tellViolation } from '../../content/narration/safety/safety.ts'
 import { plain } from '../../content/narration/sentence.ts'
 import type { Micros } from '../../core/base/ids.ts'
-import { pause, play, stepEvent } from '../../engine/client/playback/navigate.ts'
-import { isAtStop, tourOf } from '../../engine/client/playback/tour.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
+import { pause, play, stepEvent } from '../../services/actions/navigate.ts'
+import { isAtStop, tourOf } from '../../services/tour/tour.ts'
 
 /** What the page around a frame is told. docs/embed.md describes every message. */
 type Tell = (what: string, about?: Readonly<Record<string, unknown>>) => void

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import { startTour } from '../../engine/client/playback/tour.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { background } from '../../engine/client/workers/background.ts'
+import { startTour } from '../../services/tour/tour.ts'
 import { findTold, type Told } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { Micros } from '../../core/base/ids.ts'
-import { pause, play } from '../../engine/client/playback/navigate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { pause, play } from '../../services/actions/navigate.ts'
 import type { EmbedOptions } from './options.ts'
 
 /** Time stands while nobody sees the frame, and goes on afterwards; at the end of the part that is shown, it rests. */

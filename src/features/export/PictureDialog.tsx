@@ -1,7 +1,7 @@
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { pause } from '../../engine/client/playback/navigate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { download } from '../../services/persistence/files.ts'
 import { fileName, titleOf } from '../../services/persistence/names.ts'
 import { say } from '../../services/ui-state/page.ts'

@@ -2,10 +2,10 @@ import type { Candidacy } from '../../analysis/search/elections.ts'
 import { logIndex } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Stop } from '../../core/scenario/stops.ts'
-import { act } from '../../engine/client/editing/edit.ts'
-import { positionOf } from '../../engine/client/playback/tour.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { background } from '../../engine/client/workers/background.ts'
+import { act } from '../../services/actions/edit.ts'
+import { positionOf } from '../../services/tour/tour.ts'
 
 /** A stop as it goes on paper. */
 export interface Pictured {

@@ -1,7 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { pause } from '../../engine/client/playback/navigate.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { invitationAddress, type Meeting, meetHere } from '../../services/sharing/join.ts'
 import { isForHalls, type QrCode, qrCode } from '../../services/sharing/qr.ts'
 import { page, sayMissing } from '../../services/ui-state/page.ts'

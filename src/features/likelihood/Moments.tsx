@@ -1,5 +1,5 @@
 import { intervalText, percentText } from '../../content/narration/futures/likely.ts'
-import { goToEvents } from '../../engine/client/playback/navigate.ts'
+import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { intervalOf } from './interval.ts'

@@ -1,6 +1,6 @@
 import { NotebookText } from 'lucide-react'
-import { actIn } from '../../engine/client/playback/tour.ts'
 import { titleOf } from '../../services/persistence/names.ts'
+import { actIn } from '../../services/tour/tour.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { JoinButton } from '../../ui/components/JoinButton.tsx'

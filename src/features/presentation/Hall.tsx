@@ -1,6 +1,6 @@
 import { lazy } from 'react'
 import { Dialogs } from '../../app/Dialogs.tsx'
-import type { Tour } from '../../engine/client/playback/tour.ts'
+import type { Tour } from '../../services/tour/tour.ts'
 import { usePage } from '../../services/ui-state/page.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { togglePlay } from '../../engine/client/playback/navigate.ts'
+import { togglePlay } from '../../services/actions/navigate.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

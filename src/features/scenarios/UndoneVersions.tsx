@@ -1,6 +1,6 @@
 import { actText } from '../../content/narration/acts.ts'
-import { bringBack } from '../../engine/client/editing/edit.ts'
-import { type Edit, undoneVersions } from '../../engine/client/editing/edits.ts'
+import { type Edit, undoneVersions } from '../../engine/client/run/edits.ts'
+import { bringBack } from '../../services/actions/edit.ts'
 import { closeDialog } from '../../ui/components/DialogFrame.tsx'
 import { count } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

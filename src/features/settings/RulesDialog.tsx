@@ -1,4 +1,4 @@
-import { rules } from '../../engine/client/editing/settings.ts'
+import { rules } from '../../services/actions/settings.ts'
 import { SettingsSheet } from './SettingsSheet.tsx'
 
 /** Which rules of the paper and the dissertation hold, beyond §5. */

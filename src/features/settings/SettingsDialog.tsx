@@ -1,4 +1,4 @@
-import { surroundings } from '../../engine/client/editing/settings.ts'
+import { surroundings } from '../../services/actions/settings.ts'
 import { SettingsSheet } from './SettingsSheet.tsx'
 
 /** How fast the servers, the network and the clients are, and how much goes wrong. */

@@ -9,8 +9,8 @@ import {
   surroundings,
   usualSettings,
   warningsAbout,
-} from '../../engine/client/editing/settings.ts'
-import { unsafeIn } from '../../engine/client/editing/unsafe-ways.ts'
+} from '../../services/actions/settings.ts'
+import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import type { UnsafeWay } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { isWayBroken, waysAmongOthers } from '../../engine/client/editing/unsafe-ways.ts'
+import { isWayBroken, waysAmongOthers } from '../../services/actions/unsafe-ways.ts'
 import { About, Switch } from './SettingField.tsx'
 
 interface Props {

@@ -2,7 +2,7 @@ import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lu
 import { useEffect, useId, useState } from 'react'
 import { nameOf, serverId } from '../../core/base/ids.ts'
 import type { Selection } from '../../core/scenario/scenario.ts'
-import { pause } from '../../engine/client/playback/navigate.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { handoutAddress, visit } from '../../services/routing/routes.ts'

@@ -1,5 +1,5 @@
 import { MessageSquarePlus } from 'lucide-react'
-import { addStop } from '../../engine/client/editing/stops.ts'
+import { addStop } from '../../services/tour/stops.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'

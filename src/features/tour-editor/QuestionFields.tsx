@@ -1,7 +1,7 @@
 import { Check, Plus, X } from 'lucide-react'
 import { serverId } from '../../core/base/ids.ts'
 import { LONGEST_STOP_TEXT, MOST_OPTIONS, type Question, type Stop } from '../../core/scenario/stops.ts'
-import { changeStop, FIRST_QUESTIONS } from '../../engine/client/editing/stops.ts'
+import { changeStop, FIRST_QUESTIONS } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { LONGEST_NOTES, LONGEST_STOP_TEXT, type Shown, type Stop } from '../../core/scenario/stops.ts'
-import { changeStop, deleteStop, moveStopHere, reorderStop } from '../../engine/client/editing/stops.ts'
+import { changeStop, deleteStop, moveStopHere, reorderStop } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop } from '../../ui/hooks/use-tour.ts'

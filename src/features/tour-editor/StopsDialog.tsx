@@ -1,4 +1,4 @@
-import { openStory } from '../../engine/client/playback/tour.ts'
+import { openStory } from '../../services/tour/tour.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { msText } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -1,6 +1,6 @@
 import { targetsOf } from '../../content/narration/targets.ts'
-import type { FirstWords } from '../../engine/client/editing/stops.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import type { FirstWords } from '../../services/tour/stops.ts'
 import { captionOf } from '../../ui/cluster/caption/use-caption.ts'
 
 /** A new stop begins with the sentence that the page has in view: often little is left to write. */

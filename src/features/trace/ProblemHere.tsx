@@ -1,4 +1,4 @@
-import { goToEvents } from '../../engine/client/playback/navigate.ts'
+import { goToEvents } from '../../services/actions/navigate.ts'
 import { Causes } from '../../ui/cluster/safety/Causes.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'react'
-import { goToEvents } from '../../engine/client/playback/navigate.ts'
+import { goToEvents } from '../../services/actions/navigate.ts'
 import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
 import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -1,5 +1,5 @@
 import { nameOf } from '../../core/base/ids.ts'
-import { select } from '../../engine/client/editing/selection.ts'
+import { select } from '../../services/selection/selection.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 
 /** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */

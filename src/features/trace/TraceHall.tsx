@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { Now } from '../../app/caption-bar/NowBar.tsx'
-import { jump } from '../../engine/client/playback/navigate.ts'
+import { jump } from '../../services/actions/navigate.ts'
 import { page, usePage } from '../../services/ui-state/page.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'

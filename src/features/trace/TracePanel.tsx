@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { goToEvents } from '../../engine/client/playback/navigate.ts'
 import type { TraceLine } from '../../engine/protocol/protocol.ts'
+import { goToEvents } from '../../services/actions/navigate.ts'
 import { grouped, serverName } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 import { partsAt } from './lines.ts'

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
 import { useStore } from 'zustand'
-import { togglePlay } from '../../engine/client/playback/navigate.ts'
+import { togglePlay } from '../../services/actions/navigate.ts'
 import { usePage } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Clock } from '../../ui/components/Clock.tsx'

@@ -1,6 +1,6 @@
 import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
-import { undo } from '../../engine/client/editing/edit.ts'
-import { takeTool } from '../../engine/client/editing/tools.ts'
+import { undo } from '../../services/actions/edit.ts'
+import { takeTool } from '../../services/selection/tools.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { togglePlay } from '../../engine/client/playback/navigate.ts'
+import { togglePlay } from '../../services/actions/navigate.ts'
 import { isSingleKey, type KeyName, keyPressed } from '../../services/commands/keys.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'

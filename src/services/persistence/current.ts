@@ -1,7 +1,7 @@
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Edits } from '../../engine/client/editing/edits.ts'
 import { viewNow } from '../../engine/client/run/current-view.ts'
+import type { Edits } from '../../engine/client/run/edits.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
 import { IN_PROGRESS } from '../routing/opens-fresh.ts'
 import { lasting } from '../storage/safe-storage.ts'

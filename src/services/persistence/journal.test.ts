@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Change, type Edits, noEdits, type Step, take } from '../../engine/client/editing/edits.ts'
+import { type Change, type Edits, noEdits, type Step, take } from '../../engine/client/run/edits.ts'
 import { readJournal } from './journal.ts'
 import { compactFile, journalOf } from './shelf.ts'
 

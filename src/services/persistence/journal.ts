@@ -2,7 +2,7 @@ import { fromFile, withNotes } from '../../core/scenario/file.ts'
 import { count, moment } from '../../core/scenario/intervention.ts'
 import type { Scenario, View } from '../../core/scenario/scenario.ts'
 import { type Checked, validate } from '../../core/scenario/validate.ts'
-import { type Edits, type Moment, noEdits, type Step, take } from '../../engine/client/editing/edits.ts'
+import { type Edits, type Moment, noEdits, type Step, take } from '../../engine/client/run/edits.ts'
 
 /** A journal that was read, or what is wrong with it, in a sentence for the person whose it is. */
 export type Read =

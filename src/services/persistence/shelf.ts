@@ -1,6 +1,6 @@
 import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { LONGEST_NAME, type Scenario, type View } from '../../core/scenario/scenario.ts'
-import type { Step } from '../../engine/client/editing/edits.ts'
+import type { Step } from '../../engine/client/run/edits.ts'
 import { Repository } from './repository.ts'
 
 /** A scenario that was changed here, as the browser keeps it. */

@@ -1,11 +1,11 @@
 import { encodeLecture } from '../../core/scenario/lecture-link.ts'
 import { encodeLink } from '../../core/scenario/link.ts'
-import { tourOf } from '../../engine/client/playback/tour.ts'
 import { settledScenario } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { findLecture } from '../lectures/find-lecture.ts'
 import { talkAddress } from '../routing/lecture-routes.ts'
 import { fullAddress, joinAddress, placeIn } from '../routing/routes.ts'
+import { tourOf } from '../tour/tour.ts'
 import { addressOfOriginal, shortAddress } from './library-address.ts'
 
 /** Where a whole room can join. */

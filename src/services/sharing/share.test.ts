@@ -3,9 +3,9 @@ import { millis } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { goToStart, goToTime, play } from '../../engine/client/playback/navigate.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { goToStart, goToTime, play } from '../actions/navigate.ts'
 import { makeLink, openLink } from './share.ts'
 
 let run: Run

@@ -2,8 +2,8 @@ import { useStore } from 'zustand'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario, View } from '../../core/scenario/scenario.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import type { Edits } from '../../engine/client/editing/edits.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
+import type { Edits } from '../../engine/client/run/edits.ts'
 import { reloadPage } from './reload.ts'
 
 /** A sentence shown for a while, with at most one thing to do about it. */

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense } from 'react'
-import { sayFault } from '../../engine/client/run/faults.ts'
+import { sayFault } from '../../services/ui-state/faults.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { Guard } from './Guard.tsx'
 

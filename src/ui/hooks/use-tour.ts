@@ -1,5 +1,5 @@
 import { useStore } from 'zustand'
-import { isAtStop, isAway, placeIn, type Tour, tourOf } from '../../engine/client/playback/tour.ts'
+import { isAtStop, isAway, placeIn, type Tour, tourOf } from '../../services/tour/tour.ts'
 import { useRun, useRunState } from './run-context.ts'
 
 export function useTour<T>(selector: (tour: Tour) => T): T {

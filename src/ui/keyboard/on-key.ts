@@ -1,8 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { redo, undo } from '../../engine/client/editing/edit.ts'
-import { selectedServer } from '../../engine/client/editing/selection.ts'
-import { heal, isolateOrHeal } from '../../engine/client/editing/servers.ts'
-import { pickServer, putToolAway, takeTool } from '../../engine/client/editing/tools.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { redo, undo } from '../../services/actions/edit.ts'
 import {
   changeSpeed,
   goToEnd,
@@ -10,11 +8,13 @@ import {
   jump,
   stepEvent,
   togglePlay,
-} from '../../engine/client/playback/navigate.ts'
-import { forward } from '../../engine/client/playback/questions.ts'
-import { go } from '../../engine/client/playback/tour.ts'
-import type { Run } from '../../engine/client/run/run.ts'
+} from '../../services/actions/navigate.ts'
+import { heal, isolateOrHeal } from '../../services/actions/servers.ts'
 import { isSingleKey, type KeyName, keyPressed } from '../../services/commands/keys.ts'
+import { selectedServer } from '../../services/selection/selection.ts'
+import { pickServer, putToolAway, takeTool } from '../../services/selection/tools.ts'
+import { forward } from '../../services/tour/questions.ts'
+import { go } from '../../services/tour/tour.ts'
 import type { Dialog } from '../../services/ui-state/page.ts'
 import { page, say } from '../../services/ui-state/page.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { tellCandidacy, winnersHeading } from '../../content/narration/futures/candidacy.ts'
 import type { Question } from '../../core/scenario/stops.ts'
-import { choose, rightServers } from '../../engine/client/playback/questions.ts'
+import { choose, rightServers } from '../../services/tour/questions.ts'
 import { serverName } from '../components/format.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'

@@ -1,6 +1,6 @@
 import { ChevronLeft } from 'lucide-react'
-import { forward } from '../../engine/client/playback/questions.ts'
-import { go, jumpTo, type Tour } from '../../engine/client/playback/tour.ts'
+import { forward } from '../../services/tour/questions.ts'
+import { go, jumpTo, type Tour } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useIsAtStop, usePlace, useTour } from '../hooks/use-tour.ts'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { forward } from '../../engine/client/playback/questions.ts'
-import { go, jumpTo } from '../../engine/client/playback/tour.ts'
+import { forward } from '../../services/tour/questions.ts'
+import { go, jumpTo } from '../../services/tour/tour.ts'
 import { page } from '../../services/ui-state/page.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { isFree } from '../keyboard/on-key.ts'

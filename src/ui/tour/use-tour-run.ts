@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Act, startTour } from '../../engine/client/playback/tour.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { background } from '../../engine/client/workers/background.ts'
+import { type Act, startTour } from '../../services/tour/tour.ts'
 
 export interface ActWithScenes extends Act {
   readonly scenes: readonly Scenario[]

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { fresh } from '../../../core/scenario/fresh.ts'
+import { goToTime } from '../../../services/actions/navigate.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { SlowPort } from '../../worker/testing/test-port.ts'
-import { goToTime } from '../playback/navigate.ts'
 import { viewAt, viewNow } from './current-view.ts'
 import { Run } from './run.ts'
 

@@ -1,6 +1,6 @@
 import type { Scenario, Selection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { type Edits, noEdits } from '../editing/edits.ts'
+import { type Edits, noEdits } from './edits.ts'
 
 /** What a run is doing about its engine. */
 export type Status =

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { Step } from '../../../engine/client/editing/edits.ts'
+import type { Step } from '../../../engine/client/run/edits.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 
 /** What the speaker's window needs to know of the hall's. */

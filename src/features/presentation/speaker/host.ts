@@ -1,9 +1,9 @@
-import { takeStep } from '../../../engine/client/editing/edit.ts'
-import { actIn, isAway, jumpTo, tourOf } from '../../../engine/client/playback/tour.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
+import { takeStep } from '../../../services/actions/edit.ts'
 import { newId } from '../../../services/persistence/chance.ts'
 import { speakerAddress } from '../../../services/routing/lecture-routes.ts'
 import { lastingStore } from '../../../services/storage/safe-storage.ts'
+import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
 import { page } from '../../../services/ui-state/page.ts'
 import { lineTo, type Shown, type Wish } from './channel.ts'
 

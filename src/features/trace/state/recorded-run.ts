@@ -1,9 +1,9 @@
 import type { Micros } from '../../../core/base/ids.ts'
 import { fresh } from '../../../core/scenario/fresh.ts'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { goToEvents, pause } from '../../../engine/client/playback/navigate.ts'
 import type { Port } from '../../../engine/client/run/engine.ts'
 import { Run } from '../../../engine/client/run/run.ts'
+import { goToEvents, pause } from '../../../services/actions/navigate.ts'
 import type { JudgedTrace, ReadTrace } from '../worker/trace-messages.ts'
 
 /** So long a message is mostly on its way on the screen, in real µs. */

@@ -1,4 +1,4 @@
-import { goToTime, pause } from '../../../engine/client/playback/navigate.ts'
+import { goToTime, pause } from '../../../services/actions/navigate.ts'
 import type { Pair } from './pair.ts'
 
 /** Shows both runs at a moment at which they differ. */

@@ -1,8 +1,8 @@
 import type { Draft } from 'immer'
 import { onlyIn } from '../../../analysis/compare/change.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { change, undo } from '../../../engine/client/editing/edit.ts'
 import { positionOf } from '../../../engine/client/run/run.ts'
+import { change, undo } from '../../../services/actions/edit.ts'
 import { page, say } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'
 

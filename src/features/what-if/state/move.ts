@@ -1,8 +1,8 @@
 import { movedTo } from '../../../analysis/compare/change.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import { change } from '../../../engine/client/editing/edit.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
+import { change } from '../../../services/actions/edit.ts'
 
 /** Has something done at another time. Where it `goesOn` with the move before, both are one step for undo. */
 export function moveAct(run: Run, item: ScriptItem, at: Micros, goesOn: boolean): void {

@@ -1,4 +1,4 @@
-import { goToTime, pause, stepEvent } from '../../../engine/client/playback/navigate.ts'
+import { goToTime, pause, stepEvent } from '../../../services/actions/navigate.ts'
 import type { Pair } from './pair.ts'
 
 /** To the next or previous event, in whichever run it is. */

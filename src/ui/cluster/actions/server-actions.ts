@@ -19,8 +19,11 @@ import {
 } from 'lucide-react'
 import { type Micros, millis, nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
-import { act } from '../../../engine/client/editing/edit.ts'
-import { changeMembers, whyNoChange } from '../../../engine/client/editing/members.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+import { act } from '../../../services/actions/edit.ts'
+import { changeMembers, whyNoChange } from '../../../services/actions/members.ts'
 import {
   crashOrRestart,
   heirsOf,
@@ -29,10 +32,7 @@ import {
   timeOut,
   whyNoTimeout,
   whyNoTransfer,
-} from '../../../engine/client/editing/servers.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+} from '../../../services/actions/servers.ts'
 import { page } from '../../../services/ui-state/page.ts'
 import { durationText } from '../../components/format.ts'
 import { membersOf } from '../stage/members.ts'

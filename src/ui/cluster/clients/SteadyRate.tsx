@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { act } from '../../../engine/client/editing/edit.ts'
+import { act } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 const MOST = 100

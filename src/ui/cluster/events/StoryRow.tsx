@@ -1,6 +1,6 @@
 import { type KeyboardEvent, memo } from 'react'
 import type { Sentence } from '../../../content/narration/sentence.ts'
-import { goToEvents } from '../../../engine/client/playback/navigate.ts'
+import { goToEvents } from '../../../services/actions/navigate.ts'
 import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
 import { Telling } from '../../components/Telling.tsx'

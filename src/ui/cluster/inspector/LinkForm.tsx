@@ -1,7 +1,7 @@
 import { type FormEvent, useId } from 'react'
 import { micros, type ServerId } from '../../../core/base/ids.ts'
 import type { LinkSettings } from '../../../core/simulation/settings.ts'
-import { act } from '../../../engine/client/editing/edit.ts'
+import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 

@@ -1,7 +1,7 @@
 import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
 import { nameOf } from '../../../core/base/ids.ts'
-import { select } from '../../../engine/client/editing/selection.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { select } from '../../../services/selection/selection.ts'
 import { page } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'

@@ -1,10 +1,10 @@
 import type { CSSProperties, MouseEvent } from 'react'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
-import { pointAt } from '../../../engine/client/editing/stops.ts'
-import { goToOrigin } from '../../../engine/client/playback/navigate.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { chooseEntry, isAsking } from '../../../features/ask/ask.ts'
+import { goToOrigin } from '../../../services/actions/navigate.ts'
+import { pointAt } from '../../../services/tour/stops.ts'
 
 /** One server's entry at one index. */
 export interface Place {

@@ -13,7 +13,10 @@ import {
 } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { redo, undo } from '../../../engine/client/editing/edit.ts'
+import type { Landmark } from '../../../engine/protocol/protocol.ts'
+import { AddStop } from '../../../features/tour-editor/AddStop.tsx'
+import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+import { redo, undo } from '../../../services/actions/edit.ts'
 import {
   goToEnd,
   goToStart,
@@ -21,10 +24,7 @@ import {
   setSlowdown,
   stepEvent,
   togglePlay,
-} from '../../../engine/client/playback/navigate.ts'
-import type { Landmark } from '../../../engine/protocol/protocol.ts'
-import { AddStop } from '../../../features/tour-editor/AddStop.tsx'
-import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
+} from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { Clock } from '../../components/Clock.tsx'
 import { speedText } from '../../components/format.ts'

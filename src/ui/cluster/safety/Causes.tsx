@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { goToEvents } from '../../../engine/client/playback/navigate.ts'
 import { causesOf, type Causes as Links } from '../../../engine/client/run/causes.ts'
+import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { Telling } from '../../components/Telling.tsx'

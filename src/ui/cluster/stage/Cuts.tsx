@@ -1,5 +1,5 @@
-import { heal } from '../../../engine/client/editing/servers.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { heal } from '../../../services/actions/servers.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** While links are cut: how many, and the way back where something can be done to the cluster. */

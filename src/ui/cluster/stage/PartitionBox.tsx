@@ -1,5 +1,5 @@
 import { nameOf } from '../../../core/base/ids.ts'
-import { applyPartition, chosenGroups } from '../../../engine/client/editing/tools.ts'
+import { applyPartition, chosenGroups } from '../../../services/selection/tools.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 

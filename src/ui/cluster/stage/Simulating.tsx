@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { stopSimulating } from '../../../engine/client/playback/navigate.ts'
 import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
+import { stopSimulating } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { grouped } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'

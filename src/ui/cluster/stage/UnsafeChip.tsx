@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { brokenNow } from '../../../engine/client/editing/unsafe.ts'
+import { brokenNow } from '../../../services/actions/unsafe.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
 /** So many names are read at a glance. */

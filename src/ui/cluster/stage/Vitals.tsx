@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { leadersOf, type ServerStatus } from '../../../analysis/queries/cluster.ts'
-import { unsafeCount } from '../../../engine/client/editing/unsafe.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { unsafeCount } from '../../../services/actions/unsafe.ts'
 import { usePage } from '../../../services/ui-state/page.ts'
 import { serverName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'

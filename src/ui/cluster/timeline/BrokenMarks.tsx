@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
 import type { Note } from '../../../core/check/properties.ts'
-import { goToEvents } from '../../../engine/client/playback/navigate.ts'
+import { goToEvents } from '../../../services/actions/navigate.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import { serversIn } from '../safety/blame.ts'

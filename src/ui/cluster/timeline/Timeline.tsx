@@ -7,8 +7,8 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react'
-import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../engine/client/playback/navigate.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
+import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../services/actions/navigate.ts'
 import { usePage } from '../../../services/ui-state/page.ts'
 import { usePainterGeneration } from '../../canvas/painter.ts'
 import { Button } from '../../components/Button.tsx'

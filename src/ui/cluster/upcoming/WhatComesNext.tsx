@@ -1,6 +1,6 @@
 import { whyOver } from '../../../content/narration/safety/ending.ts'
-import { goToEvents } from '../../../engine/client/playback/navigate.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
+import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { isSelected } from '../../components/is-selected.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'

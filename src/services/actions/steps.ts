@@ -1,4 +1,4 @@
-import { perRun, type Run } from '../run/run.ts'
+import { perRun, type Run } from '../../engine/client/run/run.ts'
 
 /** Tells a step that it came too late: the viewer has gone elsewhere since. */
 type IsVoid = () => boolean

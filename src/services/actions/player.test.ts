@@ -1,11 +1,14 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { LIBRARY } from '../../../content/library/library.ts'
-import { millis } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { Frame } from '../../protocol/protocol.ts'
-import { SlowPort } from '../../worker/testing/test-port.ts'
-import { rename } from '../editing/edit.ts'
+import { LIBRARY } from '../../content/library/library.ts'
+import { millis } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { presentScenario, settledScenario } from '../../engine/client/run/current-view.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { holdFrames, tick } from '../../engine/client/run/testing/test-frames.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { rename } from './edit.ts'
 import {
   goToEnd,
   goToEvents,
@@ -17,10 +20,7 @@ import {
   stepEvent,
   stepTime,
   stopSimulating,
-} from '../playback/navigate.ts'
-import { presentScenario, settledScenario } from './current-view.ts'
-import { Run } from './run.ts'
-import { holdFrames, tick } from './testing/test-frames.ts'
+} from './navigate.ts'
 
 let run: Run
 

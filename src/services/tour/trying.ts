@@ -1,8 +1,8 @@
-import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { page } from '../../../services/ui-state/page.ts'
-import { redo, undo } from '../editing/edit.ts'
-import type { Run } from '../run/run.ts'
-import type { RunState } from '../run/state.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
+import { redo, undo } from '../actions/edit.ts'
+import { page } from '../ui-state/page.ts'
 
 /**
  * What a lecturer does to the cluster before an audience is only tried: the tour waits, everybody sees what comes of it,

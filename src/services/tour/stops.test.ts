@@ -1,17 +1,16 @@
 import { beforeEach, expect, test } from 'vitest'
-import { logIndex, millis, serverId } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import type { Target } from '../../../core/scenario/stops.ts'
-import { validate } from '../../../core/scenario/validate.ts'
-import { readJournal } from '../../../services/persistence/journal.ts'
-import { compactFile, journalOf } from '../../../services/persistence/shelf.ts'
-import { page } from '../../../services/ui-state/page.ts'
-import { SlowPort } from '../../worker/testing/test-port.ts'
-import { goToTime } from '../playback/navigate.ts'
-import { go, isAtStop, leaveTour, openStory, tourOf } from '../playback/tour.ts'
-import { Run } from '../run/run.ts'
-import { holdFrames } from '../run/testing/test-frames.ts'
-import { act, redo, undo } from './edit.ts'
+import { logIndex, millis, serverId } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Target } from '../../core/scenario/stops.ts'
+import { validate } from '../../core/scenario/validate.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { holdFrames } from '../../engine/client/run/testing/test-frames.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { act, redo, undo } from '../actions/edit.ts'
+import { goToTime } from '../actions/navigate.ts'
+import { readJournal } from '../persistence/journal.ts'
+import { compactFile, journalOf } from '../persistence/shelf.ts'
+import { page } from '../ui-state/page.ts'
 import {
   addStop,
   changeStop,
@@ -22,6 +21,7 @@ import {
   pointAt,
   reorderStop,
 } from './stops.ts'
+import { go, isAtStop, leaveTour, openStory, tourOf } from './tour.ts'
 
 let run: Run
 let port: SlowPort

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import type { Stop } from '../../../core/scenario/stops.ts'
-import type { Frame } from '../../protocol/protocol.ts'
+import { millis } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Stop } from '../../core/scenario/stops.ts'
+import { firstFrame } from '../../engine/client/run/first-frame.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
 import { brokenOnes, isTold } from './broken.ts'
-import { firstFrame } from './first-frame.ts'
-import { Run } from './run.ts'
 
 const run = new Run()
 

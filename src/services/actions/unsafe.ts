@@ -1,5 +1,5 @@
-import { brokenWays, unsafeRules } from '../../../core/scenario/unsafe-ways.ts'
-import type { RunState } from '../run/state.ts'
+import { brokenWays, unsafeRules } from '../../core/scenario/unsafe-ways.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
 
 /** How many settings, at the moment on the screen, break what Raft promises. */
 export const unsafeCount = ({ frame, scenario }: RunState): number =>

@@ -1,5 +1,5 @@
-import { isBroken, UNSAFE_WAYS, type UnsafeWay, unsafeRules } from '../../../core/scenario/unsafe-ways.ts'
-import type { Settings } from '../../../core/simulation/settings.ts'
+import { isBroken, UNSAFE_WAYS, type UnsafeWay, unsafeRules } from '../../core/scenario/unsafe-ways.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
 import { rules } from './settings.ts'
 
 const ownRows = rules.flatMap(({ name, rows }) => (name === 'Rules you can break' ? rows : []))

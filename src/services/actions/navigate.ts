@@ -1,8 +1,8 @@
-import { type LogIndex, type Micros, nameOf, type ServerId } from '../../../core/base/ids.ts'
-import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { say } from '../../../services/ui-state/page.ts'
-import type { Landmark } from '../../protocol/protocol.ts'
-import type { Run } from '../run/run.ts'
+import { type LogIndex, type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
+import { SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { say } from '../ui-state/page.ts'
 import { inTurn, leap } from './steps.ts'
 
 export function play(run: Run): void {

@@ -1,4 +1,4 @@
-import { perRun, type Run } from '../run/run.ts'
+import { perRun, type Run } from '../../engine/client/run/run.ts'
 
 /**
  * Holds the clock while somebody decides what to do about a message, which would be gone otherwise. As soon as something is

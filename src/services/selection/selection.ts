@@ -1,8 +1,8 @@
-import { type ServerId, serverId } from '../../../core/base/ids.ts'
-import type { Selection } from '../../../core/scenario/scenario.ts'
-import { page } from '../../../services/ui-state/page.ts'
-import type { Run } from '../run/run.ts'
-import { pointAt } from './stops.ts'
+import { type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Selection } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { pointAt } from '../tour/stops.ts'
+import { page } from '../ui-state/page.ts'
 
 export function selectedServer(run: Run): ServerId | null {
   const { selection } = run.state.getState()

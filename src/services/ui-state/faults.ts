@@ -1,5 +1,5 @@
-import { say, sayMissing } from '../../../services/ui-state/page.ts'
-import type { Run } from './run.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { say, sayMissing } from './page.ts'
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 

@@ -1,7 +1,7 @@
-import { nameOf, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { say } from '../../../services/ui-state/page.ts'
-import type { Frame, ServerFrame } from '../../protocol/protocol.ts'
-import type { Run } from '../run/run.ts'
+import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import { say } from '../ui-state/page.ts'
 import { act } from './edit.ts'
 
 /** What keys, tools and buttons do to a server alike: each is one intervention. */

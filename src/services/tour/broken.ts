@@ -1,8 +1,8 @@
-import type { FactRecord } from '../../../core/simulation/columns.ts'
-import type { Frame } from '../../protocol/protocol.ts'
-import { type Tour, tourOf } from '../playback/tour.ts'
-import { perRun, type Run } from './run.ts'
-import type { RunState } from './state.ts'
+import type { FactRecord } from '../../core/simulation/columns.ts'
+import { perRun, type Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { type Tour, tourOf } from './tour.ts'
 
 /** Whether Raft, as it is set up, promises what is broken at a moment. */
 export const isPromisedIn = ({ end, safety, events }: Frame): boolean =>

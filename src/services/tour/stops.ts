@@ -1,16 +1,10 @@
 import type { Draft } from 'immer'
-import type { Micros } from '../../../core/base/ids.ts'
-import {
-  MOST_STOPS,
-  MOST_TARGETS,
-  type Question,
-  type Stop,
-  type Target,
-} from '../../../core/scenario/stops.ts'
-import { say } from '../../../services/ui-state/page.ts'
-import { openStory, tourOf } from '../playback/tour.ts'
-import type { Run } from '../run/run.ts'
-import { change } from './edit.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import { MOST_STOPS, MOST_TARGETS, type Question, type Stop, type Target } from '../../core/scenario/stops.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { change } from '../actions/edit.ts'
+import { say } from '../ui-state/page.ts'
+import { openStory, tourOf } from './tour.ts'
 
 /** What a new stop begins with. */
 export type FirstWords = Pick<Stop, 'text' | 'targets'>

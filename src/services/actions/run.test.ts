@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest'
-import { millis, serverId } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import { SlowPort } from '../../worker/testing/test-port.ts'
-import { act } from '../editing/edit.ts'
-import { goToTime } from '../playback/navigate.ts'
-import { report } from './report.ts'
-import { Run } from './run.ts'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { report } from '../../engine/client/run/report.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { act } from './edit.ts'
+import { goToTime } from './navigate.ts'
 
-vi.mock(import('./report.ts'), () => ({ report: vi.fn() }))
+vi.mock(import('../../engine/client/run/report.ts'), () => ({ report: vi.fn() }))
 
 let ticks: ((time: number) => void)[] = []
 vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))

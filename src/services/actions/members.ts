@@ -1,7 +1,7 @@
-import { MOST_SERVERS, nameOf, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { say } from '../../../services/ui-state/page.ts'
-import type { Frame } from '../../protocol/protocol.ts'
-import type { Run } from '../run/run.ts'
+import { MOST_SERVERS, nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { say } from '../ui-state/page.ts'
 import { act } from './edit.ts'
 
 /** The server to add next, which does not exist yet; `null` if the cluster is full. */

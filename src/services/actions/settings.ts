@@ -1,10 +1,10 @@
-import { fresh } from '../../../core/scenario/fresh.ts'
-import type { Warning } from '../../../core/scenario/rule-warnings.ts'
-import type { SettingGroup, SettingKey, SettingRow } from '../../../core/scenario/setting-row.ts'
-import { SETTINGS } from '../../../core/scenario/settings-table.ts'
-import { warnings } from '../../../core/scenario/warnings.ts'
-import type { Settings } from '../../../core/simulation/settings.ts'
-import type { Run } from '../run/run.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { Warning } from '../../core/scenario/rule-warnings.ts'
+import type { SettingGroup, SettingKey, SettingRow } from '../../core/scenario/setting-row.ts'
+import { SETTINGS } from '../../core/scenario/settings-table.ts'
+import { warnings } from '../../core/scenario/warnings.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import type { Run } from '../../engine/client/run/run.ts'
 import { act } from './edit.ts'
 
 export interface Group {

@@ -1,6 +1,6 @@
-import type { ServerId } from '../../../core/base/ids.ts'
-import { page } from '../../../services/ui-state/page.ts'
-import type { Run } from '../run/run.ts'
+import type { ServerId } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { page } from '../ui-state/page.ts'
 import { go, isWithTour, positionOf, type Tour, tourOf } from './tour.ts'
 
 /** Chooses a server, an option or a number; a server that is chosen already is let go. */

@@ -1,11 +1,11 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { type ServerId, serverId } from '../../../core/base/ids.ts'
-import { page, say } from '../../../services/ui-state/page.ts'
-import type { Run } from '../run/run.ts'
-import type { Tool } from '../run/state.ts'
-import { act } from './edit.ts'
+import { unreachable } from '../../core/base/assert.ts'
+import { type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Tool } from '../../engine/client/run/state.ts'
+import { act } from '../actions/edit.ts'
+import { crashOrRestart, timeOut } from '../actions/servers.ts'
+import { page, say } from '../ui-state/page.ts'
 import { inspect, select, selectedServer } from './selection.ts'
-import { crashOrRestart, timeOut } from './servers.ts'
 
 /** Takes up a tool, or puts it away if it is in hand. Crash and time out act at once if a server is selected. */
 export function takeTool(run: Run, tool: Tool): void {

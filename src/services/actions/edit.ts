@@ -1,12 +1,12 @@
 import { type Draft, produceWithPatches } from 'immer'
-import type { Micros } from '../../../core/base/ids.ts'
-import { MOST_SCRIPT_LINES, type Scenario } from '../../../core/scenario/scenario.ts'
-import type { Stop } from '../../../core/scenario/stops.ts'
-import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
-import { page, say } from '../../../services/ui-state/page.ts'
-import type { Position } from '../../protocol/protocol.ts'
-import type { Run } from '../run/run.ts'
-import { type Edit, type Moment, type Step, take } from './edits.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import { MOST_SCRIPT_LINES, type Scenario } from '../../core/scenario/scenario.ts'
+import type { Stop } from '../../core/scenario/stops.ts'
+import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
+import { type Edit, type Moment, type Step, take } from '../../engine/client/run/edits.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Position } from '../../engine/protocol/protocol.ts'
+import { page, say } from '../ui-state/page.ts'
 
 /**
  * Makes an intervention at the moment on the screen. What the script held from there on is replaced; undo brings it
