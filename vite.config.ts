@@ -4,8 +4,8 @@ import { hostScript, supportedBrowsers } from './src/tooling/vite/as-script.ts'
 import { linkPreview } from './src/tooling/vite/link-preview.ts'
 import { markdown } from './src/tooling/vite/markdown.ts'
 import { offline } from './src/tooling/vite/offline.ts'
-import { prerender } from './src/tooling/vite/plugin.ts'
 import { policy } from './src/tooling/vite/policy.ts'
+import { preload } from './src/tooling/vite/preload.ts'
 
 // `npm run test:long` sets this: it runs the long searches (*.long.ts) instead of the quick tests.
 const long = process.env['WHITEWATER_LONG'] === '1'
@@ -21,7 +21,7 @@ export default defineConfig({
     markdown(),
     hostScript(),
     supportedBrowsers(),
-    prerender(),
+    preload(),
     linkPreview(),
     policy(),
     offline(),

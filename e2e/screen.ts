@@ -38,7 +38,7 @@ export async function drawn(page: Page): Promise<void> {
   await expect(server(page, 1)).toBeVisible()
   await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
   // Logs and panels are loaded with the timeline.
-  await expect(page.locator('.cluster-first, .timeline:not(:has(canvas))')).toHaveCount(0)
+  await expect(page.locator('.timeline:not(:has(canvas))')).toHaveCount(0)
   await page.evaluate(() => document.fonts.ready)
 }
 

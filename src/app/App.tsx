@@ -1,8 +1,11 @@
-import { lazy } from 'react'
+import { LikelyCurve } from '../features/likelihood/LikelyCurve.tsx'
+import { OwnHall } from '../features/presentation/OwnHall.tsx'
 import { useWhatIf } from '../features/what-if/use-what-if.tsx'
 import { page, usePage } from '../services/ui-state/page.ts'
+import { Aside } from '../ui/cluster/panels/Aside.tsx'
 import { Transport } from '../ui/cluster/playback/Transport.tsx'
 import { Stage } from '../ui/cluster/stage/Stage.tsx'
+import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
 import { useFocus } from '../ui/components/focus.ts'
 import { Area } from '../ui/errors/Area.tsx'
 import { Part } from '../ui/errors/Part.tsx'
@@ -10,22 +13,13 @@ import { useRunState } from '../ui/hooks/run-context.ts'
 import { useTour } from '../ui/hooks/use-tour.ts'
 import { useKeys } from '../ui/keyboard/use-keys.ts'
 import { NowBar } from './caption-bar/NowBar.tsx'
-import { Detail } from './Detail.tsx'
+import { StoryBar } from './caption-bar/StoryBar.tsx'
 import { Dialogs } from './Dialogs.tsx'
+import { Ending } from './Ending.tsx'
 import { Header } from './header/Header.tsx'
 import { useDocumentTitle } from './screen.ts'
 import './app.css'
 import './forced-colors.css'
-
-// Shown to an audience, where a scenario has a story, or once something is broken: they are loaded then.
-const OwnHall = lazy(() =>
-  import('../features/presentation/OwnHall.tsx').then((it) => ({ default: it.OwnHall })),
-)
-const StoryBar = lazy(() => import('./caption-bar/StoryBar.tsx').then((it) => ({ default: it.StoryBar })))
-const Ending = lazy(() => import('./Ending.tsx').then((it) => ({ default: it.Ending })))
-const LikelyCurve = lazy(() =>
-  import('../features/likelihood/LikelyCurve.tsx').then((it) => ({ default: it.LikelyCurve })),
-)
 
 /** The viewer's own cluster, on their desk or before an audience. */
 export function App() {
@@ -36,7 +30,7 @@ export function App() {
   if (whatIf !== null) return whatIf
   if (!presenting) return <Desk />
   return (
-    <Part fallback={<Desk />} onMissing={() => page.setState({ presenting: false })}>
+    <Part onMissing={() => page.setState({ presenting: false })}>
       <OwnHall />
     </Part>
   )
@@ -62,10 +56,10 @@ function Desk() {
             </Part>
           )}
         </div>
-        <Detail place="app-side" />
+        <Aside />
       </main>
       {hasStory ? (
-        <Part fallback={<NowBar />}>
+        <Part>
           <StoryBar />
         </Part>
       ) : (
@@ -82,7 +76,9 @@ function Desk() {
             <LikelyCurve presenting={false} />
           </Part>
         )}
-        <Detail place="timeline" />
+        <Area name="The timeline">
+          <Timeline />
+        </Area>
       </footer>
       <Dialogs />
     </div>

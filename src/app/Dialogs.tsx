@@ -1,34 +1,33 @@
 import { lazy } from 'react'
+import { AskDialog } from '../features/ask/AskDialog.tsx'
+import { FindDialog } from '../features/counterexample/FindDialog.tsx'
+import { KeysDialog } from '../features/help/KeysDialog.tsx'
+import { JoinDialog } from '../features/join/JoinDialog.tsx'
+import { ScenariosDialog } from '../features/scenarios/ScenariosDialog.tsx'
+import { RulesDialog } from '../features/settings/RulesDialog.tsx'
+import { SettingsDialog } from '../features/settings/SettingsDialog.tsx'
+import { ShareDialog } from '../features/share/ShareDialog.tsx'
+import { StopsDialog } from '../features/tour-editor/StopsDialog.tsx'
 import { type Dialog, page, usePage } from '../services/ui-state/page.ts'
 import { DropZone } from '../ui/components/DropZone.tsx'
 import { Part } from '../ui/errors/Part.tsx'
 import { useRun } from '../ui/hooks/run-context.ts'
 import { openFile } from './open-file.ts'
 
-/** Each is loaded when it is first opened. */
 const DIALOGS = {
-  ask: lazy(() => import('../features/ask/AskDialog.tsx').then((it) => ({ default: it.AskDialog }))),
-  scenarios: lazy(() =>
-    import('../features/scenarios/ScenariosDialog.tsx').then((it) => ({ default: it.ScenariosDialog })),
-  ),
-  settings: lazy(() =>
-    import('../features/settings/SettingsDialog.tsx').then((it) => ({ default: it.SettingsDialog })),
-  ),
-  rules: lazy(() =>
-    import('../features/settings/RulesDialog.tsx').then((it) => ({ default: it.RulesDialog })),
-  ),
-  share: lazy(() => import('../features/share/ShareDialog.tsx').then((it) => ({ default: it.ShareDialog }))),
+  ask: AskDialog,
+  scenarios: ScenariosDialog,
+  settings: SettingsDialog,
+  rules: RulesDialog,
+  share: ShareDialog,
+  // Loaded on demand: the exporter includes the font outlines.
   picture: lazy(() =>
     import('../features/export/PictureDialog.tsx').then((it) => ({ default: it.PictureDialog })),
   ),
-  join: lazy(() => import('../features/join/JoinDialog.tsx').then((it) => ({ default: it.JoinDialog }))),
-  keys: lazy(() => import('../features/help/KeysDialog.tsx').then((it) => ({ default: it.KeysDialog }))),
-  find: lazy(() =>
-    import('../features/counterexample/FindDialog.tsx').then((it) => ({ default: it.FindDialog })),
-  ),
-  stops: lazy(() =>
-    import('../features/tour-editor/StopsDialog.tsx').then((it) => ({ default: it.StopsDialog })),
-  ),
+  join: JoinDialog,
+  keys: KeysDialog,
+  find: FindDialog,
+  stops: StopsDialog,
 } satisfies Record<Exclude<Dialog, null>, unknown>
 
 /** Whichever dialog is open, and the place where files are dropped. */

@@ -1,38 +1,21 @@
-import { lazy } from 'react'
 import { unreachable } from '../core/base/assert.ts'
 import type { Frame } from '../engine/protocol/protocol.ts'
+import { AskPanel } from '../features/ask/AskPanel.tsx'
+import { RecordedServers } from '../features/trace/RecordedServers.tsx'
+import { TracePanel } from '../features/trace/TracePanel.tsx'
 import { type Panel, page, usePage } from '../services/ui-state/page.ts'
+import { ClientsPanel } from '../ui/cluster/clients/ClientsPanel.tsx'
 import { Announcer } from '../ui/cluster/events/Announcer.tsx'
 import { WhatHappened } from '../ui/cluster/events/WhatHappened.tsx'
+import { MessagePanel } from '../ui/cluster/inspector/MessagePanel.tsx'
+import { ServerPanel } from '../ui/cluster/inspector/ServerPanel.tsx'
+import { SafetyPanel } from '../ui/cluster/safety/SafetyPanel.tsx'
+import { WhatComesNext } from '../ui/cluster/upcoming/WhatComesNext.tsx'
 import { serverName } from '../ui/components/format.ts'
 import { type Tab, TabList, TabPanel } from '../ui/components/Tabs.tsx'
 import { Part } from '../ui/errors/Part.tsx'
 import { useCalm, useRun } from '../ui/hooks/run-context.ts'
 import '../ui/cluster/panels/panels.css'
-
-// Closed at first: each is loaded when it is opened.
-const WhatComesNext = lazy(() =>
-  import('../ui/cluster/upcoming/WhatComesNext.tsx').then((it) => ({ default: it.WhatComesNext })),
-)
-const AskPanel = lazy(() => import('../features/ask/AskPanel.tsx').then((it) => ({ default: it.AskPanel })))
-const ServerPanel = lazy(() =>
-  import('../ui/cluster/inspector/ServerPanel.tsx').then((it) => ({ default: it.ServerPanel })),
-)
-const MessagePanel = lazy(() =>
-  import('../ui/cluster/inspector/MessagePanel.tsx').then((it) => ({ default: it.MessagePanel })),
-)
-const ClientsPanel = lazy(() =>
-  import('../ui/cluster/clients/ClientsPanel.tsx').then((it) => ({ default: it.ClientsPanel })),
-)
-const SafetyPanel = lazy(() =>
-  import('../ui/cluster/safety/SafetyPanel.tsx').then((it) => ({ default: it.SafetyPanel })),
-)
-const RecordedServers = lazy(() =>
-  import('../features/trace/RecordedServers.tsx').then((it) => ({ default: it.RecordedServers })),
-)
-const TracePanel = lazy(() =>
-  import('../features/trace/TracePanel.tsx').then((it) => ({ default: it.TracePanel })),
-)
 
 /** There is no more to tell of a run that another program has written down. */
 const OF_RECORDED: readonly Panel[] = ['trace', 'happened', 'server', 'safety']

@@ -1,5 +1,6 @@
 import type { View } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
+import { recallWhatIf } from '../features/what-if/state/remember.ts'
 import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
 import { titleOf } from '../services/persistence/names.ts'
 import { takeOver } from '../services/persistence/old-works.ts'
@@ -27,7 +28,7 @@ const STARTUP_TIMEOUT_MS = 1000
  * Opens what was open here before a reload, what the address names, or the work in progress, and keeps the viewer's work
  * from then on. Called once, before or after the engine is started; it waits for neither.
  */
-export async function begin(run: Run, isShown: Promise<unknown> = Promise.resolve()): Promise<void> {
+export async function begin(run: Run): Promise<void> {
   const here = idHere()
   const { hash } = location
   const isFresh = opensFresh()
@@ -38,7 +39,7 @@ export async function begin(run: Run, isShown: Promise<unknown> = Promise.resolv
   addEventListener('popstate', () => void follow(run))
   if (!isFresh) return openFirst(run, here, hash)
   // After a crash of the browser there may be work all the same. To make a new database would delay each first visit.
-  void isShown.then(() => openFirst(run, here, hash))
+  void openFirst(run, here, hash)
 }
 
 /** Each edit is written at once: there is no moment at which a crash could take it. */
@@ -70,12 +71,7 @@ function watchProgress(): void {
 /** What was tried beside this scenario before a reload, or else the other scenario that its link holds. */
 async function openOther(): Promise<void> {
   const isHere = placeIn(location.hash).kind === 'cluster'
-  if (
-    isHere &&
-    tab.get(BESIDE) !== null &&
-    (await import('../features/what-if/state/remember.ts')).recallWhatIf()
-  )
-    return
+  if (isHere && tab.get(BESIDE) !== null && recallWhatIf()) return
   await openBeside(location.hash)
 }
 

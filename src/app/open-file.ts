@@ -1,7 +1,9 @@
 import { fromFile, LONGEST_FILE } from '../core/scenario/file.ts'
 import { isLectureFile } from '../core/scenario/lecture-mark.ts'
 import type { Run } from '../engine/client/run/run.ts'
+import { openLecture } from '../features/lecture/state/lecture-files.ts'
 import { BEGINNING, isTrace } from '../features/trace/state/is-trace.ts'
+import { checkTrace } from '../features/trace/state/trace-check.ts'
 import { openAnother } from '../services/persistence/current.ts'
 import { TRACE_ADDRESS, visit } from '../services/routing/routes.ts'
 import { say } from '../services/ui-state/page.ts'
@@ -13,7 +15,6 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
     .text()
     .catch(() => '')
   if (isTrace(file.name, beginning)) {
-    const { checkTrace } = await import('../features/trace/state/trace-check.ts')
     checkTrace(file.name, { kind: 'file', file })
     visit(TRACE_ADDRESS)
     return true
@@ -25,7 +26,6 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
   }
   const text = await file.text().catch(() => null)
   if (text !== null && isLectureFile(text)) {
-    const { openLecture } = await import('../features/lecture/state/lecture-files.ts')
     return openLecture(text)
   }
   const checked = text === null ? null : fromFile(text)

@@ -1,7 +1,7 @@
 import { reloadPage } from '../../services/ui-state/reload.ts'
 import { rejectOldBrowser } from '../../tooling/vite/browser-support.ts'
 
-/** Without the program, the first picture would look like a page that hangs. */
+/** Offers a reload when the application fails to load. Uses plain DOM because React may be what is missing. */
 export function tellMissing(): void {
   if (rejectOldBrowser()) return
   const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })

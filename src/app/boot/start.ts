@@ -1,6 +1,5 @@
 import { followPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from '../../tooling/vite/browser-support.ts'
-import { showPicture, showRestAfter } from '../../tooling/vite/picture.ts'
 import { engine } from '../workers.ts'
 import { tellMissing } from './missing.ts'
 
@@ -12,18 +11,6 @@ followPreferences()
 if (!rejectOldBrowser()) start().catch(tellMissing)
 
 async function start(): Promise<void> {
-  const styles = document.querySelector<HTMLLinkElement>('link[rel=stylesheet][disabled]')
-  // A web server's own policy may forbid the styles and the script within the page: then files do the same.
-  if (styles !== null && document.querySelector('style')?.sheet === null) await load(styles)
-  showPicture()
   const { embed, open } = await import('../main.tsx')
-  await (first === null ? embed() : showRestAfter(open(first)))
-}
-
-function load(styles: HTMLLinkElement): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    styles.addEventListener('load', resolve)
-    styles.addEventListener('error', reject)
-    styles.disabled = false
-  })
+  await (first === null ? embed() : open(first))
 }

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
-import { lazy, type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { Now } from '../../app/caption-bar/NowBar.tsx'
 import { stepEvent, togglePlay } from '../../services/actions/navigate.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
@@ -10,10 +10,9 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
 import { StopWords } from '../../ui/tour/StopWords.tsx'
 import { Ways } from '../../ui/tour/Ways.tsx'
+import { WhatIf } from '../what-if/WhatIf.tsx'
 import type { Told } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
-
-const WhatIf = lazy(() => import('../what-if/WhatIf.tsx').then((it) => ({ default: it.WhatIf })))
 
 interface Props {
   readonly told: Told
@@ -28,9 +27,7 @@ export function Embedded({ told, options, address }: Props) {
   if (told.other !== null)
     return (
       <div className="embed-pair">
-        <Suspense>
-          <WhatIf whatIf={told.other} onExplore={null} />
-        </Suspense>
+        <WhatIf whatIf={told.other} onExplore={null} />
       </div>
     )
   return (

@@ -1,4 +1,3 @@
-import { lazy } from 'react'
 import { Dialogs } from '../../app/Dialogs.tsx'
 import type { Tour } from '../../services/tour/tour.ts'
 import { usePage } from '../../services/ui-state/page.ts'
@@ -11,6 +10,7 @@ import { Part } from '../../ui/errors/Part.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
+import { LikelyCurve } from '../likelihood/LikelyCurve.tsx'
 import { Blank } from './Blank.tsx'
 import { Foot } from './Foot.tsx'
 import { HallWords } from './HallWords.tsx'
@@ -20,10 +20,6 @@ import { useIsIdle } from './use-is-idle.ts'
 import './hall.css'
 import './hall-stage.css'
 import './hall-dialogs.css'
-
-const LikelyCurve = lazy(() =>
-  import('../likelihood/LikelyCurve.tsx').then((it) => ({ default: it.LikelyCurve })),
-)
 
 /** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
 export function Hall({ onward }: { onward: Onward | null }) {

@@ -1,5 +1,6 @@
-import { lazy, type ReactNode, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { Now } from '../../app/caption-bar/NowBar.tsx'
+import { Ending } from '../../app/Ending.tsx'
 import { forward } from '../../services/tour/questions.ts'
 import { beginning, comeBack } from '../../services/tour/tour.ts'
 import { Part } from '../../ui/errors/Part.tsx'
@@ -9,8 +10,6 @@ import { StopWords } from '../../ui/tour/StopWords.tsx'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 import { useFit } from './use-fit.ts'
 import './hall-words.css'
-
-const Ending = lazy(() => import('../../app/Ending.tsx').then((it) => ({ default: it.Ending })))
 
 /** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
 export function HallWords({ onward }: { onward: Onward | null }) {

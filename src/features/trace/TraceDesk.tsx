@@ -1,4 +1,4 @@
-import { lazy, useEffect } from 'react'
+import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { callServers } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -18,11 +18,10 @@ import { ProblemBar } from './ProblemBar.tsx'
 import { ProblemMarks } from './ProblemMarks.tsx'
 import { correctRaft } from './state/correct-raft.ts'
 import type { OpenTrace } from './state/trace-check.ts'
+import { TraceHall } from './TraceHall.tsx'
 import { TraceHeader } from './TraceHeader.tsx'
 import { TraceContext, useTrace } from './trace-context.ts'
 import './trace-desk.css'
-
-const TraceHall = lazy(() => import('./TraceHall.tsx').then((it) => ({ default: it.TraceHall })))
 
 export type ShownTrace = OpenTrace & { readonly shown: NonNullable<OpenTrace['shown']> }
 
@@ -55,7 +54,7 @@ function Shown({ own }: { own: Run }) {
   const presenting = usePage((state) => state.presenting)
   if (!presenting) return <Desk own={own} />
   return (
-    <Part fallback={<Desk own={own} />} onMissing={() => page.setState({ presenting: false })}>
+    <Part onMissing={() => page.setState({ presenting: false })}>
       <TraceHall />
     </Part>
   )

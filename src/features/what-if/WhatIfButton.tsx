@@ -7,13 +7,7 @@ import { tryWhatIf } from './state/begin.ts'
 export function WhatIfButton() {
   const run = useRun()
   return (
-    <Button
-      look="quiet"
-      label="What if…"
-      // By the time of the click it is there.
-      onPointerEnter={() => void import('./WhatIf.tsx').catch(() => undefined)}
-      onClick={() => tryWhatIf(run)}
-    >
+    <Button look="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
       <Split aria-hidden="true" />
     </Button>
   )

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { useRun } from '../hooks/run-context.ts'
 import { Guard } from './Guard.tsx'
 import './failure.css'
@@ -9,14 +9,9 @@ interface Props {
   readonly children: ReactNode
 }
 
-/**
- * A part of the page that can break alone: then it says so in its place, and all others go on. React also takes it over
- * alone from the first picture (src/tooling/vite), once the cluster moves.
- */
+/** Error boundary for one panel. Shows the failure in its place while the rest of the page keeps working. */
 export const Area = ({ name, children }: Props) => (
-  <Guard broken={() => <Broken name={name} />}>
-    <Suspense fallback={null}>{children}</Suspense>
-  </Guard>
+  <Guard broken={() => <Broken name={name} />}>{children} </Guard>
 )
 
 function Broken({ name }: { name: string }) {

@@ -5,14 +5,12 @@ import { Guard } from './Guard.tsx'
 
 interface Props {
   readonly children: ReactNode
-  /** What stands in its place until it is there. */
-  readonly fallback?: ReactNode
   /** It did not come, or it broke. */
   readonly onMissing?: () => void
 }
 
-/** A part that is loaded when it is wanted. If it does not come, or breaks, the rest of the page goes on without it. */
-export function Part({ children, fallback = null, onMissing }: Props) {
+/** Error boundary for optional UI: if it throws or fails to load, it is hidden and a toast reports the error. */
+export function Part({ children, onMissing }: Props) {
   const run = useRun()
   const tell = (error: unknown) => {
     sayFault(run, error)
@@ -20,7 +18,7 @@ export function Part({ children, fallback = null, onMissing }: Props) {
   }
   return (
     <Guard broken={() => null} onBroken={tell}>
-      <Suspense fallback={fallback}>{children}</Suspense>
+      <Suspense>{children}</Suspense>
     </Guard>
   )
 }

@@ -4,14 +4,8 @@ import { report } from './report.ts'
 /** A store in which a listener that throws stops neither the other listeners nor the code that made the change. */
 export function createState<T>(initial: T): StoreApi<T> {
   const store = createStore<T>()(() => initial)
-  let drawn: T | undefined
   return {
     ...store,
-    // What the first picture (src/tooling/vite) is drawn from. React takes it over part by part, and asks for this each time.
-    getInitialState: () => {
-      drawn ??= store.getState()
-      return drawn
-    },
     subscribe: (listener) =>
       store.subscribe((state, before) => {
         try {

@@ -124,13 +124,3 @@ test('a turn that fails is not the last', () => {
   vi.advanceTimersByTime(200)
   expect(shown()).toBe(3)
 })
-
-test('React takes over the first picture as it was drawn, however late a part has its turn', () => {
-  const run = new Run()
-  run.state.setState({ frame: frameOf(0) })
-  expect(run.state.getInitialState().frame?.events).toBe(0)
-  run.state.setState({ frame: frameOf(7) })
-  expect(run.state.getInitialState().frame?.events).toBe(0)
-  expect(pacedOf(run).calm.getInitialState().frame?.events).toBe(0)
-  expect(pacedOf(run).calm.getState().frame?.events).toBe(7)
-})

@@ -178,8 +178,6 @@ function WhatIf() {
       type="button"
       className="transport-jump transport-what-if"
       title="Try something in a second cluster, beside this one"
-      // By the time of the click it is there.
-      onPointerEnter={() => void import('../../../features/what-if/WhatIf.tsx').catch(() => undefined)}
       onClick={() => tryWhatIf(run)}
     >
       <Split aria-hidden="true" />

@@ -1,5 +1,5 @@
 import { Ellipsis } from 'lucide-react'
-import { lazy, type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
@@ -8,9 +8,8 @@ import { useCalm, useRun, useRunState } from '../../hooks/run-context.ts'
 import { QUICK, serverActions } from '../actions/server-actions.ts'
 import { type Box, placeActions } from './actions-place.ts'
 import type { Layout } from './geometry.ts'
+import { MoreActions } from './MoreActions.tsx'
 import './server-actions.css'
-
-const MoreActions = lazy(() => import('./MoreActions.tsx').then((it) => ({ default: it.MoreActions })))
 
 /** What can be done to the selected server, right beside it. */
 export function ServerActions({ layout, isBeside }: { layout: Layout; isBeside: boolean }) {

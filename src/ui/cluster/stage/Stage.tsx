@@ -1,13 +1,4 @@
-import {
-  lazy,
-  type PointerEvent,
-  type ReactNode,
-  Suspense,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type PointerEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { messageTitle } from '../../../content/narration/messages.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { hold } from '../../../services/actions/hold.ts'
@@ -28,13 +19,11 @@ import { Legend } from './Legend.tsx'
 import { linkAt } from './LitLinks.tsx'
 import { majorityText } from './members.ts'
 import { Picture } from './Picture.tsx'
+import { ServerActions } from './ServerActions.tsx'
 import { Simulating } from './Simulating.tsx'
 import { Tools } from './Tools.tsx'
 import { Vitals } from './Vitals.tsx'
 import './stage.css'
-
-// Closed until a server is selected: they are loaded then.
-const ServerActions = lazy(() => import('./ServerActions.tsx').then((it) => ({ default: it.ServerActions })))
 
 interface Props {
   /** In a lesson, servers are chosen as answers, and nothing else is done to them. */
@@ -106,18 +95,6 @@ function Ring({ isLesson, beside }: Required<Props>) {
     return layOut(servers, size.width, size.height, { ...insets, ...above, ...below })
   }, [servers, size, presenting, rows, isBare, isBeside, isLesson, hasVitals, foot])
   const layout = useGlide(goal, useInitial())
-  // React takes this over from the first picture after the servers, unless it is rendered anew.
-  const around = useMemo(
-    () => (
-      <Suspense fallback={null}>
-        {hasVitals && <Vitals isOpen={isOpen} />}
-        {!isLesson && !isBeside && <Legend />}
-        {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={isBeside} />}
-        <Simulating />
-      </Suspense>
-    ),
-    [hasVitals, isOpen, isLesson, isBeside],
-  )
   return (
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
@@ -144,7 +121,10 @@ function Ring({ isLesson, beside }: Required<Props>) {
           )}
         </>
       )}
-      {around}
+      {hasVitals && <Vitals isOpen={isOpen} />}
+      {!isLesson && !isBeside && <Legend />}
+      {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={isBeside} />}
+      <Simulating />
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import { MousePointer2, Network, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
-import { lazy, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Tool } from '../../../engine/client/run/state.ts'
 import { putToolAway, takeTool } from '../../../services/selection/tools.ts'
@@ -8,6 +8,9 @@ import { Button } from '../../components/Button.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
+import { MembersBox } from './MembersBox.tsx'
+import { PartitionBox } from './PartitionBox.tsx'
+import { SelectedMessage } from './SelectedMessage.tsx'
 import './tools.css'
 
 const TOOLS: readonly { tool: Tool; name: string; hotkey: string; icon: typeof Power }[] = [
@@ -18,12 +21,6 @@ const TOOLS: readonly { tool: Tool; name: string; hotkey: string; icon: typeof P
   { tool: 'command', name: 'Client command', hotkey: '↵', icon: Terminal },
   { tool: 'members', name: 'Members', hotkey: 'M', icon: Users },
 ]
-
-const PartitionBox = lazy(() => import('./PartitionBox.tsx').then((it) => ({ default: it.PartitionBox })))
-const MembersBox = lazy(() => import('./MembersBox.tsx').then((it) => ({ default: it.MembersBox })))
-const SelectedMessage = lazy(() =>
-  import('./SelectedMessage.tsx').then((it) => ({ default: it.SelectedMessage })),
-)
 
 interface Props {
   readonly onHeight: (height: number) => void

@@ -1,12 +1,4 @@
-import {
-  type KeyboardEvent,
-  lazy,
-  type ReactNode,
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react'
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../services/actions/navigate.ts'
 import { usePage } from '../../../services/ui-state/page.ts'
@@ -15,13 +7,11 @@ import { Button } from '../../components/Button.tsx'
 import { serverName } from '../../components/format.ts'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { BrokenMarks } from './BrokenMarks.tsx'
 import { camera } from './camera.ts'
 import { laneY, layoutOf } from './layout.ts'
 import { Scene } from './scene.ts'
 import './Timeline.css'
-
-// Shown once something is broken: they are loaded then.
-const BrokenMarks = lazy(() => import('./BrokenMarks.tsx').then((it) => ({ default: it.BrokenMarks })))
 
 /** How far Page Up and Page Down go, in µs. */
 const PAGE = 100_000

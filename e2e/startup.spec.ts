@@ -1,0 +1,63 @@
+import type { Page } from '@playwright/test'
+import { cluster, libraryScenario, linkTo, open, server } from './screen.ts'
+import { expect, test } from './visit.ts'
+
+/** Keeps the program away until the returned function is called. */
+async function withhold(page: Page): Promise<() => void> {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route('**/assets/main-*.js', async (route) => {
+    await released
+    await route.continue()
+  })
+  return () => release()
+}
+
+test('who goes elsewhere before the program is there finds only that', async ({ page }) => {
+  const release = await withhold(page)
+  await page.goto('/', { waitUntil: 'commit' })
+  await page.evaluate(() => {
+    location.hash = '#/learn'
+  })
+  release()
+  await expect(page.getByRole('link', { name: /Raft in three minutes/ })).toBeVisible()
+  await expect(server(page, 5)).toBeHidden()
+  await page.goBack()
+  await expect(server(page, 5)).toBeVisible()
+})
+
+test('with a link no other cluster is seen before its own', async ({ page }) => {
+  const release = await withhold(page)
+  await page.goto(`/${await linkTo(libraryScenario('figure-7'), 0)}`, { waitUntil: 'commit' })
+  await expect(page.locator('#root')).toBeEmpty()
+  await page.evaluate(recordCounts)
+  release()
+  await expect(server(page, 7)).toBeVisible()
+  expect(await page.evaluate('counts')).toEqual([7])
+})
+
+test('with work in progress no other cluster is seen before it', async ({ page }) => {
+  await open(page)
+  await server(page, 2).click()
+  await page.keyboard.press('x')
+  await expect(server(page, 2, 'crashed')).toBeVisible()
+  await expect.poll(() => page.evaluate(() => localStorage.length)).toBe(1)
+  const release = await withhold(page)
+  await page.reload({ waitUntil: 'commit' })
+  await expect(page.locator('#root')).toBeEmpty()
+  release()
+  await expect(server(page, 2, 'crashed')).toBeVisible()
+  await expect(cluster(page)).toBeVisible()
+})
+
+/** Runs in the page: remembers each number of servers that is ever on the stage. */
+function recordCounts(): void {
+  const counts: number[] = []
+  new MutationObserver(() => {
+    const count = document.querySelectorAll('.stage-picture .server').length
+    if (count > 0 && count !== counts.at(-1)) counts.push(count)
+  }).observe(document, { childList: true, subtree: true })
+  Object.assign(window, { counts })
+}

@@ -1,0 +1,57 @@
+import { fileURLToPath } from 'node:url'
+import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
+import { asScript } from './as-script.ts'
+
+const INLINE = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
+const FONT = /\.woff2$/
+
+/**
+ * Links the main chunk, its styles and the fonts from the HTML, so that they download in parallel with the small entry
+ * script, and inlines the script that sets the theme.
+ */
+export const preload = (): Plugin => ({
+  name: 'whitewater-preload',
+  apply: 'build',
+  transformIndexHtml: {
+    order: 'post',
+    async handler(_, { path, chunk, bundle = {} }) {
+      const atOnce = withImports([chunk?.fileName ?? ''], bundle)
+      const later = atOnce.flatMap(({ dynamicImports }) => dynamicImports)
+      const program = withImports(later, bundle).filter((one) => !atOnce.includes(one))
+      const styles = program.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
+      const fonts = Object.keys(bundle).filter((name) => FONT.test(name))
+      if (program.length === 0 || styles.length === 0 || fonts.length === 0)
+        throw new Error('the page has another shape than expected')
+      const links = [
+        ...program.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
+        ...styles.map((name) => link(name, { rel: 'stylesheet' })),
+      ]
+      if (path !== '/index.html') return links
+      return [
+        ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
+        ...links,
+        { tag: 'script', children: await asScript(INLINE), injectTo: 'body' },
+      ]
+    },
+  },
+})
+
+/** Chunks, and all that they import at once. */
+function withImports(names: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
+  const found = new Set(names)
+  // What is added meanwhile is gone through as well.
+  for (const name of found) {
+    const chunk = bundle[name]
+    if (chunk?.type === 'chunk') for (const next of chunk.imports) found.add(next)
+  }
+  return [...found].flatMap((name) => {
+    const chunk = bundle[name]
+    return chunk?.type === 'chunk' ? [chunk] : []
+  })
+}
+
+const link = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({
+  tag: 'link',
+  attrs: { ...attrs, crossorigin: true, href: `./${file}` },
+  injectTo: 'head',
+})
