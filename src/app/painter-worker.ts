@@ -1,12 +1,9 @@
 import { unreachable } from '../core/base/assert.ts'
-import { collectGarbageSoon } from '../core/base/collect-garbage.ts'
 import type { PainterMessage, Painting } from '../ui/canvas/painting.ts'
 import { makePainting } from './paintings.ts'
 
 /** Text is written in another font if the page's own has not come by then. */
 const LONGEST_WAIT_MS = 3000
-/** Left alone, the browser lets 50 MB of garbage pile up here. */
-const TIDY_AFTER_FRAMES = 600
 
 // The painter's thread. Orders that come before the next frame are painted together: a picture that is late is left out.
 const paintings = new Map<number, Painting<never>>()
@@ -14,7 +11,6 @@ const ordered = new Set<Painting<never>>()
 /** Those that write. They wait for the font: text that was once written in another stays so, as browsers keep the match. */
 const writing = new Set<number>()
 let fontIsHere = Promise.resolve()
-let frames = 0
 
 addEventListener('message', ({ data }: MessageEvent<PainterMessage>) => hear(data))
 
@@ -55,7 +51,6 @@ function paintAll(): void {
   const now = [...ordered]
   ordered.clear()
   for (const painting of now) painting.paint()
-  if (++frames % TIDY_AFTER_FRAMES === 0) collectGarbageSoon()
 }
 
 /** A worker knows none of the page's fonts. Without this one there are others. */

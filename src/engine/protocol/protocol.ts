@@ -46,8 +46,6 @@ export type Question =
   | { readonly kind: 'lines'; readonly events: number; readonly around: number }
   /** The same faults and commands, for the built-in Raft. Of a simulated run it is what was loaded. */
   | { readonly kind: 'scenario' }
-  /** The hashes of the determinism corpus. A test asks, to compare a browser’s with those of Node. */
-  | { readonly kind: 'corpus' }
 
 export interface Answers {
   load: { readonly epoch: number }
@@ -70,7 +68,6 @@ export interface Answers {
     readonly isWhole: boolean
     readonly changesMembers: boolean
   }
-  corpus: Readonly<Record<string, readonly number[]>>
 }
 
 /** A line of a trace, and who wrote it. `events` events are over behind it. Both are `null` if it says nothing about a server. */

@@ -45,10 +45,7 @@ export class Session {
 
   /** Answers a question. Throws only where this program is at fault. */
   answer(
-    question: Exclude<
-      Question,
-      { kind: 'hash' | 'causes' | 'winners' | 'futures' | 'differences' | 'corpus' }
-    >,
+    question: Exclude<Question, { kind: 'hash' | 'causes' | 'winners' | 'futures' | 'differences' }>,
   ): Answers[keyof Answers] {
     switch (question.kind) {
       case 'load':

@@ -3,21 +3,17 @@
 import { answerTo, Moment } from '../../analysis/ask/ask.ts'
 import { differencesUntil } from '../../analysis/compare/course.ts'
 import { whoCanWin } from '../../analysis/search/elections.ts'
-import { corpusHashes } from '../../core/check/corpus.ts'
 import type { Answers, Ask, Question, Reply } from '../protocol/protocol.ts'
-import { isFrame, Sender } from '../protocol/wire.ts'
+import { Sender } from '../protocol/wire.ts'
 import { causesOf } from './causes.ts'
 import { Session } from './session.ts'
-import { Tidying } from './tidying.ts'
 
 const session = new Session()
-const tidying = new Tidying()
 const sender = new Sender()
 
 self.onmessage = ({ data: { id, question } }: MessageEvent<Ask>) => {
   try {
     const answer = handle(question)
-    if (isFrame(answer)) tidying.before(answer)
     self.postMessage(sender.pack({ id, kind: 'answer', answer } satisfies Reply))
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
@@ -41,8 +37,6 @@ function handle(question: Question): Answers[keyof Answers] {
     }
     case 'differences':
       return session.with(({ world }) => differencesUntil(question.from, world.setup, question.until))
-    case 'corpus':
-      return corpusHashes()
     default:
       return session.answer(question)
   }

@@ -43,19 +43,6 @@ export function sheet(width: number, height: number): Surface {
   return Object.assign(document.createElement('canvas'), { width, height })
 }
 
-/** What is sent here is gone. */
-let nowhere: MessagePort | undefined
-
-/** Frees numbers that came from the page. The browser would keep them with their message for a minute. */
-export function release({ buffer }: { readonly buffer: ArrayBuffer }): void {
-  if (nowhere === undefined) {
-    const { port1, port2 } = new MessageChannel()
-    port2.close()
-    nowhere = port1
-  }
-  nowhere.postMessage(null, [buffer])
-}
-
 const texts = new WeakMap<Path2D, string>()
 
 /** A path from its text, which is remembered: pictures that are saved are written as text again. */

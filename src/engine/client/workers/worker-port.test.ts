@@ -1,9 +1,6 @@
-import { expect, test, vi } from 'vitest'
-import { collectGarbageSoon } from '../../../core/base/collect-garbage.ts'
+import { expect, test } from 'vitest'
 import { Engine } from '../run/engine.ts'
 import { portTo, type Thread } from './worker-port.ts'
-
-vi.mock('../../../core/base/collect-garbage.ts')
 
 /** A worker that says what a test makes it say. */
 class FakeThread implements Thread {
@@ -36,18 +33,6 @@ test.for([
   thread.say(said)
   await expect(open).rejects.toThrow('an answer of the simulation cannot be read')
   expect(told).toHaveLength(1)
-})
-
-test('garbage is collected every ten seconds of play, but only beside a long history', () => {
-  const thread = new FakeThread()
-  portTo(() => thread)
-  const playMinute = (events: number) => {
-    for (let frame = 0; frame < 60 * 60; frame++) thread.say(answer({ events }))
-  }
-  playMinute(10_000)
-  expect(collectGarbageSoon).not.toHaveBeenCalled()
-  playMinute(1_100_000)
-  expect(collectGarbageSoon).toHaveBeenCalledTimes(6)
 })
 
 test('a worker that failed before anybody listened is found out with the first question', async () => {

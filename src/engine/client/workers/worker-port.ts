@@ -1,11 +1,6 @@
-import { collectGarbageSoon } from '../../../core/base/collect-garbage.ts'
 import type { Reply } from '../../protocol/protocol.ts'
-import { isFrame, Receiver, type SentReply } from '../../protocol/wire.ts'
+import { Receiver, type SentReply } from '../../protocol/wire.ts'
 import type { Port } from '../run/engine.ts'
-
-/** Beside a history of so many events there is no room for the 80 MB of garbage that a busy page piles up. */
-const LONG_HISTORY = 250_000
-const TIDY_AFTER_FRAMES = 600
 
 /** What is used of a `Worker`, or of a port to one. */
 export interface Thread {
@@ -43,7 +38,6 @@ export function portTo(startWorker: () => Thread): Port {
 
 function readerOf(port: Port, fail: (message: string) => void): (event: MessageEvent<SentReply>) => void {
   const receiver = new Receiver()
-  let frames = 0
   return ({ data }) => {
     let reply: Reply
     try {
@@ -51,10 +45,6 @@ function readerOf(port: Port, fail: (message: string) => void): (event: MessageE
     } catch (error) {
       return fail(`an answer of the simulation cannot be read (${error})`)
     }
-    if (isOfLongHistory(reply) && ++frames % TIDY_AFTER_FRAMES === 0) collectGarbageSoon()
     port.onmessage?.({ data: reply })
   }
 }
-
-const isOfLongHistory = (reply: Reply): boolean =>
-  reply.kind === 'answer' && isFrame(reply.answer) && reply.answer.events > LONG_HISTORY

@@ -53,8 +53,6 @@ export class SlowPort {
       }
       case 'differences':
         return this.session.with(({ world }) => differencesUntil(question.from, world.setup, question.until))
-      case 'corpus':
-        throw new Error('nobody asks for the corpus here')
       default:
         return this.session.answer(question)
     }

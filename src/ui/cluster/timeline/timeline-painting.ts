@@ -1,5 +1,5 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Painting, type Pen, penOf, release, type Surface, sheet } from '../../canvas/painting.ts'
+import { type Painting, type Pen, penOf, type Surface, sheet } from '../../canvas/painting.ts'
 import type { LanesPart } from './condition-index.ts'
 import { drawAxis } from './draw-axis.ts'
 import { drawBand, drawGuides, drawLanes } from './draw-lanes.ts'
@@ -83,7 +83,6 @@ export class TimelinePainting implements Painting<TimelineOrder> {
         this.draw(order.place, 'messages', (pen, { layout, palette }) =>
           drawMessages(pen, order.lines, layout, palette),
         )
-        release(order.lines)
         return
       case 'lanes':
         this.draw(order.place, 'lanes', (pen, { layout, palette }, view) => {
