@@ -1,7 +1,7 @@
 import { LikelyCurve } from '../features/likelihood/LikelyCurve.tsx'
 import { OwnHall } from '../features/presentation/OwnHall.tsx'
 import { useWhatIf } from '../features/what-if/use-what-if.tsx'
-import { page, usePage } from '../services/ui-state/page.ts'
+import { isPresenting, stopPresenting, usePage } from '../services/ui-state/page.ts'
 import { Aside } from '../ui/cluster/panels/Aside.tsx'
 import { Transport } from '../ui/cluster/playback/Transport.tsx'
 import { Stage } from '../ui/cluster/stage/Stage.tsx'
@@ -23,14 +23,14 @@ import './forced-colors.css'
 
 /** The viewer's own cluster, on their desk or before an audience. */
 export function App() {
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const whatIf = useWhatIf()
   useFocus()
   useDocumentTitle()
   if (whatIf !== null) return whatIf
   if (!presenting) return <Desk />
   return (
-    <Part onMissing={() => page.setState({ presenting: false })}>
+    <Part onMissing={stopPresenting}>
       <OwnHall />
     </Part>
   )

@@ -8,7 +8,7 @@ import { RulesDialog } from '../features/settings/RulesDialog.tsx'
 import { SettingsDialog } from '../features/settings/SettingsDialog.tsx'
 import { ShareDialog } from '../features/share/ShareDialog.tsx'
 import { StopsDialog } from '../features/tour-editor/StopsDialog.tsx'
-import { type Dialog, page, usePage } from '../services/ui-state/page.ts'
+import { closeDialog, type Dialog, usePage } from '../services/ui-state/page.ts'
 import { DropZone } from '../ui/components/DropZone.tsx'
 import { Part } from '../ui/errors/Part.tsx'
 import { useRun } from '../ui/hooks/run-context.ts'
@@ -45,7 +45,7 @@ export function OpenDialog() {
   const dialog = usePage((state) => state.dialog)
   const Shown = dialog === null ? null : DIALOGS[dialog]
   return (
-    <Part key={dialog} onMissing={() => page.setState({ dialog: null })}>
+    <Part key={dialog} onMissing={closeDialog}>
       {Shown !== null && <Shown />}
     </Part>
   )

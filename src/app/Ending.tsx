@@ -5,8 +5,9 @@ import type { Run } from '../engine/client/run/run.ts'
 import type { Frame } from '../engine/protocol/protocol.ts'
 import { undo } from '../services/actions/edit.ts'
 import { goToEvents, play } from '../services/actions/navigate.ts'
+import { setDivergenceWarning } from '../services/sharing/strayed.ts'
 import { isPromisedIn, isTold, lastBreachBefore } from '../services/tour/broken.ts'
-import { usePage } from '../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../services/ui-state/page.ts'
 import { showPanel } from '../ui/cluster/panels/show-panel.ts'
 import { Blame } from '../ui/cluster/safety/Blame.tsx'
 import { Button } from '../ui/components/Button.tsx'
@@ -22,14 +23,14 @@ export function Ending() {
   const tour = useTour((now) => now)
   const canUndo = useRunState((state) => state.undoable.length > 0)
   const strayed = useRunState((state) => state.strayed)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const playing = useRunState((state) => state.playing)
   if (frame === null || (frame.end === null && frame.violation === null)) {
     if (strayed === null) return null
     return (
       <div className="ending strayed" role="status">
         <p>{strayed}</p>
-        <Button small onClick={() => run.state.setState({ strayed: null })}>
+        <Button small onClick={() => setDivergenceWarning(run, null)}>
           Understood
         </Button>
       </div>

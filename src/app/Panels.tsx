@@ -3,7 +3,7 @@ import type { Frame } from '../engine/protocol/protocol.ts'
 import { AskPanel } from '../features/ask/AskPanel.tsx'
 import { RecordedServers } from '../features/trace/RecordedServers.tsx'
 import { TracePanel } from '../features/trace/TracePanel.tsx'
-import { type Panel, page, usePage } from '../services/ui-state/page.ts'
+import { openPanel, type Panel, usePage } from '../services/ui-state/page.ts'
 import { ClientsPanel } from '../ui/cluster/clients/ClientsPanel.tsx'
 import { Announcer } from '../ui/cluster/events/Announcer.tsx'
 import { WhatHappened } from '../ui/cluster/events/WhatHappened.tsx'
@@ -58,8 +58,6 @@ function alarmAt({ end, safety, events }: Frame): string | null {
   if (end !== null) return 'The run ends here'
   return safety.stops.includes(events - 1) ? 'A promise is broken here' : null
 }
-
-const openPanel = (panel: Panel): void => page.setState({ panel })
 
 function Body({ panel }: { panel: Panel }) {
   const { isRecorded } = useRun()

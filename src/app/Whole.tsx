@@ -1,7 +1,7 @@
 import { StrictMode } from 'react'
 import type { Run } from '../engine/client/run/run.ts'
 import { messageOf } from '../services/ui-state/faults.ts'
-import { page } from '../services/ui-state/page.ts'
+import { closeDialog, stopPresenting } from '../services/ui-state/page.ts'
 import { Failure } from '../ui/errors/Failure.tsx'
 import { Guard } from '../ui/errors/Guard.tsx'
 import { RunContext } from '../ui/hooks/run-context.ts'
@@ -20,5 +20,6 @@ export const Whole = ({ run }: { readonly run: Run }) => (
 
 /** Whatever was open may be what the page could not bear: it must not be there when it starts again. */
 function closeAll(): void {
-  page.setState({ dialog: null, presenting: false })
+  closeDialog()
+  stopPresenting()
 }

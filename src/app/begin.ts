@@ -19,7 +19,7 @@ import { IN_PROGRESS, idHere, isLink, opensFresh } from '../services/routing/ope
 import { placeIn } from '../services/routing/routes.ts'
 import { openBeside, openLink } from '../services/sharing/share.ts'
 import { lasting } from '../services/storage/safe-storage.ts'
-import { page, say } from '../services/ui-state/page.ts'
+import { isPresenting, page, say, setNotice, startPresenting } from '../services/ui-state/page.ts'
 
 /** How long startup waits for a saved scenario before it continues without it. */
 const STARTUP_TIMEOUT_MS = 1000
@@ -33,7 +33,7 @@ export async function begin(run: Run): Promise<void> {
   const { hash } = location
   const isFresh = opensFresh()
   if (isFresh) takePlace(idOf(run), hash)
-  if (wasPresenting()) page.setState({ presenting: true })
+  if (wasPresenting()) startPresenting()
   keepSaving(run)
   watchProgress()
   addEventListener('popstate', () => void follow(run))
@@ -54,8 +54,8 @@ function keepSaving(run: Run): void {
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') save(run)
   })
-  page.subscribe(({ presenting }, before) => {
-    if (presenting !== before.presenting) rememberPresenting(presenting)
+  page.subscribe((state, before) => {
+    if (isPresenting(state) !== isPresenting(before)) rememberPresenting(isPresenting(state))
   })
 }
 
@@ -151,7 +151,7 @@ function resume(run: Run, work: Work, link: string | null): void {
   // The position is stored separately. If it is damaged, the work itself can still be opened.
   const isOpen = (hasMoved && openKept(run, { ...work, view: left.view })) || openKept(run, work)
   if (!isOpen) return
-  if (notice?.text !== NOT_LOADED) page.setState({ notice })
+  if (notice?.text !== NOT_LOADED) setNotice(notice)
   if (link !== null && work.link === link) {
     say('You changed this scenario after you opened the link.', 'plain', {
       label: 'Open the link as it was',

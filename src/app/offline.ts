@@ -1,5 +1,5 @@
 import { placeIn } from '../services/routing/routes.ts'
-import { page, say } from '../services/ui-state/page.ts'
+import { isPresenting, page, say } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 
 /** The first visit needs the network and the processor for other things. */
@@ -36,9 +36,9 @@ function offerUpdate(): void {
 
 /** A lecture is not disturbed. */
 function whenNotPresenting(deed: () => void): void {
-  if (!page.getState().presenting) return deed()
-  const stop = page.subscribe(({ presenting }) => {
-    if (presenting) return
+  if (!isPresenting()) return deed()
+  const stop = page.subscribe(() => {
+    if (isPresenting()) return
     stop()
     deed()
   })

@@ -4,6 +4,7 @@ import type { Run } from '../engine/client/run/run.ts'
 import { openLecture } from '../features/lecture/state/lecture-files.ts'
 import { BEGINNING, isTrace } from '../features/trace/state/is-trace.ts'
 import { checkTrace } from '../features/trace/state/trace-check.ts'
+import { pause } from '../services/actions/navigate.ts'
 import { openAnother } from '../services/persistence/current.ts'
 import { TRACE_ADDRESS, visit } from '../services/routing/routes.ts'
 import { say } from '../services/ui-state/page.ts'
@@ -31,7 +32,7 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
   const checked = text === null ? null : fromFile(text)
   if (checked?.ok === true) {
     // The file was saved at this moment.
-    if (checked.scenario.view.at > 0) run.state.setState({ playing: false })
+    if (checked.scenario.view.at > 0) pause(run)
     void openAnother(run, checked.scenario)
   } else say(checked?.sentence ?? 'This file could not be read.', 'bad')
   return checked?.ok === true

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { titleOf } from '../services/persistence/names.ts'
-import { usePage } from '../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../services/ui-state/page.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
@@ -8,7 +8,7 @@ const FULLSCREEN_EXIT_MS = 1000
 
 /** Present mode fills the screen, or only the window where there is no Fullscreen API, as on iPhones. */
 export function useFullScreen(): void {
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   useEffect(() => {
     if (!presenting) {
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)

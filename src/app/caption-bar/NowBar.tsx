@@ -6,7 +6,7 @@ import { attemptOf } from '../../features/course/state/challenge.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { dismissWelcome, progress } from '../../services/persistence/progress.ts'
 import { lessonAddress, visit } from '../../services/routing/routes.ts'
-import { usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { useCaption } from '../../ui/cluster/caption/use-caption.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -38,7 +38,7 @@ export function NowBar() {
 export function Now() {
   const run = useRun()
   const { record, text } = useCaption()
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const playing = useRunState((state) => state.playing)
   const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)

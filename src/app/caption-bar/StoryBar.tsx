@@ -1,7 +1,7 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { actIn, leaveTour } from '../../services/tour/tour.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
@@ -54,7 +54,7 @@ export function StoryBar() {
             <CornerUpLeft aria-hidden="true" />
           </Button>
         )}
-        <Button look="quiet" label="Write the story" onClick={() => page.setState({ dialog: 'stops' })}>
+        <Button look="quiet" label="Write the story" onClick={() => openDialog('stops')}>
           <Pencil aria-hidden="true" />
         </Button>
         <Button look="quiet" label="Close the story" onClick={() => leaveTour(run)}>

@@ -2,7 +2,7 @@ import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun } from 'lucide-rea
 import { unsafeCount } from '../../services/actions/unsafe.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
-import { type Dialog, page } from '../../services/ui-state/page.ts'
+import { type Dialog, openDialog, startPresenting } from '../../services/ui-state/page.ts'
 import { toggleTheme } from '../../services/ui-state/preferences.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
@@ -10,7 +10,7 @@ import { useRunState } from '../../ui/hooks/run-context.ts'
 import { UnsafeNotice } from './UnsafeNotice.tsx'
 import './header.css'
 
-const open = (dialog: Dialog) => () => page.setState({ dialog })
+const open = (dialog: Dialog) => () => openDialog(dialog)
 
 /** What this is, which scenario, and the ways to others. */
 export function Header() {
@@ -59,12 +59,7 @@ export function Header() {
         <Button look="quiet" className="header-wide" label="Keys" hotkey="?" onClick={open('keys')}>
           <Keyboard aria-hidden="true" />
         </Button>
-        <Button
-          className="header-present"
-          hotkey="P"
-          aria-label="Present"
-          onClick={() => page.setState({ presenting: true })}
-        >
+        <Button className="header-present" hotkey="P" aria-label="Present" onClick={startPresenting}>
           <Presentation className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Present</span>
         </Button>

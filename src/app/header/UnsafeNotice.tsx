@@ -1,11 +1,11 @@
 import { TriangleAlert } from 'lucide-react'
 import { brokenNow } from '../../services/actions/unsafe.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
 /** Opens the rules, which begin at the first that is broken; where they are open already, goes there. */
 function show(): void {
-  page.setState({ dialog: 'rules' })
+  openDialog('rules')
   document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' })
 }
 

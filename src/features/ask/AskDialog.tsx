@@ -1,10 +1,10 @@
-import { usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { AskPanel } from './AskPanel.tsx'
 
 /** The questions of the panel, large enough for the back row. */
 export function AskDialog() {
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   return (
     <DialogFrame title="Ask about this moment" shape="wide">
       <div className={presenting ? 'asking-hall' : undefined}>

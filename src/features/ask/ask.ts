@@ -7,7 +7,8 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
 import { viewNow } from '../../engine/client/run/current-view.ts'
 import { perRun, positionOf, type Run } from '../../engine/client/run/run.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { pause } from '../../services/actions/navigate.ts'
+import { activeComparison, isPresenting, page, startComparison } from '../../services/ui-state/page.ts'
 
 /** What can be asked of any cluster, and what can be asked about one of its entries. */
 export type Topic = 'winners' | 'progress' | 'loss' | 'commit'
@@ -32,8 +33,7 @@ export const askingOf = perRun(() => createState<Asking>(NOTHING))
 
 /** Whether a click on an entry asks about it. */
 export const isAsking = (): boolean => {
-  const { panel, presenting, whatIf } = page.getState()
-  return panel === 'ask' && !presenting && whatIf === null
+  return page.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
 /** Asks about another entry; what was asked about the one before is asked again. */
@@ -49,7 +49,7 @@ export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: n
 
 /** Stops time, and has the cluster answer. */
 export async function ask(run: Run, topic: Topic, entry: EntryName | null): Promise<void> {
-  run.state.setState({ playing: false })
+  pause(run)
   const asking = askingOf(run)
   asking.setState({ topic, answer: null, scenario: null })
   await run.player.settled()
@@ -81,7 +81,7 @@ export function watch(run: Run, { script, until }: Played, title: string): void 
   if (frame === null) return
   const past = scenario.script.slice(0, frame.scriptDone)
   const future = { ...scenario, script: [...past, ...script], stops: [] }
-  page.setState({ dialog: null, whatIf: { scenario: future, title, until } })
+  startComparison({ scenario: future, title, until })
 }
 
 /** Plays a future in which a server starts an election. */

@@ -4,7 +4,7 @@ import { micros, serverId } from '../../core/base/ids.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { type BackgroundWorker, background } from '../../engine/client/workers/background.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog, page } from '../../services/ui-state/page.ts'
 import { finderOf, leaveFinder, startFinding, stopFinding } from './find.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
@@ -84,7 +84,7 @@ beforeEach(() => {
     return one
   }
   cores(4)
-  page.setState({ dialog: 'find' })
+  openDialog('find')
 })
 
 describe('a search of the page', () => {

@@ -11,9 +11,10 @@ import { perRun, type Run } from '../../engine/client/run/run.ts'
 import { type BackgroundWorker, background } from '../../engine/client/workers/background.ts'
 import { type Crew, crewSize, startCrew } from '../../engine/client/workers/crew.ts'
 import { crewPort } from '../../engine/client/workers/crew-port.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { brokenNow } from '../../services/actions/unsafe.ts'
 import { openAnother } from '../../services/persistence/current.ts'
-import { page, sayMissing } from '../../services/ui-state/page.ts'
+import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
 export type Wanted = FoundKind | 'best' | 'any'
@@ -266,8 +267,8 @@ function open(run: Run, { scenario }: FoundScenario, link: string | null): Promi
   const start = { at: 0 as Micros, skip: 0 }
   const text = found === null ? '' : openingText(tried, found, differs)
   const stops = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.stops]
-  page.setState({ dialog: null })
-  run.state.setState({ playing: false })
+  closeDialog()
+  pause(run)
   return openAnother(run, { ...scenario, stops, view: { ...scenario.view, ...start, selection: null } }, link)
 }
 

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { attemptOf, leaveChallenge, showHint } from './state/challenge.ts'
@@ -28,7 +28,7 @@ export function ChallengeBar() {
       </div>
       {isSolved ? (
         <>
-          <Button onClick={() => page.setState({ dialog: 'share' })}>Share it</Button>
+          <Button onClick={() => openDialog('share')}>Share it</Button>
           <Button look="primary" onClick={() => visit(`${COURSE_ADDRESS}/challenges`)}>
             Next challenge
           </Button>

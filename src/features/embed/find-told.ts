@@ -4,7 +4,7 @@ import { isLink } from '../../services/routing/opens-fresh.ts'
 import { placeIn } from '../../services/routing/routes.ts'
 import { readAddress } from '../../services/sharing/library-address.ts'
 import { AND } from '../../services/sharing/share.ts'
-import type { WhatIf } from '../../services/ui-state/page.ts'
+import type { Comparison } from '../../services/ui-state/page.ts'
 import type { ActWithScenes } from '../../ui/tour/use-tour-run.ts'
 import type { EmbedOptions } from './options.ts'
 
@@ -14,7 +14,7 @@ export interface Told {
   /** A lesson, and where in it to begin, from 0 on; `null` for a scenario, whose story comes with it. */
   readonly lesson: { readonly act: ActWithScenes; readonly stop: number } | null
   /** Shown beside the scenario. */
-  readonly other: WhatIf | null
+  readonly other: Comparison | null
 }
 
 /** What the fragment of an address leads to, or a sentence about what is wrong with it. */

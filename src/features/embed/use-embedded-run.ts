@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../engine/client/run/run.ts'
 import { background } from '../../engine/client/workers/background.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { startTour } from '../../services/tour/tour.ts'
 import { findTold, type Told } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
@@ -35,7 +36,7 @@ export function useEmbeddedRun(fragment: string, options: EmbedOptions): Shown |
 
 function begin({ scenario, lesson }: Told): Run {
   const run = new Run(scenario)
-  run.state.setState({ playing: false })
+  pause(run)
   run.player.start()
   if (background.engine !== null) run.start(background.engine)
   if (lesson !== null) void startTour(run, [lesson.act], lesson.stop)

@@ -4,7 +4,7 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } f
 import { pause } from '../../services/actions/navigate.ts'
 import { invitationAddress, type Meeting, meetHere } from '../../services/sharing/join.ts'
 import { isForHalls, type QrCode, qrCode } from '../../services/sharing/qr.ts'
-import { page, sayMissing } from '../../services/ui-state/page.ts'
+import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { Invitation } from './invitation.ts'
@@ -17,7 +17,7 @@ const LONGEST_TYPED = 100
 /** A clicker has no Escape: each of its keys takes the code away, and the next one goes on. */
 const CLOSING = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
 
-const close = () => page.setState({ dialog: null })
+const close = () => closeDialog()
 
 /** A QR code of where one is, as large as the screen allows. */
 export function JoinDialog() {

@@ -3,14 +3,14 @@ import type { Lecture } from '../../core/scenario/lecture.ts'
 import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
 import { talkAddress } from '../../services/routing/lecture-routes.ts'
 import { visit } from '../../services/routing/routes.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** Shows a lecture on the whole screen, from its first stop. */
 export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
   const isEmpty = programmeOf(lecture).every((act) => stopsIn(act) === 0)
   const give = () => {
-    page.setState({ presenting: true })
+    startPresenting()
     visit(talkAddress(id))
   }
   return (

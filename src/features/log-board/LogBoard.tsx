@@ -5,7 +5,7 @@ import { inWords } from '../../content/narration/sentence.ts'
 import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { BOARD_ADDRESS, fullAddress, type Place } from '../../services/routing/routes.ts'
 import { copyText } from '../../services/sharing/share.ts'
-import { page, say } from '../../services/ui-state/page.ts'
+import { openDialog, say, togglePresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
 import { useTitle } from '../../ui/components/use-title.ts'
@@ -83,11 +83,7 @@ function OpenBoard({ place }: { place: BoardPlace }) {
             <Button look="quiet" disabled={undo === null} onClick={() => undo?.()}>
               <Undo2 aria-hidden="true" /> Undo
             </Button>
-            <Button
-              className="board-present"
-              hotkey={presenting ? 'Esc' : 'P'}
-              onClick={() => page.setState({ presenting: !presenting })}
-            >
+            <Button className="board-present" hotkey={presenting ? 'Esc' : 'P'} onClick={togglePresenting}>
               {presenting ? 'Leave' : 'Present'}
             </Button>
             <Button onClick={() => void share()}>Share link</Button>
@@ -97,7 +93,7 @@ function OpenBoard({ place }: { place: BoardPlace }) {
             <Button aria-expanded={hasPicture} onClick={() => setPicture(!hasPicture)}>
               Picture for a sheet
             </Button>
-            <Button label="Show a QR code" onClick={() => page.setState({ dialog: 'join' })}>
+            <Button label="Show a QR code" onClick={() => openDialog('join')}>
               <QrCode aria-hidden="true" />
             </Button>
           </div>

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { setPlaying } from '../../services/actions/navigate.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useExplore } from '../../ui/tour/use-explore.ts'
 
@@ -8,6 +9,6 @@ export function useOpen(): (scenario: Scenario) => void {
   const explore = useExplore()
   return (scenario) => {
     explore(scenario)
-    run.state.setState({ playing: scenario.stops.length === 0 })
+    setPlaying(run, scenario.stops.length === 0)
   }
 }

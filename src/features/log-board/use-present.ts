@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { page, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, stopPresenting, togglePresenting, usePage } from '../../services/ui-state/page.ts'
 import { isFree } from '../../ui/keyboard/on-key.ts'
 
 /** Whether the logs are shown to an audience. `P` begins and ends it, and Escape ends it. */
@@ -9,11 +9,11 @@ export function usePresent(): boolean {
       const { key, target } = event
       if (!isFree(event)) return
       if (target instanceof Element && target.matches('input, textarea, select')) return
-      if (/^p$/i.test(key)) page.setState(({ presenting }) => ({ presenting: !presenting }))
-      else if (key === 'Escape') page.setState({ presenting: false })
+      if (/^p$/i.test(key)) togglePresenting()
+      else if (key === 'Escape') stopPresenting()
     }
     addEventListener('keydown', onKey)
     return () => removeEventListener('keydown', onKey)
   }, [])
-  return usePage((state) => state.presenting)
+  return usePage(isPresenting)
 }

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
-import { page } from '../../services/ui-state/page.ts'
+import { pause, setPlaying } from '../../services/actions/navigate.ts'
+import { toggleBlank } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 /** Everybody looks at the lecturer: the screen is black and the clock stands still, until any key or click. */
@@ -7,16 +8,16 @@ export function Blank() {
   const run = useRun()
   useEffect(() => {
     const { playing } = run.state.getState()
-    run.state.setState({ playing: false })
+    pause(run)
     const leave = (event: Event) => {
       event.preventDefault()
       event.stopImmediatePropagation()
-      page.setState({ blank: false })
+      toggleBlank()
     }
     addEventListener('keydown', leave, true)
     return () => {
       removeEventListener('keydown', leave, true)
-      if (playing) run.state.setState({ playing: true })
+      if (playing) setPlaying(run, true)
     }
   }, [run])
   return (
@@ -25,7 +26,7 @@ export function Blank() {
       className="hall-blank"
       aria-label="Show the screen again"
       ref={(button) => button?.focus()}
-      onClick={() => page.setState({ blank: false })}
+      onClick={toggleBlank}
     />
   )
 }

@@ -1,6 +1,6 @@
 import { Dialogs } from '../../app/Dialogs.tsx'
 import type { Tour } from '../../services/tour/tour.ts'
-import { usePage } from '../../services/ui-state/page.ts'
+import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
@@ -27,7 +27,7 @@ export function Hall({ onward }: { onward: Onward | null }) {
   const run = useRun()
   const hasSpeaker = useHost({ onNext: () => next(run, onward), onBack: () => back(run) })
   const isIdle = useIsIdle()
-  const isBlank = usePage((state) => state.blank)
+  const isBlank = usePage(isScreenBlank)
   const curve = useRunState((state) => state.curve)
   const shows = useTour(shownBy)
   // What is tried may be a command.

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { togglePlay } from '../../services/actions/navigate.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { stopPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
@@ -30,12 +30,7 @@ export function HallWays({ onBack, onNext, wayOn = 'Next', children }: Props) {
         <ChevronRight aria-hidden="true" />
       </Button>
       {children}
-      <Button
-        look="quiet"
-        label="Leave present mode"
-        hotkey="P"
-        onClick={() => page.setState({ presenting: false })}
-      >
+      <Button look="quiet" label="Leave present mode" hotkey="P" onClick={stopPresenting}>
         <X aria-hidden="true" />
       </Button>
     </div>

@@ -4,7 +4,7 @@ import { jump } from '../../services/actions/navigate.ts'
 import { isSingleKey } from '../../services/commands/keys.ts'
 import { forward } from '../../services/tour/questions.ts'
 import { comeBack, finish, go, isAtStop, isAway, jumpTo, tourOf } from '../../services/tour/tour.ts'
-import { page, say } from '../../services/ui-state/page.ts'
+import { isScreenBlank, say, toggleBlank } from '../../services/ui-state/page.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { TakeKey } from '../../ui/keyboard/on-key.ts'
@@ -38,7 +38,7 @@ export function useHallKeys(onward: Onward | null): string {
   const take: TakeKey = (event) => {
     const { key, shiftKey, altKey, ctrlKey, metaKey } = event
     // The key that ends the break does nothing else.
-    if (page.getState().blank) return true
+    if (isScreenBlank()) return true
     if (altKey || ctrlKey || metaKey) return false
     const isOff = isSingleKey(event) && !preferences.getState().singleKeys
     const tour = tourOf(run).getState()
@@ -54,7 +54,7 @@ export function useHallKeys(onward: Onward | null): string {
     else if (key === 'PageUp' || (hasStops && key === 'ArrowLeft' && !shiftKey)) back(run)
     else if (key === ' ' && hasStops && !isAway(run, tour)) next(run, onward)
     else if (key === 'Escape' && isAway(run, tour) && isNothingOpen(run)) void comeBack(run)
-    else if (/^[bB.]$/.test(key) && !isOff) page.setState({ blank: true })
+    else if (/^[bB.]$/.test(key) && !isOff) toggleBlank()
     else return false
     return true
   }

@@ -2,11 +2,13 @@ import { Columns2 } from 'lucide-react'
 import type { LibraryEntry } from '../../content/library/library.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { setPlaying } from '../../services/actions/navigate.ts'
 import { openAnother } from '../../services/persistence/current.ts'
 import { libraryGroups } from '../../services/persistence/library.ts'
 import { BOARD_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { closeDialog, DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { comparePair, firstOfPair } from '../what-if/state/library.ts'
 import { EarlierWork } from './EarlierWork.tsx'
@@ -20,7 +22,7 @@ import './scenarios-dialog.css'
 function open(run: Run, scenario: Scenario): void {
   closeDialog()
   void openAnother(run, scenario)
-  run.state.setState({ playing: scenario.stops.length === 0 })
+  setPlaying(run, scenario.stops.length === 0)
 }
 
 /** Every way to a scenario: the library, a new cluster, a file, and what the viewer made before. */

@@ -5,8 +5,8 @@ import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
 import { rename } from '../../services/actions/edit.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
 import { typedName } from '../../services/persistence/names.ts'
+import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { closeDialog } from '../../ui/components/DialogFrame.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
 /** The scenario that is open: its name, and the ways into a file and out of one. */

@@ -1,7 +1,7 @@
 import { actText } from '../../content/narration/acts.ts'
 import { type Edit, undoneVersions } from '../../engine/client/run/edits.ts'
 import { bringBack } from '../../services/actions/edit.ts'
-import { closeDialog } from '../../ui/components/DialogFrame.tsx'
+import { closeDialog } from '../../services/ui-state/page.ts'
 import { count } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 

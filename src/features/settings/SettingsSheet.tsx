@@ -11,7 +11,7 @@ import {
   warningsAbout,
 } from '../../services/actions/settings.ts'
 import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -116,7 +116,7 @@ function OtherSheet({ which }: { which: Sheet }) {
           key={each}
           type="button"
           aria-current={each === which ? 'page' : undefined}
-          onClick={() => page.setState({ dialog: each })}
+          onClick={() => openDialog(each)}
         >
           {title}
         </button>

@@ -7,7 +7,7 @@ import { saveToFile } from '../../services/persistence/files.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { handoutAddress, visit } from '../../services/routing/routes.ts'
 import { copyAddress, type Link, makeLink } from '../../services/sharing/share.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { closeDialog, openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { count, grouped, msText, speedText } from '../../ui/components/format.ts'
@@ -66,10 +66,10 @@ function LinkField({ link }: { link: Link | null }) {
         <Button look={link?.fits === false ? 'primary' : 'plain'} onClick={() => void saveToFile(run)}>
           <Download aria-hidden="true" /> Save to file
         </Button>
-        <Button onClick={() => page.setState({ dialog: 'join' })}>
+        <Button onClick={() => openDialog('join')}>
           <QrCode aria-hidden="true" /> QR code
         </Button>
-        <Button onClick={() => page.setState({ dialog: 'picture' })}>
+        <Button onClick={() => openDialog('picture')}>
           <Image aria-hidden="true" /> Picture
         </Button>
         {run.state.getState().scenario.stops.length > 0 && (
@@ -83,7 +83,7 @@ function LinkField({ link }: { link: Link | null }) {
 }
 
 function printHandout(): void {
-  page.setState({ dialog: null })
+  closeDialog()
   visit(handoutAddress('#/'))
 }
 

@@ -1,6 +1,6 @@
 import { MessageSquarePlus } from 'lucide-react'
 import { addStop } from '../../services/tour/stops.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { firstWords } from './first-words.ts'
@@ -12,7 +12,7 @@ export function AddStop() {
   const add = () => {
     addStop(run, firstWords(run))
     wishFor('write')
-    page.setState({ dialog: 'stops' })
+    openDialog('stops')
   }
   return (
     <Button

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { callServers } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { page, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, stopPresenting, usePage } from '../../services/ui-state/page.ts'
 import { Aside } from '../../ui/cluster/panels/Aside.tsx'
 import { Transport } from '../../ui/cluster/playback/Transport.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
@@ -51,10 +51,10 @@ export function TraceDesk({ trace }: { trace: ShownTrace }) {
 
 /** On the viewer's desk, or before an audience. */
 function Shown({ own }: { own: Run }) {
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   if (!presenting) return <Desk own={own} />
   return (
-    <Part onMissing={() => page.setState({ presenting: false })}>
+    <Part onMissing={stopPresenting}>
       <TraceHall />
     </Part>
   )

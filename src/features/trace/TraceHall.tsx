@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { Now } from '../../app/caption-bar/NowBar.tsx'
 import { jump } from '../../services/actions/navigate.ts'
-import { page, usePage } from '../../services/ui-state/page.ts'
+import { isScreenBlank, toggleBlank, usePage } from '../../services/ui-state/page.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { grouped } from '../../ui/components/format.ts'
@@ -27,16 +27,16 @@ export function TraceHall() {
   const { name } = useTrace()
   const stops = useProblems().map(({ events }) => events)
   const problem = useProblemHere()
-  const isBlank = usePage((state) => state.blank)
+  const isBlank = usePage(isScreenBlank)
   const isIdle = useIsIdle()
   const box = useRef<HTMLDivElement>(null)
   useFit(box)
   const go = (direction: 1 | -1) => void jump(run, 'beat', direction, stops)
   useKeys((event) => {
-    if (page.getState().blank) return true
+    if (isScreenBlank()) return true
     if (event.key === 'PageDown') go(1)
     else if (event.key === 'PageUp') go(-1)
-    else if (/^[bB.]$/.test(event.key)) page.setState({ blank: true })
+    else if (/^[bB.]$/.test(event.key)) toggleBlank()
     else return isOfEdits(event)
     return true
   })

@@ -1,5 +1,5 @@
 import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
 import { Notice } from '../../ui/components/Notice.tsx'
@@ -57,7 +57,7 @@ export function TraceHeader() {
           <span className="header-wide">Open as scenario</span>
           <span className="header-narrow">Compare</span>
         </Button>
-        <Button className="header-wide" hotkey="P" onClick={() => page.setState({ presenting: true })}>
+        <Button className="header-wide" hotkey="P" onClick={startPresenting}>
           Present
         </Button>
         <Button onClick={stopCheck}>Close</Button>

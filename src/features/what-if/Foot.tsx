@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
 import { useStore } from 'zustand'
 import { togglePlay } from '../../services/actions/navigate.ts'
-import { usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Clock } from '../../ui/components/Clock.tsx'
 import { msText } from '../../ui/components/format.ts'
@@ -18,7 +18,7 @@ export function Foot() {
   const pair = usePair()
   const { own } = pair
   const playing = useRunState((state) => state.playing)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const isOver = useStore(pair.other.state, () => hasEnded(own) && hasEnded(pair.other))
   return (
     <section className="what-if-foot transport" aria-label="Playback">

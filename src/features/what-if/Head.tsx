@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { page, usePage } from '../../services/ui-state/page.ts'
+import { togglePresenting, usePage } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { leave } from './state/keep.ts'
@@ -12,7 +12,7 @@ import '../../app/header/header.css'
 export function Head() {
   const pair = usePair()
   const { question } = useChange()
-  const title = usePage(({ whatIf }) => whatIf?.title)
+  const title = usePage(({ mode }) => mode.comparison?.title)
   return (
     <header className="header">
       <Button look="quiet" label="Leave" hotkey="Esc" onClick={() => leave(pair)}>
@@ -21,11 +21,7 @@ export function Head() {
       <h1 className="what-if-title">{title ?? question}</h1>
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button
-          className="what-if-present"
-          hotkey="P"
-          onClick={() => page.setState(({ presenting }) => ({ presenting: !presenting }))}
-        >
+        <Button className="what-if-present" hotkey="P" onClick={togglePresenting}>
           Present
         </Button>
         <Button look="primary" onClick={() => void shareBoth(pair)}>

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Stretch } from '../../analysis/compare/lanes.ts'
-import { usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { hallWords } from '../../ui/cluster/stage/geometry.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
@@ -15,7 +15,7 @@ const SIGN = 13
 export function LaneMarks() {
   const pair = usePair()
   const run = useRun()
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
   const text = useBoth(() => JSON.stringify(lanesApart(pair)))
   const box = useRef<HTMLDivElement>(null)

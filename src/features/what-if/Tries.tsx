@@ -1,7 +1,7 @@
 import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
 import { undo } from '../../services/actions/edit.ts'
 import { takeTool } from '../../services/selection/tools.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
@@ -25,10 +25,10 @@ export function Tries() {
       <Button small look="quiet" label="Members" hotkey="M" onClick={() => takeTool(run, 'members')}>
         <Users aria-hidden="true" />
       </Button>
-      <Button small look="quiet" label="Network" onClick={() => page.setState({ dialog: 'settings' })}>
+      <Button small look="quiet" label="Network" onClick={() => openDialog('settings')}>
         <Network aria-hidden="true" />
       </Button>
-      <Button small look="quiet" label="Rules" hotkey="R" onClick={() => page.setState({ dialog: 'rules' })}>
+      <Button small look="quiet" label="Rules" hotkey="R" onClick={() => openDialog('rules')}>
         <Scale aria-hidden="true" />
       </Button>
     </span>

@@ -1,5 +1,5 @@
 import { OpenDialog } from '../../app/Dialogs.tsx'
-import { usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, isScreenBlank, usePage } from '../../services/ui-state/page.ts'
 import { RunContext } from '../../ui/hooks/run-context.ts'
 import { Blank } from '../presentation/Blank.tsx'
 import { useHost } from '../presentation/speaker/use-host.ts'
@@ -29,8 +29,8 @@ export function WhatIf({ whatIf, onExplore }: WhatIfProps) {
 
 function Both({ onExplore }: Pick<WhatIfProps, 'onExplore'>) {
   const pair = usePair()
-  const presenting = usePage((state) => state.presenting)
-  const isBlank = usePage((state) => state.blank)
+  const presenting = usePage(isPresenting)
+  const isBlank = usePage(isScreenBlank)
   useWhatIfKeys(pair)
   return (
     <div className={presenting ? 'what-if presenting hall' : 'what-if'}>

@@ -2,7 +2,7 @@ import { createContext, useContext, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { pacedOf } from '../../engine/client/run/paced.ts'
 import { background } from '../../engine/client/workers/background.ts'
-import type { WhatIf } from '../../services/ui-state/page.ts'
+import type { Comparison } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { Compared } from './state/compared.ts'
 import { type Pair, startPair } from './state/pair.ts'
@@ -29,7 +29,7 @@ export function useBoth(tell: () => string): string {
 }
 
 /** Starts another run beside the viewer's. It ends with the view. */
-export function useNewPair(whatIf: WhatIf): Pair | null {
+export function useNewPair(whatIf: Comparison): Pair | null {
   const own = useRun()
   const [pair, setPair] = useState<Pair | null>(null)
   useEffect(() => {

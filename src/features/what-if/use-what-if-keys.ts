@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { togglePlay } from '../../services/actions/navigate.ts'
 import { isSingleKey, type KeyName, keyPressed } from '../../services/commands/keys.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { isPresenting, isScreenBlank, page, toggleBlank } from '../../services/ui-state/page.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'
 import { doKey, listenToKeys, type TakeKey } from '../../ui/keyboard/on-key.ts'
 import { toDifference } from './state/differences.ts'
@@ -18,7 +18,7 @@ export function useWhatIfKeys(pair: Pair): void {
     const take: TakeKey = (event) => {
       const name = keyPressed(event)
       const isOff = isSingleKey(event) && !preferences.getState().singleKeys
-      if (page.getState().presenting && !isOff && takeInHall(pair, event)) return true
+      if (isPresenting() && !isOff && takeInHall(pair, event)) return true
       if (name === null || isOff) return false
       if (name === 'next event') stepBoth(pair, 1)
       else if (name === 'last event') stepBoth(pair, -1)
@@ -34,10 +34,10 @@ export function useWhatIfKeys(pair: Pair): void {
 /** A clicker has few keys: one leads on, one leads back, and one turns the screen black. */
 function takeInHall(pair: Pair, { key }: KeyboardEvent): boolean {
   // The key that ends the break does nothing else.
-  if (page.getState().blank) return true
+  if (isScreenBlank()) return true
   if (key === 'PageDown') onward(pair)
   else if (key === 'PageUp') leave(pair)
-  else if (/^[bB.]$/.test(key)) page.setState({ blank: true })
+  else if (/^[bB.]$/.test(key)) toggleBlank()
   else return false
   return true
 }

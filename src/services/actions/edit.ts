@@ -6,7 +6,10 @@ import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import { type Edit, type Moment, type Step, take } from '../../engine/client/run/edits.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
-import { page, say } from '../ui-state/page.ts'
+import { isPresenting, say } from '../ui-state/page.ts'
+
+/** Whether a run accepts edits. A recorded trace does not: every action in this module ignores it. */
+export const canEdit = (run: Run): boolean => !run.isRecorded
 
 /**
  * Makes an intervention at the moment on the screen. What the script held from there on is replaced; undo brings it
@@ -14,7 +17,7 @@ import { page, say } from '../ui-state/page.ts'
  */
 export function act(run: Run, intervention: Intervention): void {
   const { frame, scenario } = run.state.getState()
-  if (frame === null) return
+  if (frame === null || !canEdit(run)) return
   if (!run.isPresent(frame)) return run.afterLastEdit(() => act(run, intervention))
   if (frame.end !== null) return
   if (frame.scriptDone >= MOST_SCRIPT_LINES) {
@@ -35,7 +38,7 @@ export function act(run: Run, intervention: Intervention): void {
   if (run.keepsLater) return
   const replaced = scenario.script.length - frame.scriptDone
   // Before an audience it is only tried, and the way back is always in view.
-  if (scenario.stops.length > 0 && page.getState().presenting) return
+  if (scenario.stops.length > 0 && isPresenting()) return
   if (replaced > 0) sayReplaced(run, replaced)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
     sayUndoable(run, 'Your change ended the story here.')
@@ -108,6 +111,7 @@ export const redo = (run: Run): void => go(run, 'redo')
 export const takeStep = (run: Run, step: Step): void => go(run, step)
 
 function go(run: Run, step: Step, goal?: Position): void {
+  if (!canEdit(run)) return
   const edits = run.state.getState()
   const next = take(edits, step)
   if (next === edits) return

@@ -13,6 +13,11 @@ export function pause(run: Run): void {
   run.state.setState({ playing: false })
 }
 
+/** Unlike `play`, this ignores the current frame, so it also works while a scenario is loading. */
+export function setPlaying(run: Run, playing: boolean): void {
+  run.state.setState({ playing })
+}
+
 export function togglePlay(run: Run): void {
   if (run.state.getState().playing) pause(run)
   else play(run)

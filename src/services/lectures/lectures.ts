@@ -6,7 +6,7 @@ import { newId } from '../persistence/chance.ts'
 import type { Contents, Unreadable } from '../persistence/repository.ts'
 import { createSaveWatcher, watchDeletion } from '../persistence/save-warning.ts'
 import { lectureAddress } from '../routing/lecture-routes.ts'
-import { page, say } from '../ui-state/page.ts'
+import { page, say, setNotice } from '../ui-state/page.ts'
 import { applyPatch, diffLectures } from './history.ts'
 import {
   fromRecord,
@@ -107,7 +107,7 @@ export function stepHistory(id: string, direction: 'undo' | 'redo'): void {
   if (lecture === null) return say('This step of the lecture’s history is damaged.', 'bad')
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   // An offer to put a part back may no longer apply.
-  if (page.getState().notice?.tone === 'plain') page.setState({ notice: null })
+  if (page.getState().notice?.tone === 'plain') setNotice(null)
   put({
     ...one,
     lecture,

@@ -1,3 +1,4 @@
+import { setNotice } from '../ui-state/page.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { begin } from '../../app/begin.ts'
@@ -76,7 +77,7 @@ beforeEach(async () => {
   vi.stubGlobal('localStorage', storage())
   vi.stubGlobal('sessionStorage', storage())
   for (const { id } of (await shelf.all()).works) await shelf.remove(id)
-  page.setState({ notice: null })
+  setNotice(null)
   await visit('new')
 })
 
@@ -161,7 +162,7 @@ describe('a work that another tab has open too', () => {
     await kept()
     expect(said()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
     expect([(await kept())?.name, await earlier()]).toEqual(['Mine too', ['Theirs']])
-    page.setState({ notice: null })
+    setNotice(null)
     await port.answerAll()
     rename(run, 'Still mine')
     expect([(await kept())?.name, await earlier(), said()]).toEqual(['Still mine', ['Theirs'], null])

@@ -5,7 +5,7 @@ import type { Edits } from '../../engine/client/run/edits.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
 import { IN_PROGRESS } from '../routing/opens-fresh.ts'
 import { lasting } from '../storage/safe-storage.ts'
-import { page, say } from '../ui-state/page.ts'
+import { say, setNotice } from '../ui-state/page.ts'
 import { newId } from './chance.ts'
 import { saveAsFile } from './files.ts'
 import { readJournal } from './journal.ts'
@@ -55,7 +55,7 @@ function replace(
   edits: Edits | null,
   as: Pick<Kept, 'id' | 'link' | 'opened'>,
 ): Promise<void> {
-  page.setState({ notice: null })
+  setNotice(null)
   save(run, as.id !== idOf(run))
   Object.assign(keptOf(run), as, { otherId: newId(), savedJournal: null })
   newPlace(as.id, edits === null ? as.link : null)

@@ -2,11 +2,16 @@ import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Selection } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { pointAt } from '../tour/stops.ts'
-import { page } from '../ui-state/page.ts'
+import { openPanel } from '../ui-state/page.ts'
 
 export function selectedServer(run: Run): ServerId | null {
   const { selection } = run.state.getState()
   return selection?.kind === 'server' ? selection.server : null
+}
+
+/** Replaces the selection without opening its panel; null clears it. */
+export function setSelection(run: Run, selection: Selection | null): void {
+  run.state.setState({ selection })
 }
 
 export function select(run: Run, id: number | null): void {
@@ -17,5 +22,5 @@ export function select(run: Run, id: number | null): void {
 export function inspect(run: Run, selection: Selection): void {
   if (run.state.getState().tool === 'point') return pointAt(run, selection)
   run.state.setState({ selection })
-  page.setState({ panel: selection.kind })
+  openPanel(selection.kind)
 }

@@ -4,7 +4,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { Tool } from '../../engine/client/run/state.ts'
 import { act } from '../actions/edit.ts'
 import { crashOrRestart, timeOut } from '../actions/servers.ts'
-import { page, say } from '../ui-state/page.ts'
+import { openPanel, page, say } from '../ui-state/page.ts'
 import { inspect, select, selectedServer } from './selection.ts'
 
 /** Takes up a tool, or puts it away if it is in hand. Crash and time out act at once if a server is selected. */
@@ -16,6 +16,11 @@ export function takeTool(run: Run, tool: Tool): void {
   if (tool === current) return putToolAway(run)
   const groups = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
   run.state.setState({ tool, groups })
+}
+
+/** Shows the input for a client command. Unlike `takeTool`, a second call leaves it open. */
+export function openCommandBox(run: Run): void {
+  run.state.setState({ tool: 'command' })
 }
 
 export function putToolAway(run: Run): void {
@@ -40,7 +45,7 @@ export function pickServer(run: Run, id: number): void {
       const again = selection?.kind === 'server' && selection.server === id
       if (!again) return inspect(run, { kind: 'server', server: serverId(id) })
       select(run, null)
-      if (page.getState().panel === 'server') page.setState({ panel: 'happened' })
+      if (page.getState().panel === 'server') openPanel('happened')
       return
     }
     default:

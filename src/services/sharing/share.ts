@@ -2,12 +2,13 @@ import { encodeLink, fitsLink, LINK_BUDGET } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { settledScenario } from '../../engine/client/run/current-view.ts'
 import { positionOf, type Run } from '../../engine/client/run/run.ts'
+import { pause } from '../actions/navigate.ts'
 import { openAnother } from '../persistence/current.ts'
 import { fullAddress } from '../routing/routes.ts'
-import { page, say } from '../ui-state/page.ts'
+import { openDialog, say, startComparison } from '../ui-state/page.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { LIBRARY_LOAD_ERROR, readAddress } from './library-address.ts'
-import { strayedText } from './strayed.ts'
+import { setDivergenceWarning, strayedText } from './strayed.ts'
 
 export interface Link {
   readonly address: string
@@ -40,7 +41,7 @@ export async function copyAddress(address: Promise<string>): Promise<boolean> {
   if (copied) {
     say('Link copied')
   } else {
-    page.setState({ dialog: 'share' })
+    openDialog('share')
     say('This browser does not let the page copy: select the link and copy it yourself.', 'bad')
   }
   return copied
@@ -85,7 +86,7 @@ export async function openLink(run: Run, fragment: string, isWanted = () => true
   }
   const { scenario, stateHash } = decoded
   // Whoever sent it means this moment, and a story begins at rest.
-  if (scenario.view.at > 0 || scenario.stops.length > 0) run.state.setState({ playing: false })
+  if (scenario.view.at > 0 || scenario.stops.length > 0) pause(run)
   const shown = openAnother(run, scenario, fragment)
   void shown.then(() => compare(run, scenario, stateHash))
   await openBeside(fragment)
@@ -100,7 +101,7 @@ export async function openBeside(fragment: string): Promise<void> {
   const [, other] = fragment.split(AND)
   if (other === undefined) return
   const decoded = await readAddress(`#${other}`)
-  if (decoded.ok) page.setState({ whatIf: { scenario: decoded.scenario } })
+  if (decoded.ok) startComparison({ scenario: decoded.scenario })
   else say(`Only one of two scenarios could be opened. ${decoded.sentence}`, 'bad')
 }
 
@@ -111,5 +112,5 @@ async function compare(run: Run, scenario: Scenario, stateHash: number | null): 
   if (present !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
   const hash = stateHash === null ? null : await hashOf(run, scenario)
   const strayed = strayedText(scenario, stateHash, hash)
-  if (run.state.getState().scenario === scenario) run.state.setState({ strayed })
+  if (run.state.getState().scenario === scenario) setDivergenceWarning(run, strayed)
 }

@@ -1,4 +1,5 @@
 import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
 
 /**
  * What to tell somebody whose link was made from another history than this engine gives, which shows in the state
@@ -16,4 +17,9 @@ export function strayedText(
   if (!known) return `This scenario may replay differently here: ${older}.`
   const differs = `This scenario replays differently here: by ${at} its history is not the one the link was made from`
   return engine < ENGINE ? `${differs}, since ${older}.` : `${differs}.`
+}
+
+/** Shows the warning that a link replayed differently than for its author; null dismisses it. */
+export function setDivergenceWarning(run: Run, strayed: string | null): void {
+  run.state.setState({ strayed })
 }

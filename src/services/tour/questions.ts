@@ -1,6 +1,6 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { page } from '../ui-state/page.ts'
+import { startComparison } from '../ui-state/page.ts'
 import { go, isWithTour, positionOf, type Tour, tourOf } from './tour.ts'
 
 /** Chooses a server, an option or a number; a server that is chosen already is let go. */
@@ -23,7 +23,7 @@ export async function answer(run: Run): Promise<void> {
   const stop = legs[index]?.stop
   if (stop?.question?.kind === 'what if') {
     const { act, until, text: title } = stop.question
-    page.setState({ whatIf: { act, until, title } })
+    startComparison({ act, until, title })
   }
   if (stop?.question?.kind !== 'winners') return tour.setState({ isAnswered: true })
   const found = await run.ask({ kind: 'winners', position: positionOf(stop) })

@@ -3,6 +3,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import { MOST_STOPS, MOST_TARGETS, type Question, type Stop, type Target } from '../../core/scenario/stops.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { change } from '../actions/edit.ts'
+import { pause } from '../actions/navigate.ts'
 import { say } from '../ui-state/page.ts'
 import { openStory, tourOf } from './tour.ts'
 
@@ -16,7 +17,7 @@ export function addStop(run: Run, words: FirstWords = { text: '', targets: [] })
   if (!run.isPresent(frame)) return run.afterLastEdit(() => addStop(run, words))
   if (scenario.stops.length >= MOST_STOPS)
     return say(`A story has at most ${MOST_STOPS} stops. Delete one first.`, 'bad')
-  run.state.setState({ playing: false })
+  pause(run)
   const moment = momentNow(run)
   const place = scenario.stops.findLastIndex(({ at }) => at <= moment.at) + 1
   const stop: Stop = { ...moment, ...words, shows: ['logs'], question: null, notes: '' }

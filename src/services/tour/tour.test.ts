@@ -8,7 +8,7 @@ import { Run } from '../../engine/client/run/run.ts'
 import { holdFrames, tick } from '../../engine/client/run/testing/test-frames.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
 import { act, redo, rename, undo } from '../actions/edit.ts'
-import { page } from '../ui-state/page.ts'
+import { page, setNotice, startPresenting, stopPresenting } from '../ui-state/page.ts'
 import { forward } from './questions.ts'
 import {
   actIn,
@@ -172,10 +172,11 @@ describe('what a lecturer tries before an audience', () => {
   const isDown = () => run.state.getState().frame?.servers[0]?.state === 'down'
 
   beforeEach(async () => {
-    page.setState({ presenting: true, notice: null })
+    startPresenting()
+    setNotice(null)
     await Promise.all([jumpTo(run, 1), settle()])
   })
-  afterEach(() => page.setState({ presenting: false }))
+  afterEach(() => stopPresenting())
 
   test('plays on, so that all can see what it leads to, while the story waits', async () => {
     act(run, crash)

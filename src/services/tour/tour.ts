@@ -6,7 +6,7 @@ import type { Stop } from '../../core/scenario/stops.ts'
 import type { Moment } from '../../engine/client/run/edits.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
-import { jump } from '../actions/navigate.ts'
+import { jump, pause, setPlaying } from '../actions/navigate.ts'
 import { isTrying, restore } from './trying.ts'
 
 /** A way through the stops of one scenario or of several, one after the other. */
@@ -74,7 +74,7 @@ export const tourOf = perRun((run) => {
     if (opened !== null && isTrying(state, before)) {
       // Nobody has seen the rest of the way to the next stop yet.
       if (isTravelling) tour.setState({ index: Math.max(0, index - 1), isTravelling: false, ...UNASKED })
-      return run.state.setState({ playing: true })
+      return setPlaying(run, true)
     }
     const { stops } = before.scenario
     if (steps.length === 0 || scenario.stops.length === 0) tour.setState(through(scenario), true)
@@ -229,7 +229,7 @@ export async function jumpTo(run: Run, index: number): Promise<void> {
 async function showStop(run: Run, leg: Leg): Promise<void> {
   const { opened } = tourOf(run).getState()
   if (opened !== null) restore(run, opened.scenario)
-  run.state.setState({ playing: false })
+  pause(run)
   await (isSceneOpen(run, leg) ? run.player.show(positionOf(leg.stop)) : open(run, leg, momentOf(leg.stop)))
 }
 

@@ -2,14 +2,14 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import { redo, undo } from '../actions/edit.ts'
-import { page } from '../ui-state/page.ts'
+import { isPresenting } from '../ui-state/page.ts'
 
 /**
  * What a lecturer does to the cluster before an audience is only tried: the tour waits, everybody sees what comes of it,
  * and one key leads back.
  */
 export const isTrying = (state: RunState, before: RunState): boolean =>
-  page.getState().presenting && isEdit(state, before)
+  isPresenting() && isEdit(state, before)
 
 /** Whether a scenario was edited, rather than another one opened. */
 const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>

@@ -17,56 +17,115 @@ export type Panel = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message'
 export type Dialog =
   'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
 
-/** What is tried in a second run beside the viewer's cluster. */
-export interface WhatIf {
-  /** Done to it at the moment on the screen. */
+/** Describes a second run, shown beside the main run on the same clock. */
+export interface Comparison {
+  /** Applied to the second run at the current time. */
   readonly act?: Intervention
-  /** The other run's scenario; if none is given, it begins as the viewer's. */
+  /** The second run's scenario. Defaults to the main run's. */
   readonly scenario?: Scenario
-  /** What it shows; without a title, what is changed is asked. */
+  /** Defaults to a description of the difference. */
   readonly title?: string
-  /** Both play on from there at once. */
+  /** Starts playback immediately. */
   readonly plays?: boolean
-  /** Both play up to here by themselves. */
+  /** Plays to this time, then pauses. */
   readonly until?: Micros
-  /** After a reload: what had been done there by then. */
-  readonly before?: WhatIfBefore
+  /** The second run's state from before a reload. */
+  readonly before?: {
+    /** Its initial scenario, as a single-line file. */
+    readonly opened: string
+    readonly edits: Edits
+    /** Where the comparison started. */
+    readonly begun: View
+  }
 }
 
-export interface WhatIfBefore {
-  /** The other run's scenario as it was opened, in one line. */
-  readonly opened: string
-  readonly edits: Edits
-  /** The moment from which something was tried. */
-  readonly begun: View
+/** How the current route is displayed. Every combination of the two fields is valid. */
+export interface Mode {
+  /** `blank` is a presentation whose screen is temporarily black. */
+  readonly display: 'normal' | 'presenting' | 'blank'
+  readonly comparison: Comparison | null
 }
 
-/** What is open on the page, whichever run it shows. */
+/** UI state that is independent of any run. Invariant: `mode` allows `dialog`. */
 export interface PageState {
+  readonly mode: Mode
   readonly panel: Panel
-  readonly presenting: boolean
-  /** Before an audience: the screen is black. */
-  readonly blank: boolean
   readonly dialog: Dialog
-  readonly whatIf: WhatIf | null
   readonly notice: Notice | null
 }
 
-export const page = createState<PageState>({
+const store = createState<PageState>({
+  mode: { display: 'normal', comparison: null },
   panel: 'happened',
-  presenting: false,
-  blank: false,
   dialog: null,
-  whatIf: null,
   notice: null,
 })
+
+/** The UI state, read-only. Only the actions in this module change it. */
+export const page: Omit<typeof store, 'setState'> = store
+
+/** Also true while the screen is blank. Call it directly, or pass it to `usePage`. */
+export const isPresenting = ({ mode } = page.getState()): boolean => mode.display !== 'normal'
+
+/** Whether the presenter has turned the screen black. Call it directly, or pass it to `usePage`. */
+export const isScreenBlank = ({ mode } = page.getState()): boolean => mode.display === 'blank'
+
+/** Returns null while a single run is shown. Call it directly, or pass it to `usePage`. */
+export const activeComparison = ({ mode } = page.getState()): Comparison | null => mode.comparison
+
+/** All other dialogs would replace, share or edit the main scenario, which a comparison holds fixed. */
+const COMPARISON_DIALOGS: readonly Dialog[] = [null, 'settings', 'rules', 'picture', 'keys']
+
+const allowsDialog = ({ comparison }: Mode, dialog: Dialog): boolean =>
+  comparison === null || COMPARISON_DIALOGS.includes(dialog)
+
+function changeMode(change: Partial<Mode>): void {
+  const { mode: previous, dialog } = store.getState()
+  const mode = { ...previous, ...change }
+  store.setState({ mode, dialog: allowsDialog(mode, dialog) ? dialog : null })
+}
+
+/** Enters present mode. An active comparison continues. */
+export const startPresenting = (): void => changeMode({ display: 'presenting' })
+
+/** Leaves present mode, including its blank screen. */
+export const stopPresenting = (): void => changeMode({ display: 'normal' })
+
+/** Enters or leaves present mode. */
+export const togglePresenting = (): void => (isPresenting() ? stopPresenting() : startPresenting())
+
+/** Turns the screen black, or restores it. Does nothing outside present mode. */
+export function toggleBlank(): void {
+  if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
+}
+
+/** Shows a second run, and closes any dialog that a comparison does not allow. */
+export const startComparison = (comparison: Comparison): void => changeMode({ comparison })
+
+/** Returns to a single run. */
+export const endComparison = (): void => changeMode({ comparison: null })
+
+/** Replaces the open dialog. If the mode does not allow the new one, a toast explains why. */
+export function openDialog(dialog: Dialog): void {
+  if (allowsDialog(store.getState().mode, dialog)) store.setState({ dialog })
+  else say('First keep one of the two, or close them.')
+}
+
+/** Closes the open dialog, if any. */
+export const closeDialog = (): void => store.setState({ dialog: null })
+
+/** Selects a tab of the side panel. */
+export const openPanel = (panel: Panel): void => store.setState({ panel })
+
+/** Replaces the toast; null dismisses it. */
+export const setNotice = (notice: Notice | null): void => store.setState({ notice })
 
 export function usePage<T>(selector: (state: PageState) => T): T {
   return useStore(page, selector)
 }
 
 export function say(text: string, tone: Notice['tone'] = 'plain', action: Notice['action'] = null): void {
-  page.setState({ notice: { text, tone, action } })
+  setNotice({ text, tone, action })
 }
 
 /** A part of the page that is loaded only when wanted did not come: a bad network, or a new version in its place. */

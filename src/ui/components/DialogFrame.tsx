@@ -1,7 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
-import { page } from '../../services/ui-state/page.ts'
+import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from './Button.tsx'
 import './field.css'
 import './dialog.css'
@@ -21,8 +21,6 @@ interface Props {
 
 /** What a `side` lies over: the room of the stage and the logs, wherever they are shown. */
 const ROOM = '.app-main, .what-if-sides, .hall-room, .speaker'
-
-export const closeDialog = (): void => page.setState({ dialog: null })
 
 /** What all dialogs have in common: a title, a way out, and the focus. */
 export function DialogFrame({ title, about, shape, foot, focus, children }: Props) {

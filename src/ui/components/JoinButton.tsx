@@ -1,5 +1,5 @@
 import { QrCode } from 'lucide-react'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from './Button.tsx'
 
 /** Shows the code by which a room joins. */
@@ -9,7 +9,7 @@ export const JoinButton = () => (
     className="join-button"
     label="Show a QR code"
     hotkey="Q"
-    onClick={() => page.setState({ dialog: 'join' })}
+    onClick={() => openDialog('join')}
   >
     <QrCode aria-hidden="true" />
   </Button>

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { page, type Notice as Said, usePage } from '../../services/ui-state/page.ts'
+import { page, type Notice as Said, setNotice, usePage } from '../../services/ui-state/page.ts'
 import { Button } from './Button.tsx'
 import './notice.css'
 
@@ -8,7 +8,7 @@ const STAYS_MS = 6000
 /** How soon it goes when neither pointer nor focus is on it any longer. */
 const LINGERS_MS = 1500
 
-const dismiss = () => page.setState({ notice: null })
+const dismiss = () => setNotice(null)
 
 /** What the page has to say. It goes by itself, unless it is bad news, or the pointer or the focus is on it. */
 export function Notice() {

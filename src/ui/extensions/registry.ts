@@ -8,7 +8,7 @@ import type { EntryName } from '../../analysis/queries/entry.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import type { Dialog, Panel, WhatIf } from '../../services/ui-state/page.ts'
+import type { Comparison, Dialog, Panel } from '../../services/ui-state/page.ts'
 
 /** What one feature adds to the shared UI. */
 export interface Feature {
@@ -27,7 +27,7 @@ export interface Feature {
 /** The places where features can render, each with the props that it passes. `object` means no props. */
 export interface SlotProps {
   /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
-  comparisonView: { whatIf: WhatIf; onExplore: ((scenario: Scenario) => void) | null }
+  comparisonView: { whatIf: Comparison; onExplore: ((scenario: Scenario) => void) | null }
   /** Replaces the workspace in present mode. `onward` is offered after the last stop. */
   presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */

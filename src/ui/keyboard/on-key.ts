@@ -11,12 +11,12 @@ import {
 } from '../../services/actions/navigate.ts'
 import { heal, isolateOrHeal } from '../../services/actions/servers.ts'
 import { isSingleKey, type KeyName, keyPressed } from '../../services/commands/keys.ts'
-import { selectedServer } from '../../services/selection/selection.ts'
-import { pickServer, putToolAway, takeTool } from '../../services/selection/tools.ts'
+import { selectedServer, setSelection } from '../../services/selection/selection.ts'
+import { openCommandBox, pickServer, putToolAway, takeTool } from '../../services/selection/tools.ts'
 import { forward } from '../../services/tour/questions.ts'
 import { go } from '../../services/tour/tour.ts'
 import type { Dialog } from '../../services/ui-state/page.ts'
-import { page, say } from '../../services/ui-state/page.ts'
+import { openDialog, page, say, stopPresenting, togglePresenting } from '../../services/ui-state/page.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'
 import { isFocusClicked } from '../components/focus.ts'
 
@@ -135,23 +135,23 @@ export function doKey(run: Run, name: KeyName, { key }: KeyboardEvent): void {
     case 'heal':
       return heal(run)
     case 'command':
-      return run.state.setState({ tool: 'command' })
+      return openCommandBox(run)
     case 'undo':
       return undo(run)
     case 'redo':
       return redo(run)
     case 'rules':
-      return page.setState({ dialog: 'rules' })
+      return openDialog('rules')
     case 'find':
-      return page.setState({ dialog: 'find' })
+      return openDialog('find')
     case 'present':
-      return page.setState(({ presenting }) => ({ presenting: !presenting }))
+      return togglePresenting()
     case 'join':
-      return page.setState({ dialog: 'join' })
+      return openDialog('join')
     case 'picture':
-      return page.setState({ dialog: 'picture' })
+      return openDialog('picture')
     case 'keys':
-      return page.setState({ dialog: 'keys' })
+      return openDialog('keys')
     case 'leave':
       return leave(run)
     default:
@@ -169,6 +169,6 @@ function beat(run: Run, by: 1 | -1): void {
 function leave(run: Run): void {
   const { tool, selection } = run.state.getState()
   if (tool !== 'select') putToolAway(run)
-  else if (selection !== null) run.state.setState({ selection: null })
-  else page.setState({ presenting: false })
+  else if (selection !== null) setSelection(run, null)
+  else stopPresenting()
 }

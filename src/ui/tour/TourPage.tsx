@@ -10,7 +10,13 @@ import { useWhatIf } from '../../features/what-if/use-what-if.tsx'
 import { WhatIfButton } from '../../features/what-if/WhatIfButton.tsx'
 import { handoutAddress, visit } from '../../services/routing/routes.ts'
 import { actIn, comeBack } from '../../services/tour/tour.ts'
-import { page, usePage } from '../../services/ui-state/page.ts'
+import {
+  endComparison,
+  isPresenting,
+  openDialog,
+  startPresenting,
+  usePage,
+} from '../../services/ui-state/page.ts'
 import { Logs } from '../cluster/logs/Logs.tsx'
 import { Stage } from '../cluster/stage/Stage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
@@ -59,13 +65,13 @@ function Open(props: OpenProps) {
   const { onStop, onward } = props
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.legs.length)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const whatIf = useWhatIf(props.onExplore)
   useEffect(() => {
     // What was tried elsewhere stays there.
-    page.setState({ whatIf: null })
+    endComparison()
     recallWhatIf()
-    return () => page.setState({ whatIf: null })
+    return () => endComparison()
   }, [])
   useFocus()
   useEffect(() => {
@@ -107,7 +113,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
           className="lesson-picture"
           label="Save a picture or film"
           hotkey="S"
-          onClick={() => page.setState({ dialog: 'picture' })}
+          onClick={() => openDialog('picture')}
         >
           <Image aria-hidden="true" />
         </Button>
@@ -122,7 +128,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
         <Button look="quiet" onClick={takeOver}>
           Try it yourself
         </Button>
-        <Button hotkey="P" onClick={() => page.setState({ presenting: true })}>
+        <Button hotkey="P" onClick={startPresenting}>
           Present
         </Button>
       </header>

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { forward } from '../../services/tour/questions.ts'
 import { go, jumpTo } from '../../services/tour/tour.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { openDialog, startPresenting } from '../../services/ui-state/page.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { isFree } from '../keyboard/on-key.ts'
 
@@ -19,9 +19,9 @@ export function useLessonKeys(): void {
       if (key === ' ' || key === 'Enter' || key === 'ArrowRight' || key === 'PageDown') forward(run)
       else if (key === 'ArrowLeft' || key === 'PageUp') go(run, -1)
       else if (/^[1-9]$/.test(key)) void jumpTo(run, Number(key) - 1)
-      else if (/^[pP]$/.test(key)) page.setState({ presenting: true })
-      else if (key.toLowerCase() === 'q') page.setState({ dialog: 'join' })
-      else if (key.toLowerCase() === 's') page.setState({ dialog: 'picture' })
+      else if (/^[pP]$/.test(key)) startPresenting()
+      else if (key.toLowerCase() === 'q') openDialog('join')
+      else if (key.toLowerCase() === 's') openDialog('picture')
       else return
       event.preventDefault()
     }

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { background } from '../../engine/client/workers/background.ts'
+import { pause } from '../../services/actions/navigate.ts'
 import { type Act, startTour } from '../../services/tour/tour.ts'
 
 export interface ActWithScenes extends Act {
@@ -17,7 +18,7 @@ export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | 
     const scene = acts.flatMap(({ scenes }) => scenes)[0]
     if (scene === undefined || background.engine === null) return
     const made = new Run(scene)
-    made.state.setState({ playing: false })
+    pause(made)
     made.player.start()
     made.start(background.engine)
     void startTour(made, acts, first - 1)

@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import type { Challenge } from '../../../content/lessons/challenges.ts'
 import { perRun, type Run } from '../../../engine/client/run/run.ts'
+import { setPlaying } from '../../../services/actions/navigate.ts'
 import { openAnother } from '../../../services/persistence/current.ts'
 import { finish } from '../../../services/persistence/progress.ts'
 import { GOALS } from './goals.ts'
@@ -35,7 +36,7 @@ export const attemptOf = perRun((run) => {
 export function tryChallenge(run: Run, challenge: Challenge): void {
   void openAnother(run, challenge.scenario)
   attemptOf(run).setState({ challenge, isSolved: false, hints: 0 })
-  run.state.setState({ playing: true })
+  setPlaying(run, true)
 }
 
 export const showHint = (run: Run): void => attemptOf(run).setState(({ hints }) => ({ hints: hints + 1 }))

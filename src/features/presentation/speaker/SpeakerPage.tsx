@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { Dialogs } from '../../../app/Dialogs.tsx'
 import { Run } from '../../../engine/client/run/run.ts'
 import { background } from '../../../engine/client/workers/background.ts'
+import { pause } from '../../../services/actions/navigate.ts'
 import { Stage } from '../../../ui/cluster/stage/Stage.tsx'
 import { Notice } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
@@ -23,7 +24,7 @@ export function SpeakerPage({ hall }: { hall: string }) {
   useEffect(() => {
     if (background.engine === null) return
     const made = new Run()
-    made.state.setState({ playing: false })
+    pause(made)
     made.player.start()
     made.start(background.engine)
     let silence = 0

@@ -4,7 +4,7 @@ import { newId } from '../../../services/persistence/chance.ts'
 import { speakerAddress } from '../../../services/routing/lecture-routes.ts'
 import { lastingStore } from '../../../services/storage/safe-storage.ts'
 import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { activeComparison, isScreenBlank, toggleBlank } from '../../../services/ui-state/page.ts'
 import { lineTo, type Shown, type Wish } from './channel.ts'
 
 /** Outlives a reload of the hall, so that the speaker's window finds it again. */
@@ -67,7 +67,7 @@ export function hostSpeaker(run: Run, { onSpeaker, onNext, onBack }: Host): () =
 
 function follow(run: Run, wish: Extract<Wish, { kind: 'stop' | 'blank' | 'edit' }>): void {
   if (wish.kind === 'stop') void jumpTo(run, wish.stop - 1)
-  else if (wish.kind === 'blank') page.setState(({ blank }) => ({ blank: !blank }))
+  else if (wish.kind === 'blank') toggleBlank()
   else takeStep(run, wish.step)
 }
 
@@ -87,7 +87,7 @@ function shownBy(run: Run, position: Shown['position']): Omit<Shown, 'scenario'>
     isAnswered,
     notes: [act.notes, notes].filter(Boolean).join('\n\n'),
     next: next === undefined ? '' : next.act === act ? next.stop.text : `**${next.act.title}**`,
-    isAway: isAway(run, tour) || page.getState().whatIf !== null,
-    isBlank: page.getState().blank,
+    isAway: isAway(run, tour) || activeComparison() !== null,
+    isBlank: isScreenBlank(),
   }
 }

@@ -2,6 +2,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { causesOf } from '../../../engine/client/run/causes.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
+import { pause } from '../../../services/actions/navigate.ts'
 import { download } from '../../../services/persistence/files.ts'
 import { say } from '../../../services/ui-state/page.ts'
 import type { OpenTrace } from '../state/trace-check.ts'
@@ -21,7 +22,7 @@ export async function saveReport(run: Run, trace: OpenTrace, problem: ShownProbl
 /** Shows the problem, since what is known of the messages around is that of the moment in view. */
 async function find(run: Run, { name, judged }: OpenTrace, problem: ShownProblem): Promise<Found | null> {
   const { events } = problem
-  run.state.setState({ playing: false })
+  pause(run)
   await run.player.show({ kind: 'events', events })
   const links = await causesOf(run, events - 1)
   const { frame } = run.state.getState()

@@ -14,7 +14,7 @@ export function recordedRun(name: string, { names, events, flight }: ReadTrace, 
   const slowdown = SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: flight === 0 ? 10 : slowdown }
   const run = new Run({ ...fresh, name, servers: names.length, view }, true)
-  run.state.setState({ playing: false })
+  pause(run)
   // Behind the last line nothing is known.
   run.state.subscribe(({ frame, playing }) => {
     if (playing && frame !== null && frame.events >= events) pause(run)

@@ -1,7 +1,7 @@
 import { createState } from '../../../engine/client/run/create-state.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { background, type TraceWorker } from '../../../engine/client/workers/background.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { openPanel } from '../../../services/ui-state/page.ts'
 import type { JudgedTrace, ReadTrace, TraceJob, TraceNews } from '../worker/trace-messages.ts'
 import { stopCorrectRaft } from './correct-raft.ts'
 import { recordedRun, toFirstProblem } from './recorded-run.ts'
@@ -56,7 +56,7 @@ function hear(name: string, hired: TraceWorker, news: TraceNews): void {
     case 'progress':
       return show({ kind: 'running', name, share: news.share })
     case 'read': {
-      page.setState({ panel: 'trace' })
+      openPanel('trace')
       const { read } = news
       return show({
         kind: 'open',

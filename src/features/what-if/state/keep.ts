@@ -3,18 +3,21 @@ import { onlyIn } from '../../../analysis/compare/change.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { positionOf } from '../../../engine/client/run/run.ts'
 import { change, undo } from '../../../services/actions/edit.ts'
-import { page, say } from '../../../services/ui-state/page.ts'
+import { pause } from '../../../services/actions/navigate.ts'
+import { setSelection } from '../../../services/selection/selection.ts'
+import { endComparison, say } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'
 
 /** Back to the cluster as it was, at the moment from which something was tried. */
 export function leave({ own, begun }: Pair): void {
-  own.state.setState({ playing: false, selection: begun.selection })
-  page.setState({ whatIf: null })
+  pause(own)
+  setSelection(own, begun.selection)
+  endComparison()
   void own.player.show(positionOf(begun))
 }
 
 /** The viewer's scenario stays as it is, at the moment on the screen. */
-export const keepOwn = (): void => page.setState({ whatIf: null })
+export const keepOwn = (): void => endComparison()
 
 /** What was tried becomes the viewer's scenario, in one step that can be undone. */
 export function keepOther({ own, other }: Pair): void {
@@ -28,6 +31,6 @@ export function keepOther({ own, other }: Pair): void {
     // Later stops tell what would have happened without the change.
     draft.stops = draft.stops.filter(({ at }) => at < parts)
   })
-  page.setState({ whatIf: null })
+  endComparison()
   say('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undo(own) })
 }

@@ -15,7 +15,7 @@ import type { RunState } from '../../../engine/client/run/state.ts'
 import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
 import { undo } from '../../../services/actions/edit.ts'
 import { goToTime, togglePlay } from '../../../services/actions/navigate.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { activeComparison, endComparison } from '../../../services/ui-state/page.ts'
 import { keepOther } from './keep.ts'
 import { describeOutcomes } from './outcome.ts'
 import { hasEnded, type Pair, startPair } from './pair.ts'
@@ -73,7 +73,7 @@ afterEach(() => {
   open = null
   ports.length = 0
   ticks.clear()
-  page.setState({ whatIf: null })
+  endComparison()
 })
 
 async function pairOf(scenario: Scenario): Promise<Pair> {
@@ -202,7 +202,7 @@ test('what is tried becomes the scenario in one step, which can be undone', asyn
   keepOther(pair)
   await settle()
   expect(own.state.getState().scenario.script).toEqual(other.state.getState().scenario.script)
-  expect(page.getState().whatIf).toBeNull()
+  expect(activeComparison()).toBeNull()
   undo(own)
   expect(own.state.getState().scenario).toEqual(before)
 })

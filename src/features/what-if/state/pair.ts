@@ -7,8 +7,10 @@ import type { Guide } from '../../../engine/client/run/player.ts'
 import { positionOf, Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
 import { act } from '../../../services/actions/edit.ts'
+import { pause, setPlaying } from '../../../services/actions/navigate.ts'
 import { compactFile } from '../../../services/persistence/shelf.ts'
-import { type Dialog, page, say, type WhatIf } from '../../../services/ui-state/page.ts'
+import { setSelection } from '../../../services/selection/selection.ts'
+import { type Comparison, endComparison } from '../../../services/ui-state/page.ts'
 import { type Compared, compare } from './compared.ts'
 
 /** Two runs on one clock: the viewer's own, as it is, and another in which something is tried. */
@@ -24,10 +26,10 @@ export interface Pair {
 }
 
 /** Has another run keep up with the viewer's, and does there what is to be tried. */
-export function startPair(own: Run, whatIf: WhatIf, makePort: () => Port): Pair {
+export function startPair(own: Run, whatIf: Comparison, makePort: () => Port): Pair {
   const view = viewNow(own)
   // There is little room: what is selected would cover others.
-  own.state.setState({ selection: null })
+  setSelection(own, null)
   const { scenario, frame, playing, slowdown } = own.state.getState()
   const first = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const other = new Run(first)
@@ -44,18 +46,11 @@ export function startPair(own: Run, whatIf: WhatIf, makePort: () => Port): Pair 
   other.player.start()
   other.start(makePort)
   const { compared, stop } = compare(own, other)
-  const stops = [
-    stop,
-    share(own, other),
-    share(other, own),
-    rest(own, other),
-    leaveWith(own),
-    keepOthersShut(),
-  ]
+  const stops = [stop, share(own, other), share(other, own), rest(own, other), leaveWith(own)]
   // A lesson opens at its stop.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void own.player.show(positionOf(edits.scenario.view))
-  if (whatIf.plays === true) own.state.setState({ playing: true })
+  if (whatIf.plays === true) setPlaying(own, true)
   if (whatIf.until !== undefined) void own.player.playTo(upTo(whatIf.until), timeFor(whatIf.until - view.at))
   return {
     own,
@@ -126,21 +121,11 @@ const rest = (own: Run, other: Run): (() => void) =>
   other.state.subscribe(({ frame, playing }, before) => {
     const stops = before.frame?.safety.stops.length ?? 0
     if (playing && frame !== null && frame.epoch === before.frame?.epoch && frame.safety.stops.length > stops)
-      own.state.setState({ playing: false })
+      pause(own)
   })
 
 /** With another scenario, or a change to this one, there is nothing to compare any more. */
 const leaveWith = (own: Run): (() => void) =>
   own.state.subscribe(({ steps }, before) => {
-    if (steps !== before.steps) page.setState({ whatIf: null })
-  })
-
-/** Dialogs that are about one of the two. All others would open, share or change the viewer's scenario. */
-const OF_ONE: readonly Dialog[] = [null, 'settings', 'rules', 'picture', 'keys']
-
-const keepOthersShut = (): (() => void) =>
-  page.subscribe(({ dialog }) => {
-    if (OF_ONE.includes(dialog)) return
-    page.setState({ dialog: null })
-    say('First keep one of the two, or close them.')
+    if (steps !== before.steps) endComparison()
   })

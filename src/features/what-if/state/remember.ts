@@ -5,7 +5,7 @@ import { journalOf } from '../../../services/persistence/shelf.ts'
 import { BESIDE, tab } from '../../../services/persistence/tab.ts'
 import { idHere, isLink } from '../../../services/routing/opens-fresh.ts'
 import { AND } from '../../../services/sharing/share.ts'
-import { page, type WhatIf } from '../../../services/ui-state/page.ts'
+import { type Comparison, page, startComparison } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'
 
 interface Remembered {
@@ -20,7 +20,7 @@ interface Remembered {
 const placeNow = (): string => `${idHere()} ${isLink(location.hash) ? '' : location.hash}`
 
 /** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
-export function keepRemembering({ other, opened, begun }: Pair, { title }: WhatIf): () => void {
+export function keepRemembering({ other, opened, begun }: Pair, { title }: Comparison): () => void {
   const save = () => {
     const journal = journalOf(opened, other.state.getState().steps)
     const now: Remembered = { place: placeNow(), journal, view: viewNow(other), begun, title }
@@ -31,8 +31,8 @@ export function keepRemembering({ other, opened, begun }: Pair, { title }: WhatI
     other.state.subscribe(({ steps }, before) => {
       if (steps !== before.steps) save()
     }),
-    page.subscribe(({ whatIf }) => {
-      if (whatIf === null) forget()
+    page.subscribe(({ mode }) => {
+      if (mode.comparison === null) forget()
     }),
   ]
   addEventListener('pagehide', save)
@@ -57,9 +57,7 @@ export function recallWhatIf(): boolean {
   const read = readJournal(journal, view)
   if (place !== placeNow() || !read.ok) return false
   const [opened = ''] = journal.split('\n', 1)
-  page.setState({
-    whatIf: { ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } },
-  })
+  startComparison({ ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } })
   return true
 }
 

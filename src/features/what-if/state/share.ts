@@ -1,5 +1,6 @@
 import { encodeLink, fitsLink } from '../../../core/scenario/link.ts'
 import { presentScenario } from '../../../engine/client/run/current-view.ts'
+import { pause } from '../../../services/actions/navigate.ts'
 import { fullAddress } from '../../../services/routing/routes.ts'
 import { AND, copyText, makeLink } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
@@ -14,7 +15,7 @@ export async function shareBoth(pair: Pair): Promise<void> {
 }
 
 async function linkToBoth({ own, other }: Pair): Promise<string> {
-  own.state.setState({ playing: false })
+  pause(own)
   const { address } = await makeLink(own)
   const { view, ...scenario } = presentScenario(other)
   const link = await encodeLink({ ...scenario, view: { ...view, selection: null } }, null)

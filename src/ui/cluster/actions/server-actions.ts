@@ -33,7 +33,8 @@ import {
   whyNoTimeout,
   whyNoTransfer,
 } from '../../../services/actions/servers.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { openCommandBox } from '../../../services/selection/tools.ts'
+import { activeComparison } from '../../../services/ui-state/page.ts'
 import { durationText } from '../../components/format.ts'
 import { membersOf } from '../stage/members.ts'
 
@@ -124,7 +125,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       icon: Terminal,
       hotkey: '↵',
       whyNot: null,
-      does: () => run.state.setState({ tool: 'command' }),
+      does: () => openCommandBox(run),
     },
     {
       kind: 'transfer',
@@ -193,7 +194,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
 
 /** What can be tried in a second cluster beside this one; there, nothing more is split. */
 function whatIfs(run: Run, server: ServerFrame): readonly ServerAction[] {
-  if (page.getState().whatIf !== null) return []
+  if (activeComparison() !== null) return []
   return [
     {
       kind: 'what if',

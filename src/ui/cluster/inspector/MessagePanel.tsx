@@ -8,6 +8,7 @@ import type { MessageName } from '../../../core/simulation/script.ts'
 import type { Frame, Upcoming } from '../../../engine/protocol/protocol.ts'
 import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
 import { goToEvents, goToTime, pause } from '../../../services/actions/navigate.ts'
+import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { isSame } from '../../components/is-selected.ts'
@@ -38,7 +39,7 @@ export function MessagePanel() {
             Go to the moment it was sent
           </button>
         )}
-        <button type="button" className="panel-link" onClick={() => run.state.setState({ selection: null })}>
+        <button type="button" className="panel-link" onClick={() => setSelection(run, null)}>
           Choose another message
         </button>
       </div>

@@ -2,7 +2,7 @@ import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { select } from '../../../services/selection/selection.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { openPanel } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
@@ -68,7 +68,7 @@ function Blame({ violation, server }: { violation: Frame['violation']; server: n
   return (
     <p className="panel-blame">
       <b>{PROPERTY_WORDS[violation.kind].name}</b> is violated here{entries}.{' '}
-      <Button small onClick={() => page.setState({ panel: 'safety' })}>
+      <Button small onClick={() => openPanel('safety')}>
         See Safety
       </Button>
     </p>

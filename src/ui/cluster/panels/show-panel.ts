@@ -1,9 +1,9 @@
-import { type Panel, page } from '../../../services/ui-state/page.ts'
+import { openPanel, type Panel } from '../../../services/ui-state/page.ts'
 import { bring } from '../../components/bring.ts'
 
 /** Opens a panel and brings it into view: on a phone it lies below what was tapped. */
 export function showPanel(panel: Panel): void {
-  page.setState({ panel })
+  openPanel(panel)
   // Once it has its new height.
   requestAnimationFrame(() => bring(document.querySelector('.panels'), 'nearest'))
 }

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { memo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { hasRoom } from './has-room.ts'
 import { LATER_MARKS, type LaterMark, MARKS, type Mark } from './legend-marks.tsx'
@@ -27,7 +27,7 @@ function laterMarksOf({ settings, servers, upcoming }: Frame): LaterMark[] {
 
 /** What the shapes mean. For an audience, only of those that are there. */
 export const Legend = memo(function Legend() {
-  return usePage((state) => state.presenting) ? <Present /> : <Whole />
+  return usePage(isPresenting) ? <Present /> : <Whole />
 })
 
 function Present() {

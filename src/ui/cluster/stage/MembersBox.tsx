@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { addServer, changeMembers, newcomer, whyNoChange } from '../../../services/actions/members.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { openDialog } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import './members-box.css'
@@ -65,7 +65,7 @@ function Box({ frame, members }: { frame: Frame; members: readonly ServerId[] })
         <span className="members-why" role="status">
           {why}{' '}
           {frame.settings.membership === 'single' && wanted.length > 0 && (
-            <button type="button" className="panel-link" onClick={() => page.setState({ dialog: 'rules' })}>
+            <button type="button" className="panel-link" onClick={() => openDialog('rules')}>
               Rules
             </button>
           )}

@@ -12,7 +12,7 @@ import { useCalm, useRun } from '../../hooks/run-context.ts'
 /** What can be done to the selected message, as long as it is in flight. */
 export function SelectedMessage() {
   const run = useRun()
-  const isSplit = usePage(({ whatIf }) => whatIf !== null)
+  const isSplit = usePage(({ mode }) => mode.comparison !== null)
   const flight = useCalm(({ frame, selection }) =>
     frame?.flights.find(({ name }) => isSelected(selection, name)),
   )

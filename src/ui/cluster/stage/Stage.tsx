@@ -3,10 +3,10 @@ import { messageTitle } from '../../../content/narration/messages.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { hold } from '../../../services/actions/hold.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
-import { inspect } from '../../../services/selection/selection.ts'
+import { inspect, setSelection } from '../../../services/selection/selection.ts'
 import { pointAt } from '../../../services/tour/stops.ts'
 import { messageOf } from '../../../services/ui-state/faults.ts'
-import { page, usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Failure } from '../../errors/Failure.tsx'
 import { Guard } from '../../errors/Guard.tsx'
 import { Part } from '../../errors/Part.tsx'
@@ -61,7 +61,7 @@ function Ring({ isLesson, beside }: Required<Props>) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
   const narrow = size.width < NARROW
@@ -235,11 +235,11 @@ function pickFlight(run: Run, event: PointerEvent, layout: Layout): void {
   const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
   if (flight !== null && !onServer) {
     // Before an audience there is no panel in which it could be found again.
-    if (page.getState().presenting) hold(run)
+    if (isPresenting()) hold(run)
     inspect(run, { kind: 'message', message: flight.name })
   } else if (isOnPicture(event) && !onServer) {
     const link = run.state.getState().tool === 'point' ? linkUnder(event, layout) : null
-    if (link === null) run.state.setState({ selection: null })
+    if (link === null) setSelection(run, null)
     else pointAt(run, link)
   }
 }

@@ -3,7 +3,7 @@ import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Tool } from '../../../engine/client/run/state.ts'
 import { putToolAway, takeTool } from '../../../services/selection/tools.ts'
-import { page, usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, openDialog, usePage } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -32,7 +32,7 @@ interface Props {
 export function Tools({ onHeight, isBare = false }: Props) {
   const run = useRun()
   const tool = useRunState((state) => state.tool)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const place = useRef<HTMLDivElement>(null)
   useHeight(place, onHeight)
   const bar = (
@@ -50,7 +50,7 @@ export function Tools({ onHeight, isBare = false }: Props) {
           <span className="tools-name">{name}</span>
         </Button>
       ))}
-      <Button look="quiet" title="Network" onClick={() => page.setState({ dialog: 'settings' })}>
+      <Button look="quiet" title="Network" onClick={() => openDialog('settings')}>
         <Network aria-hidden="true" className="tools-icon" />
         <span className="tools-name">Network</span>
       </Button>

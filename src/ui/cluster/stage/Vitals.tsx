@@ -2,7 +2,7 @@ import { Check, X } from 'lucide-react'
 import { leadersOf, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
-import { usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { serverName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
@@ -28,7 +28,7 @@ export function Vitals({ isOpen = true }: { isOpen?: boolean }) {
   const hasStopped = hasEnded && held === PROPERTIES && others === 0
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   // In present mode there is no header to say so.
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const isUnsafe = useRunState(unsafeCount) > 0 && presenting
   const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../services/actions/navigate.ts'
-import { usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { usePainterGeneration } from '../../canvas/painter.ts'
 import { Button } from '../../components/Button.tsx'
 import { serverName } from '../../components/format.ts'
@@ -26,7 +26,7 @@ interface Props {
 export function Timeline({ label = 'Timeline', children }: Props) {
   const [height, setHeight] = useState(190)
   const [servers, setServers] = useState<number | null>(null)
-  const presenting = usePage((state) => state.presenting)
+  const presenting = usePage(isPresenting)
   const broken = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
   useWholeRun(presenting)
   return (

@@ -2,7 +2,7 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { goToEvents, goToTime, pause, play } from '../../../services/actions/navigate.ts'
 import { inspect } from '../../../services/selection/selection.ts'
-import { page } from '../../../services/ui-state/page.ts'
+import { isPresenting } from '../../../services/ui-state/page.ts'
 import { isSelected } from '../../components/is-selected.ts'
 import { TermName } from './band-name.ts'
 import { camera } from './camera.ts'
@@ -159,7 +159,7 @@ export class Scene {
     this.canvas.update()
     const servers = Math.max(frame.servers.length, this.canvas.conditions.servers)
     if (servers !== this.layout.servers) this.parts.onServers(servers)
-    this.layout = layoutOf(this.height, servers, page.getState().presenting)
+    this.layout = layoutOf(this.height, servers, isPresenting())
     this.findMarks()
     this.point(frame)
     this.show(now, time)
