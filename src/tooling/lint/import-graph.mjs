@@ -1,0 +1,96 @@
+// Checks the import rules that need resolved paths or the whole graph, in `src` of the working directory.
+// The order of layers is in biome.json. dependency-cruiser cannot replace this: it does not support TypeScript 7.
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { parseSync, Visitor } from 'rolldown/utils'
+
+/** @typedef {{ from: string, to: string, kind: 'static' | 'type' | 'dynamic' }} Import Paths are relative to `src`. */
+
+const TEST_CODE = /\.(test|long)\.|\/testing\//
+const WORKER_CODE = /worker(\/|\.ts$)/
+const FEATURE = /^features\/[^/]+/
+
+const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => /\.(tsx?|mjs)$/.test(path) && !TEST_CODE.test(path))
+  .sort()
+const imports = files.flatMap(parseImports)
+
+for (const edge of imports) {
+  const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
+  if (source && target && source !== target) report('Import between features', [edge])
+  if (TEST_CODE.test(edge.to) && !edge.from.startsWith('tooling/')) report('Import of test code', [edge])
+}
+checkWorkers()
+checkCycles()
+
+/** WebKit evaluates a worker's entry file again when a chunk imports it, so a worker must be a single file. */
+function checkWorkers() {
+  const reachable = new Set(files.filter((path) => WORKER_CODE.test(path)))
+  for (const file of reachable)
+    for (const edge of imports.filter(({ from }) => from === file)) {
+      if (edge.kind === 'static') reachable.add(edge.to)
+      if (edge.kind === 'dynamic') report('Dynamic import in a worker', [edge])
+    }
+}
+
+/** Reports each cycle that a depth-first search finds, with one example import per step. */
+function checkCycles() {
+  /** @type {Map<string, Map<string, Import>>} */
+  const graph = new Map()
+  for (const edge of imports) {
+    const [from, to] = [graphNode(edge.from, edge.to), graphNode(edge.to, edge.from)]
+    graph.set(from, (graph.get(from) ?? new Map()).set(to, edge))
+  }
+  const visited = new Set()
+  /** @type {(node: string, ancestors: string[], edges: Import[]) => void} */
+  const visit = (node, ancestors, edges) => {
+    const start = ancestors.indexOf(node)
+    if (start >= 0) report(`Cycle (${ancestors.slice(start).join(', ')})`, edges.slice(start))
+    if (visited.has(node)) return
+    visited.add(node)
+    for (const [next, edge] of graph.get(node) ?? []) visit(next, [...ancestors, node], [...edges, edge])
+  }
+  for (const node of graph.keys()) visit(node, [], [])
+}
+
+/**
+ * Returns the node that stands for `file` in an import to or from `other`. Within one folder it is the file itself.
+ * Otherwise it is a child of their closest common folder `a`: the subfolder `a/b`, or `a/*` for the files of `a`.
+ * @param {string} file
+ * @param {string} other
+ */
+function graphNode(file, other) {
+  if (posix.dirname(file) === posix.dirname(other)) return file
+  const parts = file.split('/').with(-1, '*')
+  const depth = parts.findIndex((part, i) => part !== other.split('/')[i])
+  return parts.slice(0, depth + 1).join('/')
+}
+
+/** @param {string} from */
+function parseImports(from) {
+  /** @type {Import[]} */
+  const found = []
+  /** @type {(source: object | null, kind: Import['kind']) => void} */
+  const add = (source, kind) => {
+    if (source === null) return
+    const name = 'value' in source ? String(source.value) : '(computed)'
+    found.push({ from, to: name.startsWith('.') ? posix.join(from, '..', name) : `package:${name}`, kind })
+  }
+  new Visitor({
+    ImportDeclaration: (node) => add(node.source, node.importKind === 'type' ? 'type' : 'static'),
+    ExportNamedDeclaration: (node) => add(node.source, node.exportKind === 'type' ? 'type' : 'static'),
+    TSImportType: (node) => add(node.source, 'type'),
+    ImportExpression: (node) => add(node.source, 'dynamic'),
+  }).visit(parseSync(from, readFileSync(`src/${from}`, 'utf8')).program)
+  return found
+}
+
+/**
+ * @param {string} problem
+ * @param {Import[]} edges
+ */
+function report(problem, edges) {
+  console.error([`${problem}:`, ...edges.map(({ from, to }) => `  ${from} -> ${to}`)].join('\n'))
+  process.exitCode = 1
+}

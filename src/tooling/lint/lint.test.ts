@@ -1,0 +1,99 @@
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+
+const { resolve } = createRequire(import.meta.url)
+
+/** Source text by path below `src`. */
+type Files = Record<string, string>
+
+/** Runs a Node program in a temporary project that has our Biome configuration and the given files. */
+function runOn(files: Files, ...args: string[]) {
+  const cwd = mkdtempSync(join(tmpdir(), 'lint-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  copyFileSync(resolve('../../../biome.json'), join(cwd, 'biome.json'))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(join(cwd, 'src', dirname(path)), { recursive: true })
+    writeFileSync(join(cwd, 'src', path), text)
+  }
+  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
+}
+
+const typeImport = (path: string) => `import type { A } from '${path}'\nexport type B = A[]`
+
+describe('Biome', () => {
+  function expectRejected(files: Files, rejected: string[]): void {
+    const biome = resolve('@biomejs/biome/bin/biome')
+    const { status, stdout } = runOn(files, biome, 'lint', '--reporter=github', '--max-diagnostics=none')
+    const errors = stdout
+      .replaceAll('\\', '/')
+      .matchAll(/::error title=\S*Restricted\w+,file=.*?src\/([^,]+)/g)
+    expect([...errors].map(([, path]) => path).sort()).toEqual(rejected.toSorted())
+    expect(status).toBe(1)
+  }
+
+  test.each([
+    ['static', (path: string) => `import '${path}'`],
+    ['type', typeImport],
+    ['dynamic', (path: string) => `await import('${path}')`],
+  ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
+    const layers = 'core analysis content engine services ui features app cli tooling'.split(' ')
+    const files: Files = {}
+    const rejected: string[] = []
+    for (const from of layers)
+      for (const to of layers.filter((layer) => layer !== from)) {
+        files[`${from}/a/${to}.ts`] = importOf(`../../${to}/b/c.ts`)
+        const highest = from === 'cli' ? 'content' : from
+        if (layers.indexOf(to) > layers.indexOf(highest)) rejected.push(`${from}/a/${to}.ts`)
+      }
+    expectRejected(files, rejected)
+  })
+
+  test('rejects randomness, clocks and inexact math in the deterministic layers only', () => {
+    const forbidden = {
+      'core/random.ts': 'Math.random()',
+      'core/destructured.ts': 'export const { random } = Math',
+      'core/global.ts': 'globalThis.Math.random()',
+      'analysis/clock.ts': 'Date.now()',
+      'content/inexact.ts': 'Math.log(2)',
+    }
+    const allowed = { 'core/exact.ts': 'Math.floor(1.5)', 'ui/clock.ts': 'Math.sin(Date.now())' }
+    expectRejected({ ...forbidden, ...allowed }, Object.keys(forbidden))
+  })
+})
+
+describe('the import graph check', () => {
+  const check = (files: Files) => runOn(files, resolve('./import-graph.mjs'))
+
+  test.each<[string, Files]>([
+    ['Import between features', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
+    ['Import of test code', { 'core/x.ts': "import './testing/y.ts'" }],
+    ['Cycle (ui/x.ts, ui/y.ts)', { 'ui/x.ts': "import './y.ts'", 'ui/y.ts': typeImport('./x.ts') }],
+    ['Cycle (ui/a, ui/*)', { 'ui/a/x.ts': "import '../y.css'", 'ui/z.ts': "import('./a/w.ts')" }],
+    [
+      'Cycle (ui/a/b, ui/a/c, ui/a/d)',
+      {
+        'ui/a/b/deep/x.ts': "import '../../c/y.ts'",
+        'ui/a/c/x.ts': "export { y } from '../d/y.ts'",
+        'ui/a/d/x.ts': "type Y = import('../b/y.ts').Y",
+      },
+    ],
+    [
+      'Dynamic import in a worker',
+      { 'engine/worker/x.ts': "import '../../core/y.ts'", 'core/y.ts': "import('d3')" },
+    ],
+  ])('reports: %s', (problem, files) => {
+    expect(check(files)).toMatchObject({ status: 1, stderr: expect.stringContaining(problem) })
+  })
+
+  test('accepts imports within a feature, test support in tests, and lazy loading outside workers', () => {
+    const files = {
+      'features/a/x.ts': "import './deep/y.ts'; import('../../ui/z.ts')",
+      'features/a/x.test.ts': "import './testing/y.ts'",
+    }
+    expect(check(files)).toMatchObject({ status: 0, stderr: '' })
+  })
+})
