@@ -7,14 +7,14 @@ import { offline } from './src/tooling/vite/offline.ts'
 import { policy } from './src/tooling/vite/policy.ts'
 import { preload } from './src/tooling/vite/preload.ts'
 
-// `npm run test:long` sets this: it runs the long searches (*.long.ts) instead of the quick tests.
-const long = process.env['WHITEWATER_LONG'] === '1'
-
 const PAGE = '{engine/client,services,ui,features,app,tooling}'
-const filesIn = (folders: string) =>
-  long ? [`src/${folders}/**/*.long.ts`] : [`src/${folders}/**/*.test.{ts,tsx}`]
+/** `npm run test:long` selects the mode `long`, which runs `*.long.ts` instead of the quick tests. */
+const testOptions = (folders: string, mode: string) =>
+  mode === 'long'
+    ? { include: [`src/${folders}/**/*.long.ts`], testTimeout: 3_600_000, env: { WHITEWATER_LONG: '1' } }
+    : { include: [`src/${folders}/**/*.test.{ts,tsx}`], testTimeout: 60_000 }
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   base: './', // relative addresses, so the built page works from any folder
   plugins: [
     react(),
@@ -42,15 +42,13 @@ export default defineConfig({
     maxWorkers: '100%',
     // Simulations leave much garbage that is young: with more room it is collected less often.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
-    // Long enough for a busy machine: time is for the benchmarks to judge.
-    testTimeout: long ? 3_600_000 : 60_000,
     projects: [
       // What the page is made of has state of its own, and some tests put other modules in place of its parts.
-      { extends: true, test: { name: 'page', include: filesIn(PAGE) } },
+      { extends: true, test: { name: 'page', ...testOptions(PAGE, mode) } },
       {
         extends: true,
-        test: { name: 'core', include: filesIn('*'), exclude: filesIn(PAGE), isolate: false },
+        test: { name: 'core', ...testOptions('*', mode), exclude: [`src/${PAGE}/**`], isolate: false },
       },
     ],
   },
-})
+}))

@@ -1,16 +1,14 @@
-import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
+import { runNpm } from '../src/tooling/testing/npm.ts'
 import { leader, server, setSpeed } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
-
 test('one file from disk runs the cluster, the lessons and the log board', async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), 'one-file-'))
-  execFileSync('npm', ['run', 'build:single', '--', '--outDir', folder], { cwd: ROOT, stdio: 'pipe' })
+  runNpm(['run', 'build:single', '--', '--outDir', folder])
   expect(readdirSync(folder)).toEqual(['index.html'])
   const address = pathToFileURL(join(folder, 'index.html')).href
 

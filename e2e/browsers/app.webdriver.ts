@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +6,7 @@ import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE } from '../../src/content/lessons/course/course.ts'
 import { exampleTrace } from '../../src/features/trace/worker/example-trace.ts'
+import { runNpm } from '../../src/tooling/testing/npm.ts'
 import { serve } from '../serve.mjs'
 import { launch } from './driver.ts'
 import { ERRORS_KEY, prepareSite } from './site.ts'
@@ -193,10 +193,7 @@ test('plays in an embed and reports to the host page', async () => {
 
 test('opens the example trace and a trace file in the single-file build', async () => {
   const single = join(folder, 'single')
-  execFileSync('npm', ['run', 'build:single', '--', '--outDir', single], {
-    env: { ...process.env, NODE_ENV: 'production' },
-    stdio: 'pipe',
-  })
+  runNpm(['run', 'build:single', '--', '--outDir', single])
   const url = `${pathToFileURL(join(single, 'index.html'))}#/trace`
   await open(url)
   await click('Try an example')

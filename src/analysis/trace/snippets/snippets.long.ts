@@ -1,2 +1,2 @@
-// Also tries the languages that need a compiler.
+// Also tries the languages that need another toolchain than Node.
 import './snippets.test.ts'

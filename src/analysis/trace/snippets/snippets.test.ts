@@ -9,19 +9,21 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { problemsIn } from '../testing/test-kit.ts'
 
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 const GUIDE = readFileSync(join(HERE, '../../../../docs/your-own-raft.md'), 'utf8')
-const GSON = '/usr/share/java/gson.jar' // Debian's libgoogle-gson-java
-const CRATES = '/usr/share/cargo/registry' // Debian's librust-serde-json-dev
+const IS_WINDOWS = process.platform === 'win32'
+const PYTHON = IS_WINDOWS ? 'py' : 'python3'
+const GSON = process.env['WHITEWATER_GSON'] ?? '/usr/share/java/gson.jar' // Debian's libgoogle-gson-java
+const CRATES = process.env['WHITEWATER_CRATES'] ?? '/usr/share/cargo/registry' // Debian's librust-serde-json-dev
 const CARGO = [
   'cargo',
   '--config=source.crates-io.replace-with="debian"',
-  `--config=source.debian.directory="${CRATES}"`,
+  `--config=source.debian.directory=${JSON.stringify(CRATES)}`,
 ]
 
 /** How a small program in a language uses the function of the guide. */
@@ -44,20 +46,20 @@ const QUICK: Readonly<Record<string, Language>> = {
     mark: 'js',
     file: 'trace.mjs',
     program: 'election.mjs',
-    commands: [['node', 'election.mjs']],
-    needs: [],
-  },
-  Python: {
-    mark: 'python',
-    file: 'raft_trace.py',
-    program: 'election.py',
-    commands: [['python3', 'election.py']],
+    commands: [[process.execPath, 'election.mjs']],
     needs: [],
   },
 }
 
-/** A compiler takes a while, and not every machine has one. */
-const COMPILED: Readonly<Record<string, Language>> = {
+/** These need other toolchains than Node, so only `npm run test:long` runs them. */
+const EXTERNAL: Readonly<Record<string, Language>> = {
+  Python: {
+    mark: 'python',
+    file: 'raft_trace.py',
+    program: 'election.py',
+    commands: [[PYTHON, 'election.py']],
+    needs: [PYTHON],
+  },
   Go: {
     mark: 'go',
     file: 'trace.go',
@@ -72,7 +74,7 @@ const COMPILED: Readonly<Record<string, Language>> = {
     program: 'Election.java',
     commands: [
       ['javac', '-cp', GSON, 'Trace.java', 'Election.java'],
-      ['java', '-cp', `${GSON}:.`, 'Election'],
+      ['java', '-cp', `${GSON}${delimiter}.`, 'Election'],
     ],
     needs: ['javac', GSON],
   },
@@ -91,9 +93,11 @@ const COMPILED: Readonly<Record<string, Language>> = {
 }
 
 const isThere = (name: string): boolean =>
-  name.startsWith('/')
+  isAbsolute(name)
     ? existsSync(name)
-    : (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(join(folder, name)))
+    : (process.env['PATH'] ?? '')
+        .split(delimiter)
+        .some((folder) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name)))
 
 /** The trace that the program writes. */
 function traceOf({ mark, file, before = '', program, as = program, commands }: Language): string[] {
@@ -112,7 +116,7 @@ function traceOf({ mark, file, before = '', program, as = program, commands }: L
   }
 }
 
-const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...COMPILED } : QUICK
+const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK
 for (const [name, language] of Object.entries(languages)) {
   const missing = language.needs.filter((need) => !isThere(need))
   const isSkipped = missing.length > 0
