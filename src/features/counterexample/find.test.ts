@@ -3,34 +3,19 @@ import type { FoundScenario } from '../../content/counterexample/found-scenario.
 import { micros, serverId } from '../../core/base/ids.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { type BackgroundWorker, background } from '../../engine/client/workers/background.ts'
+import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
 import { openDialog, page } from '../../services/ui-state/page.ts'
 import { finderOf, leaveFinder, startFinding, stopFinding } from './find.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
 const run = new Run()
 
-/** A worker that says what it is told to say. */
-class FakeSearcher implements BackgroundWorker {
-  readonly told: SearchJob[] = []
-  isGone = false
-  private readonly listeners = new Map<string, (event: Event) => void>()
-  postMessage(job: unknown): void {
-    this.told.push(job as SearchJob)
-  }
-  addEventListener(kind: 'message' | 'error', listener: (event: Event) => void): void {
-    this.listeners.set(kind, listener)
-  }
-  terminate(): void {
-    this.isGone = true
-  }
-  says(report: SearchReport): void {
-    this.listeners.get('message')?.({ data: report } as MessageEvent)
-  }
-  async dies(message: string): Promise<void> {
-    this.listeners.get('error')?.({ message } as ErrorEvent)
-    await Promise.resolve()
-  }
+type FakeSearcher = FakeWorker<SearchJob, SearchReport>
+
+/** The search handles a failure in a microtask. */
+async function crash(index: number, message: string): Promise<void> {
+  worker(index).crash(message)
+  await Promise.resolve()
 }
 
 /** The words that what was found begins with. */
@@ -77,12 +62,7 @@ const found: FoundScenario = {
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
   leaveFinder(run)
-  workers = []
-  background.searcher = () => {
-    const one = new FakeSearcher()
-    workers.push(one)
-    return one
-  }
+  workers = stubWorkers()
   cores(4)
   openDialog('find')
 })
@@ -91,7 +71,7 @@ describe('a search of the page', () => {
   test('is shared out among workers, with the settings on the screen', () => {
     startFinding(run, 'best')
     expect(workers).toHaveLength(3)
-    expect(workers.map(({ told }) => told[0])).toEqual(
+    expect(workers.map(({ requests }) => requests[0])).toEqual(
       [0, 1, 2].map((first) =>
         expect.objectContaining({
           kind: 'search',
@@ -107,10 +87,10 @@ describe('a search of the page', () => {
 
   test('tells what all of them together have tried', () => {
     startFinding(run, 'any')
-    worker(0).says({ kind: 'begun', looksFor: ['OneVote'] })
-    worker(0).says({ kind: 'tried', scenarios: 100, events: 9000 })
-    worker(2).says({ kind: 'tried', scenarios: 50, events: 5000 })
-    worker(2).says({ kind: 'tried', scenarios: 60, events: 6000 })
+    worker(0).respond({ kind: 'begun', looksFor: ['OneVote'] })
+    worker(0).respond({ kind: 'tried', scenarios: 100, events: 9000 })
+    worker(2).respond({ kind: 'tried', scenarios: 50, events: 5000 })
+    worker(2).respond({ kind: 'tried', scenarios: 60, events: 6000 })
     figures()
     expect(finderOf(run).getState()).toMatchObject({
       looksFor: ['OneVote'],
@@ -120,72 +100,72 @@ describe('a search of the page', () => {
 
   test('stops at once, and what was tried stays told', () => {
     startFinding(run, 'best')
-    worker(1).says({ kind: 'tried', scenarios: 10, events: 900 })
+    worker(1).respond({ kind: 'tried', scenarios: 10, events: 900 })
     stopFinding(run)
-    expect(workers.every(({ isGone }) => isGone)).toBe(true)
+    expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
     expect(finderOf(run).getState()).toMatchObject({ kind: 'stopped', tried: { scenarios: 10, events: 900 } })
-    worker(1).says({ kind: 'tried', scenarios: 999, events: 999 })
+    worker(1).respond({ kind: 'tried', scenarios: 999, events: 999 })
     figures()
     expect(finderOf(run).getState().tried.scenarios).toBe(10)
   })
 
   test('started twice, the first is given up, and the second tries other scenarios', () => {
     startFinding(run, 'best')
-    const [first] = worker(0).told
+    const [first] = worker(0).requests
     startFinding(run, 'best')
-    expect(workers.map(({ isGone }) => isGone)).toEqual([true, true, true, false, false, false])
-    worker(0).says({ kind: 'found', scenario: 1, size: 5 })
+    expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, true, false, false, false])
+    worker(0).respond({ kind: 'found', scenario: 1, size: 5 })
     expect(finderOf(run).getState().kind).toBe('searching')
-    const [second] = worker(3).told
+    const [second] = worker(3).requests
     expect(second?.kind === 'search' && first?.kind === 'search' && second.seed !== first.seed).toBe(true)
   })
 
   test('what a find has other than the cluster on the screen is told', () => {
     run.state.setState(({ scenario }) => ({ scenario: { ...scenario, servers: 5 } }))
     startFinding(run, 'best')
-    worker(0).says({ kind: 'found', scenario: 3, size: 4 })
-    for (const who of [1, 2]) worker(who).says({ kind: 'done' })
+    worker(0).respond({ kind: 'found', scenario: 3, size: 4 })
+    for (const who of [1, 2]) worker(who).respond({ kind: 'done' })
     const settings = { ...run.state.getState().scenario.settings, noOp: false }
     const other = { ...found, scenario: { ...found.scenario, servers: 3, settings } }
-    worker(0).says({ kind: 'shrunk', found: other, size: 2, link: null })
+    worker(0).respond({ kind: 'shrunk', found: other, size: 2, link: null })
     expect(opening()).toContain('Unlike the cluster before: no-op off, 3 servers.')
   })
 
   test('of several finds the one in the lowest scenario counts', () => {
     startFinding(run, 'best')
-    worker(2).says({ kind: 'found', scenario: 80, size: 20 })
-    for (const who of [0, 1]) expect(worker(who).told.at(-1)).toEqual({ kind: 'upTo', scenario: 80 })
-    worker(0).says({ kind: 'found', scenario: 30, size: 12 })
-    expect(worker(1).told.at(-1)).toEqual({ kind: 'upTo', scenario: 30 })
+    worker(2).respond({ kind: 'found', scenario: 80, size: 20 })
+    for (const who of [0, 1]) expect(worker(who).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 80 })
+    worker(0).respond({ kind: 'found', scenario: 30, size: 12 })
+    expect(worker(1).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 30 })
     expect(finderOf(run).getState().kind).toBe('searching')
-    worker(1).says({ kind: 'done' })
+    worker(1).respond({ kind: 'done' })
     expect(finderOf(run).getState()).toMatchObject({ kind: 'shrinking', found: { from: 12, to: 12 } })
-    expect(workers.map(({ told }) => told.at(-1)?.kind)).toEqual(['shrink', 'upTo', 'search'])
-    worker(0).says({ kind: 'shrinking', size: 7 })
+    expect(workers.map(({ requests }) => requests.at(-1)?.kind)).toEqual(['shrink', 'upTo', 'search'])
+    worker(0).respond({ kind: 'shrinking', size: 7 })
     expect(finderOf(run).getState().found).toEqual({ from: 12, to: 7 })
   })
 
   test('to stop then opens what was found, as simple as it is', () => {
     startFinding(run, 'best')
-    worker(0).says({ kind: 'found', scenario: 30, size: 12 })
+    worker(0).respond({ kind: 'found', scenario: 30, size: 12 })
     expect(finderOf(run).getState().kind).toBe('searching')
     stopFinding(run)
     expect(finderOf(run).getState().kind).toBe('shrinking')
-    expect(worker(0).told.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'enough' }])
-    worker(0).says({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
+    expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'enough' }])
+    worker(0).respond({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
     expect(page.getState().dialog).toBeNull()
     expect(opening()).toContain('Made simpler: 12 → 12 interventions.')
-    expect(workers.every(({ isGone }) => isGone)).toBe(true)
+    expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
   test('what is found opens at its start, with its steps, and its link in the address', () => {
     cores(2)
     startFinding(run, 'best')
-    worker(0).says({ kind: 'tried', scenarios: 500, events: 50_000 })
-    worker(0).says({ kind: 'found', scenario: 499, size: 23 })
-    expect(worker(0).told.at(-1)).toEqual({ kind: 'shrink' })
-    worker(0).says({ kind: 'shrinking', size: 5 })
-    worker(0).says({ kind: 'shrunk', found, size: 5, link: '#w1.abc' })
+    worker(0).respond({ kind: 'tried', scenarios: 500, events: 50_000 })
+    worker(0).respond({ kind: 'found', scenario: 499, size: 23 })
+    expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
+    worker(0).respond({ kind: 'shrinking', size: 5 })
+    worker(0).respond({ kind: 'shrunk', found, size: 5, link: '#w1.abc' })
     const { scenario, playing, selection, slowdown } = run.state.getState()
     expect(page.getState().dialog).toBeNull()
     expect(scenario).toEqual({
@@ -198,15 +178,15 @@ describe('a search of the page', () => {
     expect(opening()).toMatch(
       /^Found after 500 scenarios in .* s\. Made simpler: 23 → 5 interventions\. This is how it comes about\.$/,
     )
-    expect(worker(0).isGone).toBe(true)
+    expect(worker(0).isTerminated).toBe(true)
   })
 
   test('left while it searches, it searches no more, and nothing opens', () => {
     startFinding(run, 'best')
     const before = run.state.getState().scenario
     leaveFinder(run)
-    expect(workers.every(({ isGone }) => isGone)).toBe(true)
-    worker(0).says({ kind: 'shrunk', found, size: 5, link: null })
+    expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
+    worker(0).respond({ kind: 'shrunk', found, size: 5, link: null })
     expect(run.state.getState().scenario).toBe(before)
     expect(finderOf(run).getState().kind).toBe('idle')
   })
@@ -215,38 +195,36 @@ describe('a search of the page', () => {
 describe('workers that are lost', () => {
   test('are told of, and the others go on', async () => {
     startFinding(run, 'best')
-    await worker(1).dies('no memory')
+    await crash(1, 'no memory')
     expect(finderOf(run).getState()).toMatchObject({
       kind: 'searching',
       lost: expect.stringContaining('no memory'),
     })
-    worker(0).says({ kind: 'found', scenario: 9, size: 4 })
-    worker(2).says({ kind: 'done' })
+    worker(0).respond({ kind: 'found', scenario: 9, size: 4 })
+    worker(2).respond({ kind: 'done' })
     expect(finderOf(run).getState().kind).toBe('shrinking')
   })
 
   test('with the find: the next best counts', async () => {
     startFinding(run, 'best')
-    worker(0).says({ kind: 'found', scenario: 9, size: 4 })
-    worker(1).says({ kind: 'found', scenario: 4, size: 4 })
-    worker(2).says({ kind: 'done' })
-    expect(worker(1).told.at(-1)).toEqual({ kind: 'shrink' })
-    await worker(1).dies('no memory')
-    expect(worker(0).told.at(-1)).toEqual({ kind: 'shrink' })
+    worker(0).respond({ kind: 'found', scenario: 9, size: 4 })
+    worker(1).respond({ kind: 'found', scenario: 4, size: 4 })
+    worker(2).respond({ kind: 'done' })
+    expect(worker(1).requests.at(-1)).toEqual({ kind: 'shrink' })
+    await crash(1, 'no memory')
+    expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
   })
 
   test('all of them: the search is over, and says so', async () => {
     cores(3)
     startFinding(run, 'best')
-    await worker(0).dies('no memory')
-    await worker(1).dies('no memory')
+    await crash(0, 'no memory')
+    await crash(1, 'no memory')
     expect(finderOf(run).getState().kind).toBe('failed')
   })
 
   test('where no worker can be made, that is told', async () => {
-    background.searcher = () => {
-      throw new Error('forbidden here')
-    }
+    stubWorkers(new Error('forbidden here'))
     startFinding(run, 'best')
     await Promise.resolve()
     expect(finderOf(run).getState()).toMatchObject({

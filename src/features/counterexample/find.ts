@@ -8,9 +8,8 @@ import type { Micros } from '../../core/base/ids.ts'
 import { differences } from '../../core/scenario/differences.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
-import { type BackgroundWorker, background } from '../../engine/client/workers/background.ts'
-import { type Crew, crewSize, startCrew } from '../../engine/client/workers/crew.ts'
-import { crewPort } from '../../engine/client/workers/crew-port.ts'
+import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
+import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { brokenNow } from '../../services/actions/unsafe.ts'
 import { openAnother } from '../../services/persistence/current.ts'
@@ -91,7 +90,7 @@ interface Candidate {
 class Hunt {
   private readonly run: Run
   private readonly finder: ReturnType<typeof finderOf>
-  private readonly crew: Crew<SearchJob>
+  private readonly pool: WorkerPool<SearchJob>
   private readonly tried = new Map<number, { scenarios: number; events: number }>()
   private readonly atWork = new Set<number>()
   /** What searches before this one have tried in the same. */
@@ -103,28 +102,32 @@ class Hunt {
   private seconds: number | null = null
   private readonly timer: ReturnType<typeof setInterval>
 
-  constructor(run: Run, subject: Subject, before: Tried, seed: number, make: () => BackgroundWorker) {
+  constructor(run: Run, subject: Subject, before: Tried, seed: number) {
     const { wanted, settings, clocks } = subject
-    const size = crewSize()
+    const size = workerPoolSize()
     this.run = run
     this.finder = finderOf(run)
     this.before = before
     this.finder.setState({ ...IDLE, kind: 'searching', subject, tried: before, workers: size })
     this.timer = setInterval(() => this.tell(), TELL_MS)
     for (let who = 0; who < size; who++) this.atWork.add(who)
-    this.crew = startCrew<SearchJob, SearchReport>({
-      make: () => crewPort(make()),
+    this.pool = startWorkerPool<SearchJob, SearchReport>({
+      startWorker: () =>
+        openWorkerPort(
+          () => new Worker(new URL('./worker/searcher.ts', import.meta.url), { type: 'module' }),
+          sayMissing,
+        ),
       size,
       job: (first, stride) => ({ kind: 'search', settings, clocks, wanted, seed, first, stride }),
       onReport: (report, who) => this.hear(report, who),
-      // A worker that cannot be made is told of before the crew is there.
+      // A worker that cannot be made is told of before the pool is there.
       onFail: (message, who) => queueMicrotask(() => this.lose(who, message)),
     })
   }
 
   stop(): void {
     clearInterval(this.timer)
-    this.crew.stop()
+    this.pool.stop()
     this.seconds ??= this.elapsed()
     this.tell()
   }
@@ -134,7 +137,7 @@ class Hunt {
     const best = this.winner ?? this.best()
     if (best === undefined) return false
     if (this.winner === null) this.simplify(best)
-    this.crew.tell(best.who, { kind: 'enough' })
+    this.pool.post(best.who, { kind: 'enough' })
     return true
   }
 
@@ -196,7 +199,7 @@ class Hunt {
       end(this.run)
       return this.finder.setState({ kind: 'failed' })
     }
-    for (const who of this.atWork) this.crew.tell(who, { kind: 'upTo', scenario: best.scenario })
+    for (const who of this.atWork) this.pool.post(who, { kind: 'upTo', scenario: best.scenario })
     if (this.atWork.size === 0 && this.winner === null) this.simplify(best)
   }
 
@@ -209,7 +212,7 @@ class Hunt {
     this.seconds = this.elapsed()
     this.tell()
     this.finder.setState({ kind: 'shrinking', found: { from: best.size, to: best.size } })
-    this.crew.tell(best.who, { kind: 'shrink' })
+    this.pool.post(best.who, { kind: 'shrink' })
   }
 }
 
@@ -222,12 +225,11 @@ function end(run: Run): void {
 /** Begins a search in the cluster as it is set up at the moment on the screen; one that runs is given up. */
 export function startFinding(run: Run, wanted: Wanted): void {
   end(run)
-  if (background.searcher === null) return sayMissing()
   const subject = subjectNow(run, wanted)
   const { kind, subject: last, tried } = finderOf(run).getState()
   const goesOn = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(subject)
   const search = searchOf(run)
-  search.hunt = new Hunt(run, subject, goesOn ? tried : NOTHING, search.seed++, background.searcher)
+  search.hunt = new Hunt(run, subject, goesOn ? tried : NOTHING, search.seed++)
 }
 
 function subjectNow(run: Run, wanted: Wanted): Subject {

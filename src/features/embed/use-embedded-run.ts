@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../engine/client/run/run.ts'
-import { background } from '../../engine/client/workers/background.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { startTour } from '../../services/tour/tour.ts'
 import { findTold, type Told } from './find-told.ts'
@@ -38,7 +37,7 @@ function begin({ scenario, lesson }: Told): Run {
   const run = new Run(scenario)
   pause(run)
   run.player.start()
-  if (background.engine !== null) run.start(background.engine)
+  run.start()
   if (lesson !== null) void startTour(run, [lesson.act], lesson.stop)
   return run
 }

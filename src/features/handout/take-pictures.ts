@@ -3,7 +3,6 @@ import { logIndex } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Stop } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { background } from '../../engine/client/workers/background.ts'
 import { act } from '../../services/actions/edit.ts'
 import { positionOf } from '../../services/tour/tour.ts'
 
@@ -21,12 +20,11 @@ export interface Pictured {
 
 /** Simulates a scenario up to each of its stops, one after the other. */
 export async function takePictures(scenario: Scenario): Promise<readonly Pictured[]> {
-  if (background.engine === null) throw new Error('there are no workers')
   // As before an audience: a story of the library does not say what it shows, and has its logs. A lesson has no name.
   const isSaid = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
   const run = new Run(scenario)
   run.player.setWindow({ first: logIndex(1), columns: MOST_COLUMNS })
-  run.start(background.engine)
+  run.start()
   try {
     const pictures: Pictured[] = []
     for (const stop of scenario.stops) {

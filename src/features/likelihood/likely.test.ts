@@ -3,11 +3,10 @@ import { LIBRARY } from '../../content/library/library.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { background } from '../../engine/client/workers/background.ts'
-import type { FuturesJob, FuturesReport } from '../../engine/worker/futures-session.ts'
-import { FuturesPort } from '../../engine/worker/testing/futures-test-port.ts'
+import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
 import { intervalOf } from './interval.ts'
 import { askOf, forgetLikely, likelyOf, lookAt, startLikely, stopLikely } from './likely.ts'
+import { type FuturesJob, type FuturesReport, FuturesSession } from './worker/futures-session.ts'
 
 const run = new Run()
 
@@ -29,29 +28,36 @@ const canned = {
 }
 
 let session: { do(job: FuturesJob): FuturesReport } | undefined
+type FuturesPort = FakeWorker<FuturesJob, FuturesReport>
 let ports: FuturesPort[]
 beforeEach(() => {
   session = canned
   vi.useFakeTimers()
   vi.stubGlobal('navigator', { hardwareConcurrency: 3 })
-  ports = []
-  background.futures = () => {
-    const port = new FuturesPort(session)
-    ports.push(port)
-    return port
-  }
+  ports = stubWorkers()
   run.state.setState({ scenario })
   likelyOf(run).setState({ outcome: 'two leaders' })
 })
 afterEach(() => {
   forgetLikely(run)
-  background.futures = null
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
 
+const sessions = new WeakMap<FuturesPort, Pick<FuturesSession, 'do'>>()
+
+/** Answers a worker's oldest job. Returns false if it has none. */
+function work(port: FuturesPort): boolean {
+  const job = port.requests.shift()
+  if (job === undefined) return false
+  const own = sessions.get(port) ?? session ?? new FuturesSession()
+  sessions.set(port, own)
+  port.respond(own.do(job))
+  return true
+}
+
 /** All of them do one job. False if there was none. */
-const round = () => ports.filter(({ isGone }) => !isGone).filter((port) => port.work()).length > 0
+const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(work).length > 0
 const workToTheEnd = () => {
   while (round());
   vi.runAllTimers()
@@ -80,8 +86,8 @@ test('what is found does not depend on who is quicker', () => {
   const { points, turn } = state()
   expect(turn).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
   startLikely(run)
-  const [quick, slow] = ports.slice(2)
-  for (let i = 0; quick?.work() || slow?.work(); i++) if (i % 7 === 0) slow?.work()
+  const [quick, slow] = ports.slice(2) as [FuturesPort, FuturesPort]
+  for (let i = 0; work(quick) || work(slow); i++) if (i % 7 === 0) work(slow)
   vi.runAllTimers()
   expect(state().phase).toBe('done')
   expect(state().points).toEqual(points)
@@ -91,7 +97,7 @@ test('one that is stopped leaves what it has found', () => {
   startLikely(run)
   for (let i = 0; i < 10; i++) round()
   stopLikely(run)
-  expect(ports.map(({ isGone }) => isGone)).toEqual([true, true])
+  expect(ports.map(({ isTerminated }) => isTerminated)).toEqual([true, true])
   expect(state().phase).toBe('stopped')
   expect(state().points.length).toBeGreaterThan(2)
   expect(state().tried).toBeGreaterThan(100)
@@ -109,7 +115,7 @@ test('an edit of the scenario drops all that was found, and a new name does not'
   run.state.setState({ scenario: { ...scenario, script: scenario.script.slice(1) } })
   expect(state()).toMatchObject({ phase: 'outdated', points: [], tried: 0 })
   expect(run.state.getState().curve).toBe(false)
-  expect(ports.every(({ isGone }) => isGone)).toBe(true)
+  expect(ports.every(({ isTerminated }) => isTerminated)).toBe(true)
 })
 
 test('a moment that is looked at is tried as well, but none after it has come about', () => {
@@ -128,12 +134,12 @@ test('a moment that is looked at is tried as well, but none after it has come ab
 test('a worker that dies leaves its share to the others, and the last one says that it is over', () => {
   startLikely(run)
   for (let i = 0; i < 5; i++) round()
-  ports[0]?.die('planted')
+  ports[0]?.crash('planted')
   workToTheEnd()
   expect(state().phase).toBe('done')
   for (const point of state().points) expect(point.tried).toBe(point.certain ? 0 : 300)
   startLikely(run)
-  for (const port of ports.slice(2)) port.die('planted')
+  for (const port of ports.slice(2)) port.crash('planted')
   expect(state().phase).toBe('failed')
   expect(state().failure).toContain('planted')
 })
@@ -143,7 +149,7 @@ test('to ask of something else begins anew', () => {
   workToTheEnd()
   askOf(run, 'violation')
   expect(state()).toMatchObject({ outcome: 'violation', phase: 'running', points: [] })
-  expect(ports[2]?.jobs[0]).toMatchObject({ kind: 'begin', outcome: 'violation' })
+  expect(ports[2]?.requests[0]).toMatchObject({ kind: 'begin', outcome: 'violation' })
   forgetLikely(run)
   askOf(run, 'no leader')
   expect(state().phase).toBe('none')

@@ -8,10 +8,10 @@ import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
-import { background } from '../../engine/client/workers/background.ts'
-import { type Crew, crewSize, startCrew } from '../../engine/client/workers/crew.ts'
-import { crewPort } from '../../engine/client/workers/crew-port.ts'
-import type { FuturesJob, FuturesReport } from '../../engine/worker/futures-session.ts'
+import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
+import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
+import { sayMissing } from '../../services/ui-state/page.ts'
+import type { FuturesJob, FuturesReport } from './worker/futures-session.ts'
 
 /** What is known of how likely an outcome is, moment by moment. */
 export interface Likely {
@@ -66,20 +66,24 @@ class Trying {
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
   private readonly given = new Map<number, Batch>()
-  private readonly crew: Crew<FuturesJob>
+  private readonly pool: WorkerPool<FuturesJob>
   private curve: Curve | null = null
   private telling: ReturnType<typeof setTimeout> | null = null
   private isOver = false
 
-  constructor(run: Run, setup: Scenario, outcome: Outcome, make: NonNullable<typeof background.futures>) {
+  constructor(run: Run, setup: Scenario, outcome: Outcome) {
     this.setup = setup
     this.likely = likelyOf(run)
     const until = Math.max(LEAST, run.records.knownTo, Math.floor(run.player.now)) as Micros
     const { seed, servers, settings, initial, script } = setup
     const bare = { seed, servers, settings, initial, script }
-    this.crew = startCrew<FuturesJob, FuturesReport>({
-      make: () => crewPort(make()),
-      size: crewSize(),
+    this.pool = startWorkerPool<FuturesJob, FuturesReport>({
+      startWorker: () =>
+        openWorkerPort(
+          () => new Worker(new URL('./worker/futures-worker.ts', import.meta.url), { type: 'module' }),
+          sayMissing,
+        ),
+      size: workerPoolSize(),
       job: () => ({ kind: 'begin', setup: bare, outcome, until }),
       onReport: (report, who) => this.take(report, who),
       onFail: (message, who, left) => this.lose(message, who, left),
@@ -105,7 +109,7 @@ class Trying {
   stop(): void {
     this.isOver = true
     if (this.telling !== null) clearTimeout(this.telling)
-    this.crew.stop()
+    this.pool.stop()
   }
 
   private take(report: FuturesReport, who: number): void {
@@ -143,7 +147,7 @@ class Trying {
       if (batch === null) return
       this.idle.delete(who)
       this.given.set(who, batch)
-      this.crew.tell(who, { kind: 'try', batch })
+      this.pool.post(who, { kind: 'try', batch })
     }
   }
 
@@ -172,8 +176,7 @@ export function startLikely(run: Run): void {
   futures.trying = null
   likelyOf(run).setState({ ...NOTHING, phase: 'running' })
   run.state.setState({ curve: true })
-  if (background.futures === null) likelyOf(run).setState({ phase: 'failed', failure: null })
-  else futures.trying = new Trying(run, scenario, likelyOf(run).getState().outcome, background.futures)
+  futures.trying = new Trying(run, scenario, likelyOf(run).getState().outcome)
 }
 
 /** Leaves it at what was found so far. */

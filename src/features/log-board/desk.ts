@@ -1,11 +1,12 @@
-import type { BackgroundWorker } from '../../engine/client/workers/background.ts'
+import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
 import type { BoardJob, BoardReport } from './worker/board-messages.ts'
 
 /** A question that takes longer than this is given up as soon as there is another. */
 const PATIENCE_MS = 1000
 
+type BoardPort = WorkerPort<BoardJob, BoardReport>
+
 interface Options {
-  readonly make: () => BackgroundWorker
   readonly onReport: (report: BoardReport, job: BoardJob) => void
   readonly onFail: () => void
 }
@@ -13,7 +14,7 @@ interface Options {
 /** Where questions about logs are answered. Of those that wait, only the last counts: it is about what is typed by now. */
 export class Desk {
   private readonly options: Options
-  private worker: BackgroundWorker
+  private worker: BoardPort
   private asked: { readonly job: BoardJob; readonly at: number } | null = null
   private waiting: BoardJob | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
@@ -35,13 +36,12 @@ export class Desk {
     this.worker.terminate()
   }
 
-  private hire(): BackgroundWorker {
-    const worker = this.options.make()
-    worker.addEventListener('message', (event) => {
-      // What a worker said before it was replaced may still arrive.
-      if (worker === this.worker) this.hear((event as MessageEvent<BoardReport>).data)
-    })
-    worker.addEventListener('error', () => worker === this.worker && this.options.onFail())
+  private hire(): BoardPort {
+    const worker: BoardPort = openWorkerPort(
+      () => new Worker(new URL('./worker/board-worker.ts', import.meta.url), { type: 'module' }),
+    )
+    worker.onmessage = ({ data }) => this.hear(data)
+    worker.onerror = () => this.options.onFail()
     return worker
   }
 

@@ -2,7 +2,6 @@ import { useEffect, useRef, useState } from 'react'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
 import type { Loss } from '../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { background } from '../../engine/client/workers/background.ts'
 import { sayMissing } from '../../services/ui-state/page.ts'
 import { Desk } from './desk.ts'
 import type { Answers } from './worker/board-messages.ts'
@@ -19,10 +18,7 @@ export function useAnswers(board: Board, onLost: (run: Scenario) => void) {
   const tellLost = useRef(onLost)
   tellLost.current = onLost
   useEffect(() => {
-    const make = background.board
-    if (make === null) return
     const opened = new Desk({
-      make,
       onReport: (report, { board }) =>
         report.kind === 'lost' ? tellLost.current(report.run) : setAnswered({ ...report, board }),
       onFail: sayMissing,

@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { pacedOf } from '../../engine/client/run/paced.ts'
-import { background } from '../../engine/client/workers/background.ts'
+import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
 import type { Comparison } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { Compared } from './state/compared.ts'
@@ -33,8 +33,7 @@ export function useNewPair(whatIf: Comparison): Pair | null {
   const own = useRun()
   const [pair, setPair] = useState<Pair | null>(null)
   useEffect(() => {
-    if (background.engine === null) return
-    const made = startPair(own, whatIf, background.engine)
+    const made = startPair(own, whatIf, startSimulationWorker)
     const stop = keepRemembering(made, whatIf)
     setPair(made)
     return () => {

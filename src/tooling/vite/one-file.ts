@@ -10,10 +10,10 @@ export const workersWithin = (): Plugin => ({
   name: 'whitewater-workers-within',
   enforce: 'pre',
   transform(code, id) {
-    if (!id.endsWith('/app/workers.ts')) return null
+    if (id.includes('/node_modules/') || !code.includes('new Worker(')) return null
     const files: string[] = []
     const text = code.replace(WORKER, (_, file: string) => `new Within${files.push(file) - 1}()`)
-    if (files.length === 0 || text.includes('new Worker')) throw new Error('a worker would stay outside')
+    if (text.includes('new Worker(')) throw new Error(`cannot inline a worker in ${id}`)
     const imports = files.map((file, i) => `import Within${i} from '${file}?worker&inline'`)
     return { code: [...imports, text].join('\n'), map: null }
   },

@@ -1,13 +1,8 @@
 import { useSyncExternalStore } from 'react'
-import { sayMissing } from '../../services/ui-state/page.ts'
-import type { Orders, PainterMessage, Painting, PaintingKind } from './painting.ts'
+import type { WorkerPort } from '../../engine/client/workers/worker-port.ts'
+import type { PainterMessage, Painting, PaintingClass } from './painting.ts'
 
-/** What is needed of the painter's worker; the composition root makes the real one. */
-export interface PainterPort {
-  postMessage(message: PainterMessage, transfer?: Transferable[]): void
-  addEventListener(kind: 'error', listener: () => void): void
-  terminate(): void
-}
+type PainterPort = WorkerPort<PainterMessage, never>
 
 /** A painting of a canvas, wherever it is painted. */
 export interface Opened<Order> {
@@ -27,18 +22,12 @@ export function paintElsewhere(start: () => PainterPort): void {
   if ('transferControlToOffscreen' in HTMLCanvasElement.prototype) make = start
 }
 
-/**
- * A painting for a canvas that has never been drawn on. Without a worker it is painted here, by the same code, which
- * then has to be loaded first.
- */
-export function openPainting<Kind extends PaintingKind>(
-  what: Kind,
-  canvas: HTMLCanvasElement,
-): Opened<Orders[Kind]> {
-  if (painterAtWork() === null) return paintedHere(what, canvas)
+/** Opens a painting on a canvas that has no context yet. Without a worker, it paints on the main thread. */
+export function openPainting<Order>(type: PaintingClass<Order>, canvas: HTMLCanvasElement): Opened<Order> {
+  if (painterAtWork() === null) return paintedHere(new type(canvas))
   const id = ++lastId
   const surface = canvas.transferControlToOffscreen()
-  post({ kind: 'open', id, what, surface }, [surface])
+  post({ kind: 'open', id, what: type.kind, surface }, [surface])
   return {
     take: (order, transfer = []) => post({ kind: 'order', id, order }, transfer),
     close: () => post({ kind: 'close', id }, []),
@@ -76,27 +65,19 @@ function painterAtWork(): PainterPort | null {
   if (port !== null || make === null) return port
   const started = make()
   port = started
-  started.addEventListener('error', () => {
+  started.onerror = () => {
     started.terminate()
     make = null
     port = null
     generation++
     for (const listener of listeners) listener()
-  })
+  }
   return port
 }
 
-function paintedHere<Kind extends PaintingKind>(what: Kind, canvas: HTMLCanvasElement): Opened<Orders[Kind]> {
-  let painting: Painting<Orders[Kind]> | null = null
-  const early: Orders[Kind][] = []
-  void import('../../app/paintings.ts').then(({ makePainting }) => {
-    painting = makePainting(what, canvas)
-    for (const order of early) painting.take(order)
-    painting.paint()
-  }, sayMissing)
+function paintedHere<Order>(painting: Painting<Order>): Opened<Order> {
   return {
     take: (order) => {
-      if (painting === null) return void early.push(order)
       painting.take(order)
       painting.paint()
     },

@@ -1,6 +1,3 @@
-import type { StageOrder } from '../cluster/stage/stage-painting.ts'
-import type { TimelineOrder } from '../cluster/timeline/timeline-painting.ts'
-
 /** A canvas of the page, or one that it has lent to a worker. */
 export type Surface = HTMLCanvasElement | OffscreenCanvas
 export type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
@@ -12,12 +9,11 @@ export interface Painting<Order> {
   paint(): void
 }
 
-/** What each kind of painting is told. */
-export interface Orders {
-  readonly stage: StageOrder
-  readonly timeline: TimelineOrder
+/** A class of paintings. The worker finds its own copy of the class by `kind`. */
+export interface PaintingClass<Order> {
+  readonly kind: string
+  new (surface: Surface): Painting<Order>
 }
-export type PaintingKind = keyof Orders
 
 /** What the painter's thread is sent. */
 export type PainterMessage =
@@ -25,10 +21,10 @@ export type PainterMessage =
   | {
       readonly kind: 'open'
       readonly id: number
-      readonly what: PaintingKind
+      readonly what: string
       readonly surface: OffscreenCanvas
     }
-  | { readonly kind: 'order'; readonly id: number; readonly order: Orders[PaintingKind] }
+  | { readonly kind: 'order'; readonly id: number; readonly order: unknown }
   | { readonly kind: 'close'; readonly id: number }
   /** Several at once: each crossing to another thread costs. */
   | { readonly kind: 'all'; readonly messages: readonly PainterMessage[] }

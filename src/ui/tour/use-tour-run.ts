@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { background } from '../../engine/client/workers/background.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { type Act, startTour } from '../../services/tour/tour.ts'
 
@@ -16,11 +15,11 @@ export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | 
   const [first] = useState(stop)
   useEffect(() => {
     const scene = acts.flatMap(({ scenes }) => scenes)[0]
-    if (scene === undefined || background.engine === null) return
+    if (scene === undefined) return
     const made = new Run(scene)
     pause(made)
     made.player.start()
-    made.start(background.engine)
+    made.start()
     void startTour(made, acts, first - 1)
     setRun(made)
     return () => {

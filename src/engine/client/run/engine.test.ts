@@ -1,10 +1,12 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Ask } from '../../protocol/protocol.ts'
-import { Engine, type Port } from './engine.ts'
+import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'
+import { stubWorkers } from '../workers/testing/fake-worker.ts'
+import { Engine } from './engine.ts'
 
-class SilentPort implements Port {
-  onmessage: Port['onmessage'] = null
-  onerror: Port['onerror'] = null
+class SilentPort implements FrameSourcePort {
+  onmessage: FrameSourcePort['onmessage'] = null
+  onerror: FrameSourcePort['onerror'] = null
   readonly asked: Ask[] = []
   postMessage(ask: Ask): void {
     this.asked.push(ask)
@@ -84,4 +86,34 @@ test('whoever waits for a worker that is stopped hears of it, but nobody is told
   engine.stop()
   await expect(open).rejects.toThrow('stopped')
   expect(told).toEqual([])
+})
+
+const EMPTY = { flights: [], servers: [], upcoming: [], delivery: { added: [], dropped: [] } }
+const frameReply = (fields: object) => ({ id: 1, kind: 'answer', answer: { ...EMPTY, ...fields } })
+
+test.for([
+  ['an empty reply', null],
+  ['a frame with a message that was never sent', frameReply({ flights: [7] })],
+  ['a frame without servers', frameReply({ servers: undefined })],
+] as const)('%s rejects the request and is reported once', async ([, reply]) => {
+  const workers = stubWorkers()
+  engine = new Engine(startSimulationWorker(), (message) => told.push(message))
+  const pending = ask()
+  workers[0]?.respond(reply)
+  await expect(pending).rejects.toThrow('an answer of the simulation cannot be read')
+  expect(told).toHaveLength(1)
+})
+
+test('a worker that failed before the engine was attached rejects the first request', async () => {
+  const workers = stubWorkers()
+  const early = startSimulationWorker()
+  workers[0]?.crash('a planted fault')
+  engine = new Engine(early, () => undefined)
+  await expect(ask()).rejects.toThrow('a planted fault')
+})
+
+test('a worker that the browser refuses to start rejects the first request', async () => {
+  stubWorkers(new Error('a planted fault'))
+  engine = new Engine(startSimulationWorker(), () => undefined)
+  await expect(ask()).rejects.toThrow('a planted fault')
 })

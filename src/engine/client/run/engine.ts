@@ -1,12 +1,5 @@
-import type { Answers, Ask, Question, Reply } from '../../protocol/protocol.ts'
-
-/** What the page needs of a worker; the composition root makes the real one. */
-export interface Port {
-  postMessage(ask: Ask): void
-  onmessage: ((event: { data: Reply }) => void) | null
-  onerror: ((event: { message: string }) => void) | null
-  terminate(): void
-}
+import type { Answers, Question } from '../../protocol/protocol.ts'
+import type { FrameSourcePort } from '../workers/simulation-worker.ts'
 
 type Settle = { resolve: (answer: never) => void; reject: (error: Error) => void }
 
@@ -15,7 +8,7 @@ const PATIENCE_MS = 10_000
 
 /** Asks the worker and waits for the answers. Questions are answered in the order in which they were put. */
 export class Engine {
-  private readonly port: Port
+  private readonly port: FrameSourcePort
   private readonly onFailure: (message: string | null) => void
   private readonly waiting = new Map<number, Settle>()
   private lastId = 0
@@ -25,7 +18,7 @@ export class Engine {
   private silence = 0
 
   /** `onFailure` is told why the worker failed, and `null` if it was only slow and goes on after all. */
-  constructor(port: Port, onFailure: (message: string | null) => void) {
+  constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
     this.onFailure = onFailure
     port.onmessage = ({ data }) => {

@@ -2,9 +2,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import { fresh } from '../../../core/scenario/fresh.ts'
 import type { Scenario, View } from '../../../core/scenario/scenario.ts'
 import type { Answers, Frame, LogWindow, Position, Question } from '../../protocol/protocol.ts'
+import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'
 import { createState } from './create-state.ts'
 import { type Edits, noEdits } from './edits.ts'
-import { Engine, type Port } from './engine.ts'
+import { Engine } from './engine.ts'
 import { firstFrame } from './first-frame.ts'
 import { Player } from './player.ts'
 import { Mirror } from './records.ts'
@@ -24,7 +25,7 @@ export class Run {
   /** It was written down by another program, so nothing can be done to it. */
   readonly isRecorded: boolean
   private engine: Engine | null = null
-  private makePort: (() => Port) | null = null
+  private makePort: (() => FrameSourcePort) | null = null
   /** Which loaded scenario frames belong to: each edit begins another. */
   private epoch = 0
   /** Rises when another scenario is opened, so that what waits for its turn in the one before is dropped. */
@@ -37,7 +38,7 @@ export class Run {
   }
 
   /** Starts the simulation. `makePort` makes a worker; it is called again if one has failed. */
-  start(makePort: () => Port): void {
+  start(makePort = startSimulationWorker): void {
     this.makePort = makePort
     const { scenario, frame } = this.state.getState()
     if (frame === null && scenario.view.at === 0) this.state.setState({ frame: firstFrame(scenario) })

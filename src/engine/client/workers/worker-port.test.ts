@@ -1,51 +1,39 @@
-import { expect, test } from 'vitest'
-import { Engine } from '../run/engine.ts'
-import { portTo, type Thread } from './worker-port.ts'
+import { expect, test, vi } from 'vitest'
+import { stubWorkers } from './testing/fake-worker.ts'
+import { openWorkerPort } from './worker-port.ts'
 
-/** A worker that says what a test makes it say. */
-class FakeThread implements Thread {
-  onmessage: Thread['onmessage'] = null
-  onmessageerror: Thread['onmessageerror'] = null
-  onerror: Thread['onerror'] = null
-  postMessage(): void {}
-  terminate(): void {}
-  say(data: unknown): void {
-    this.onmessage?.call(this as never, { data } as MessageEvent)
-  }
+function open() {
+  const workers = stubWorkers()
+  const onLoadError = vi.fn()
+  const handlers = { onmessage: vi.fn(), onerror: vi.fn() }
+  const port = Object.assign(
+    openWorkerPort(() => new Worker('fake'), onLoadError),
+    handlers,
+  )
+  return { port, worker: workers[0], onLoadError, ...handlers }
 }
 
-const question = { kind: 'find', what: 'beat', from: 0, direction: 1 } as const
-const EMPTY = { flights: [], servers: [], upcoming: [], delivery: { added: [], dropped: [] } }
-const answer = (fields: object) => ({ id: 1, kind: 'answer', answer: { ...EMPTY, ...fields } })
-
-test.for([
-  ['nothing', null],
-  ['a moment with a message that was never sent', answer({ flights: [7] })],
-  ['a moment without servers', answer({ servers: undefined })],
-] as const)('%s as an answer fails whoever asked, and the viewer is told', async ([, said]) => {
-  const thread = new FakeThread()
-  const told: (string | null)[] = []
-  const engine = new Engine(
-    portTo(() => thread),
-    (message) => told.push(message),
-  )
-  const open = engine.ask(question)
-  thread.say(said)
-  await expect(open).rejects.toThrow('an answer of the simulation cannot be read')
-  expect(told).toHaveLength(1)
+test('a missing script is a load error', () => {
+  const { worker, onLoadError, onerror } = open()
+  worker?.failToLoad()
+  expect(onLoadError).toHaveBeenCalledOnce()
+  expect(onerror).toHaveBeenCalledWith({ message: '' })
 })
 
-test('a worker that failed before anybody listened is found out with the first question', async () => {
-  const thread = new FakeThread()
-  const port = portTo(() => thread)
-  thread.onerror?.call(thread as never, { message: 'a planted fault' } as ErrorEvent)
-  const engine = new Engine(port, () => undefined)
-  await expect(engine.ask(question)).rejects.toThrow('a planted fault')
+test('an exception in the worker is not a load error', () => {
+  const { worker, onLoadError, onerror } = open()
+  worker?.crash('a planted fault')
+  expect(onLoadError).not.toHaveBeenCalled()
+  expect(onerror).toHaveBeenCalledWith({ message: 'a planted fault' })
 })
 
-test('a worker that the browser refuses to start is one that failed', async () => {
-  const port = portTo(() => {
-    throw new Error('a planted fault')
-  })
-  await expect(new Engine(port, () => undefined).ask(question)).rejects.toThrow('a planted fault')
+test('no handler runs after terminate', () => {
+  const { port, worker, onmessage, onerror } = open()
+  worker?.respond('in time')
+  port.terminate()
+  worker?.respond('too late')
+  worker?.crash('too late')
+  expect(worker?.isTerminated).toBe(true)
+  expect(onmessage.mock.calls).toEqual([[{ data: 'in time' }]])
+  expect(onerror).not.toHaveBeenCalled()
 })

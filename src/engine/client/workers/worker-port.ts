@@ -1,50 +1,56 @@
-import type { Reply } from '../../protocol/protocol.ts'
-import { Receiver, type SentReply } from '../../protocol/wire.ts'
-import type { Port } from '../run/engine.ts'
-
-/** What is used of a `Worker`, or of a port to one. */
-export interface Thread {
-  postMessage(message: unknown): void
+/** The page's typed connection to a worker. */
+export interface WorkerPort<Request, Response> {
+  postMessage(request: Request, transfer?: Transferable[]): void
+  onmessage: ((event: { data: Response }) => void) | null
+  /** `message` is empty if the browser gives no reason, as when the script is missing. */
+  onerror: ((event: { message: string }) => void) | null
+  /** Stops the worker. Neither handler is called afterwards, even for messages already queued. */
   terminate(): void
-  onmessage: ((event: MessageEvent) => void) | null
-  onmessageerror: ((event: MessageEvent) => void) | null
-  onerror: ((event: ErrorEvent) => void) | null
 }
 
-/** The page's end of a worker. If the worker fails, even at its start, its user is told. */
-export function portTo(startWorker: () => Thread): Port {
-  let worker: Thread | null = null
-  let fault: string | null = null
-  const port: Port = {
-    postMessage: (ask) => (fault === null ? worker?.postMessage(ask) : port.onerror?.({ message: fault })),
+/**
+ * Starts a worker, or connects to a channel served by one. Never throws: every failure goes to `onerror`, and again on
+ * each later `postMessage`, so a handler that is attached late still learns of it.
+ *
+ * @param create Must spell out the constructor call with its URL, which is how the bundler finds the script.
+ * @param onLoadError Also called if the script cannot be downloaded, typically after a new deployment.
+ */
+export function openWorkerPort<Request, Response>(
+  create: () => Worker | MessagePort,
+  onLoadError?: () => void,
+): WorkerPort<Request, Response> {
+  let target: Worker | MessagePort | undefined
+  let failure: string | null = null
+  const port: WorkerPort<Request, Response> = {
     onmessage: null,
     onerror: null,
-    terminate: () => worker?.terminate(),
+    postMessage(request, transfer = []) {
+      if (failure === null) target?.postMessage(request, transfer)
+      else fail(failure)
+    },
+    terminate() {
+      port.onmessage = null
+      port.onerror = null
+      if (target instanceof MessagePort) target.close()
+      else target?.terminate()
+    },
   }
-  const fail = (message: string) => {
-    fault = message
+  function fail(message = ''): void {
+    failure = message
     port.onerror?.({ message })
   }
   try {
-    worker = startWorker()
-    worker.onmessage = readerOf(port, fail)
-    worker.onmessageerror = () => fail('an answer of the simulation did not arrive whole')
-    worker.onerror = ({ message }) => fail(message)
+    target = create()
+    target.onmessage = (event: MessageEvent<Response>) => port.onmessage?.(event)
+    target.onmessageerror = () => fail('an answer did not arrive whole')
+    if ('onerror' in target)
+      target.onerror = ({ message, filename }) => {
+        // An exception inside the worker has a source file, and a failed download has none.
+        if (!filename) onLoadError?.()
+        fail(message)
+      }
   } catch (error) {
-    fail(`${error}`)
+    fail(error instanceof Error ? error.message : String(error))
   }
   return port
-}
-
-function readerOf(port: Port, fail: (message: string) => void): (event: MessageEvent<SentReply>) => void {
-  const receiver = new Receiver()
-  return ({ data }) => {
-    let reply: Reply
-    try {
-      reply = receiver.unpack(data)
-    } catch (error) {
-      return fail(`an answer of the simulation cannot be read (${error})`)
-    }
-    port.onmessage?.({ data: reply })
-  }
 }

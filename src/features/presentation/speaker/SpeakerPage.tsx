@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Dialogs } from '../../../app/Dialogs.tsx'
 import { Run } from '../../../engine/client/run/run.ts'
-import { background } from '../../../engine/client/workers/background.ts'
 import { pause } from '../../../services/actions/navigate.ts'
 import { Stage } from '../../../ui/cluster/stage/Stage.tsx'
 import { Notice } from '../../../ui/components/Notice.tsx'
@@ -22,11 +21,10 @@ export function SpeakerPage({ hall }: { hall: string }) {
   const [line, setLine] = useState<Line<Wish> | null>(null)
   const [shown, setShown] = useState<Shown | null>(null)
   useEffect(() => {
-    if (background.engine === null) return
     const made = new Run()
     pause(made)
     made.player.start()
-    made.start(background.engine)
+    made.start()
     let silence = 0
     const opened = followHall(made, hall, (next) => {
       clearTimeout(silence)

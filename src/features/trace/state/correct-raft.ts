@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { createState } from '../../../engine/client/run/create-state.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { background } from '../../../engine/client/workers/background.ts'
 import { typedName } from '../../../services/persistence/names.ts'
 import { say } from '../../../services/ui-state/page.ts'
 
@@ -11,15 +10,14 @@ export const correctRaft = createState<{ readonly run: Run | null }>({ run: null
 export async function tryCorrectRaft(recorded: Run): Promise<void> {
   const answer = await recorded.ask({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = answer ?? {}
-  if (scenario === null || background.engine === null)
-    return say('This trace cannot be turned into a scenario.', 'bad')
+  if (scenario === null) return say('This trace cannot be turned into a scenario.', 'bad')
   stopCorrectRaft()
   const run = new Run(named(scenario, recorded.state.getState().scenario.name))
   run.player.guide = {
     moment: () => ({ now: recorded.player.now, skip: null }),
     show: (position) => recorded.player.show(position),
   }
-  run.start(background.engine)
+  run.start()
   correctRaft.setState({ run })
   const missing = [
     ...(isWhole ? [] : ['The trace is long: only its beginning fits into a scenario.']),

@@ -1,8 +1,8 @@
 import type { Micros } from '../../../core/base/ids.ts'
 import { fresh } from '../../../core/scenario/fresh.ts'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import type { Port } from '../../../engine/client/run/engine.ts'
 import { Run } from '../../../engine/client/run/run.ts'
+import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
 import { goToEvents, pause } from '../../../services/actions/navigate.ts'
 import type { JudgedTrace, ReadTrace } from '../worker/trace-messages.ts'
 
@@ -10,7 +10,11 @@ import type { JudgedTrace, ReadTrace } from '../worker/trace-messages.ts'
 const SEEN = 250_000
 
 /** The run that a trace shows. It is played like any other. */
-export function recordedRun(name: string, { names, events, flight }: ReadTrace, engine: Port): Run {
+export function recordedRun(
+  name: string,
+  { names, events, flight }: ReadTrace,
+  engine: FrameSourcePort,
+): Run {
   const slowdown = SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: flight === 0 ? 10 : slowdown }
   const run = new Run({ ...fresh, name, servers: names.length, view }, true)

@@ -1,38 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { background } from '../../../engine/client/workers/background.ts'
-import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
+import { type FakeWorker, stubWorkers } from '../../../engine/client/workers/testing/fake-worker.ts'
 import type { JudgedTrace, TraceNews } from '../worker/trace-messages.ts'
 import { checkTrace, stopCheck, traceCheck } from './trace-check.ts'
 
-class FakeWorker {
-  isOver = false
-  readonly engine = new SlowPort()
-  private readonly listeners = new Map<string, (event: Event) => void>()
-  postMessage() {}
-  addEventListener(kind: string, listener: (event: Event) => void) {
-    this.listeners.set(kind, listener)
-  }
-  terminate() {
-    this.isOver = true
-  }
-  say(news: TraceNews) {
-    this.listeners.get('message')?.({ data: news } as MessageEvent)
-  }
-  fail() {
-    this.listeners.get('error')?.({} as Event)
-  }
-}
-
 vi.stubGlobal('cancelAnimationFrame', () => undefined)
 
-let workers: FakeWorker[] = []
+let workers: FakeWorker<unknown, TraceNews>[]
 beforeEach(() => {
-  workers = []
-  background.trace = () => {
-    const worker = new FakeWorker()
-    workers.push(worker)
-    return worker
-  }
+  workers = stubWorkers()
 })
 afterEach(stopCheck)
 
@@ -41,44 +16,44 @@ const judged = { problems: [], events: 7 } as unknown as JudgedTrace
 
 test('a check tells how far it is, then what it found, and ends its worker', () => {
   checkTrace('a.ndjson', { kind: 'example' })
-  workers[0]?.say({ kind: 'progress', share: 0.5 })
+  workers[0]?.respond({ kind: 'progress', share: 0.5 })
   expect(shown()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
-  workers[0]?.say({ kind: 'judged', judged })
+  workers[0]?.respond({ kind: 'judged', judged })
   expect(shown()).toEqual({ kind: 'open', name: 'a.ndjson', shown: null, judged })
-  expect(workers[0]?.isOver).toBe(true)
+  expect(workers[0]?.isTerminated).toBe(true)
 })
 
-test('a trace can be looked at while it is judged; then its first problem is shown', async () => {
+test('a trace can be looked at while it is judged; then its first problem is shown', () => {
   const read = { names: ['0', '1', '2'], events: 9, flight: 3000, hasClock: true }
   checkTrace('a', { kind: 'example' })
-  workers[0]?.say({ kind: 'read', read })
+  workers[0]?.respond({ kind: 'read', read })
   const check = shown()
   const run = check.kind === 'open' ? check.shown?.run : undefined
   expect(run?.isRecorded).toBe(true)
   expect(run?.state.getState()).toMatchObject({ playing: false, slowdown: 100, scenario: { servers: 3 } })
-  await workers[0]?.engine.answerAll()
-  workers[0]?.say({ kind: 'judged', judged: { problems: [{ events: 7 }] } as unknown as JudgedTrace })
+  expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
+  workers[0]?.respond({ kind: 'judged', judged: { problems: [{ events: 7 }] } as unknown as JudgedTrace })
   expect(run?.player.goal).toEqual({ kind: 'events', events: 7 })
-  expect(workers[0]?.isOver).toBe(false)
+  expect(workers[0]?.isTerminated).toBe(false)
   stopCheck()
-  expect(workers[0]?.isOver).toBe(true)
+  expect(workers[0]?.isTerminated).toBe(true)
 })
 
 test('nothing comes from a check that was stopped, or replaced by another', () => {
   checkTrace('a', { kind: 'example' })
   stopCheck()
-  workers[0]?.say({ kind: 'judged', judged })
+  workers[0]?.respond({ kind: 'judged', judged })
   expect(shown()).toEqual({ kind: 'none' })
   checkTrace('b', { kind: 'example' })
   checkTrace('c', { kind: 'example' })
-  workers[1]?.say({ kind: 'judged', judged })
+  workers[1]?.respond({ kind: 'judged', judged })
   expect(shown()).toEqual({ kind: 'running', name: 'c', share: 0 })
-  expect(workers.map(({ isOver }) => isOver)).toEqual([true, true, false])
+  expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 
 test('a worker that fails is said to have failed', () => {
   checkTrace('a', { kind: 'example' })
-  workers[0]?.fail()
+  workers[0]?.crash('a planted fault')
   expect(shown()).toEqual({ kind: 'failed', name: 'a' })
-  expect(workers[0]?.isOver).toBe(true)
+  expect(workers[0]?.isTerminated).toBe(true)
 })

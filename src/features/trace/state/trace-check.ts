@@ -1,7 +1,8 @@
 import { createState } from '../../../engine/client/run/create-state.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { background, type TraceWorker } from '../../../engine/client/workers/background.ts'
-import { openPanel } from '../../../services/ui-state/page.ts'
+import { connectFrameSource } from '../../../engine/client/workers/simulation-worker.ts'
+import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
+import { openPanel, sayMissing } from '../../../services/ui-state/page.ts'
 import type { JudgedTrace, ReadTrace, TraceJob, TraceNews } from '../worker/trace-messages.ts'
 import { stopCorrectRaft } from './correct-raft.ts'
 import { recordedRun, toFirstProblem } from './recorded-run.ts'
@@ -25,32 +26,35 @@ export interface OpenTrace {
 
 export const traceCheck = createState<{ readonly check: TraceCheck }>({ check: { kind: 'none' } })
 
-let worker: TraceWorker | null = null
+type TracePort = WorkerPort<TraceJob, TraceNews>
+
+let worker: TracePort | null = null
 
 const show = (check: TraceCheck) => traceCheck.setState({ check })
 
 /** Reads and judges a trace in a worker. Nothing of it leaves the browser. */
 export function checkTrace(name: string, job: TraceJob): void {
   stopCheck()
-  const hired = background.trace?.() ?? null
-  if (hired === null) return
-  worker = hired
+  const port: TracePort = openWorkerPort(
+    () => new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' }),
+    sayMissing,
+  )
+  worker = port
+  // Playback has a channel of its own, which speaks the same protocol as a simulation worker.
+  const playback = new MessageChannel()
   show({ kind: 'running', name, share: 0 })
-  hired.addEventListener('message', (event) => {
-    // What a worker said before it was stopped may still arrive.
-    if (worker === hired) hear(name, hired, (event as MessageEvent<TraceNews>).data)
-  })
-  hired.addEventListener('error', () => worker === hired && fail(name))
+  port.onmessage = ({ data }) => hear(name, playback.port1, data)
+  port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
   if (job.kind === 'file' && job.file instanceof Blob && location.protocol === 'file:')
     job.file
       .arrayBuffer()
-      .then((file) => hired.postMessage({ kind: 'file', file }))
-      .catch(() => worker === hired && fail(name))
-  else hired.postMessage(job)
+      .then((file) => port.postMessage({ kind: 'file', file }, [playback.port2]))
+      .catch(() => worker === port && fail(name))
+  else port.postMessage(job, [playback.port2])
 }
 
-function hear(name: string, hired: TraceWorker, news: TraceNews): void {
+function hear(name: string, playback: MessagePort, news: TraceNews): void {
   const { check } = traceCheck.getState()
   switch (news.kind) {
     case 'progress':
@@ -61,7 +65,14 @@ function hear(name: string, hired: TraceWorker, news: TraceNews): void {
       return show({
         kind: 'open',
         name,
-        shown: { read, run: recordedRun(name, read, hired.engine) },
+        shown: {
+          read,
+          run: recordedRun(
+            name,
+            read,
+            connectFrameSource(() => playback),
+          ),
+        },
         judged: null,
       })
     }
@@ -70,7 +81,7 @@ function hear(name: string, hired: TraceWorker, news: TraceNews): void {
       show({ kind: 'open', name, shown, judged: news.judged })
       if (shown !== null) return toFirstProblem(shown.run, news.judged)
       // Nobody asks it anything more.
-      hired.terminate()
+      worker?.terminate()
       return
     }
     case 'failed':

@@ -2,10 +2,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { View } from '../../../core/scenario/scenario.ts'
 import { viewNow } from '../../../engine/client/run/current-view.ts'
-import type { Port } from '../../../engine/client/run/engine.ts'
 import type { Guide } from '../../../engine/client/run/player.ts'
 import { positionOf, Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
+import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { pause, setPlaying } from '../../../services/actions/navigate.ts'
 import { compactFile } from '../../../services/persistence/shelf.ts'
@@ -26,7 +26,7 @@ export interface Pair {
 }
 
 /** Has another run keep up with the viewer's, and does there what is to be tried. */
-export function startPair(own: Run, whatIf: Comparison, makePort: () => Port): Pair {
+export function startPair(own: Run, whatIf: Comparison, makePort: () => FrameSourcePort): Pair {
   const view = viewNow(own)
   // There is little room: what is selected would cover others.
   setSelection(own, null)

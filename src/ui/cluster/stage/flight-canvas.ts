@@ -7,6 +7,7 @@ import type { Layout } from './geometry.ts'
 import { type Moment, packFlights, packLosses, packTimers } from './moment.ts'
 import { readPalette } from './palette.ts'
 import type { StageOrder } from './stage-painting.ts'
+import { StagePainting } from './stage-painting.ts'
 
 /** How long a burst lasts, in real milliseconds. */
 const BURST_MS = 500
@@ -26,7 +27,7 @@ export class FlightCanvas {
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.prepend(this.canvas)
-    this.painting = openPainting('stage', this.canvas)
+    this.painting = openPainting(StagePainting, this.canvas)
     const theme = new MutationObserver(this.rearrange)
     theme.observe(document.documentElement, { attributeFilter: ['data-theme'] })
     this.calm.addEventListener('change', this.rearrange)

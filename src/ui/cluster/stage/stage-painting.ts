@@ -24,6 +24,7 @@ const CROWD = 80
 
 /** Everything that moves on the stage: timers, messages, bursts. */
 export class StagePainting implements Painting<StageOrder> {
+  static readonly kind = 'stage'
   private readonly surface: Surface
   private readonly pen: Pen | null
   private easel: Easel | null = null

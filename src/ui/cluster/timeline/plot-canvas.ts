@@ -10,6 +10,7 @@ import { linesIn } from './message-lines.ts'
 import { SignIndex } from './signs.ts'
 import { OVERHANG, TILE_WIDTH, Tiles } from './tiles.ts'
 import type { Look, Stressed, TimelineOrder } from './timeline-painting.ts'
+import { TimelinePainting } from './timeline-painting.ts'
 import type { View } from './view.ts'
 
 const STRESS = { hovered: 2.4, selected: 3.4 } as const
@@ -41,7 +42,7 @@ export class PlotCanvas {
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.append(this.canvas)
-    this.painting = openPainting('timeline', this.canvas)
+    this.painting = openPainting(TimelinePainting, this.canvas)
   }
 
   stop(): void {

@@ -55,6 +55,7 @@ interface Tile {
 
 /** The timeline's drawing: tiles of fixed stretches of time, put together as the window wants them. */
 export class TimelinePainting implements Painting<TimelineOrder> {
+  static readonly kind = 'timeline'
   private readonly surface: Surface
   private readonly pen: Pen | null
   private readonly tiles = new Map<number, Tile>()

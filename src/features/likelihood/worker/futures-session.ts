@@ -1,9 +1,9 @@
-import { type Course, courseOf } from '../../analysis/search/course.ts'
-import { type Batch, Futures, type Tally } from '../../analysis/search/futures.ts'
-import type { Outcome } from '../../analysis/search/outcome.ts'
-import { assert, unreachable } from '../../core/base/assert.ts'
-import type { Micros } from '../../core/base/ids.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import { type Course, courseOf } from '../../../analysis/search/course.ts'
+import { type Batch, Futures, type Tally } from '../../../analysis/search/futures.ts'
+import type { Outcome } from '../../../analysis/search/outcome.ts'
+import { assert, unreachable } from '../../../core/base/assert.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import type { Setup } from '../../../core/simulation/script.ts'
 
 /** What the page tells a worker that tries futures. */
 export type FuturesJob =

@@ -1,6 +1,7 @@
-import { unreachable } from '../core/base/assert.ts'
-import type { PainterMessage, Painting } from '../ui/canvas/painting.ts'
-import { makePainting } from './paintings.ts'
+import { assert, unreachable } from '../../../core/base/assert.ts'
+import type { PainterMessage, Painting } from '../../canvas/painting.ts'
+import { StagePainting } from '../stage/stage-painting.ts'
+import { TimelinePainting } from '../timeline/timeline-painting.ts'
 
 /** Text is written in another font if the page's own has not come by then. */
 const LONGEST_WAIT_MS = 3000
@@ -20,7 +21,7 @@ function hear(message: PainterMessage): void {
   } else if (message.kind === 'font') {
     fontIsHere = load(message.family, message.source, message.weight)
   } else {
-    if (message.kind === 'open' && message.what === 'timeline') writing.add(message.id)
+    if (message.kind === 'open' && message.what === TimelinePainting.kind) writing.add(message.id)
     if (writing.has(message.id)) void fontIsHere.then(() => follow(message))
     else follow(message)
   }
@@ -28,9 +29,12 @@ function hear(message: PainterMessage): void {
 
 function follow(message: Exclude<PainterMessage, { kind: 'all' | 'font' }>): void {
   switch (message.kind) {
-    case 'open':
-      paintings.set(message.id, makePainting(message.what, message.surface))
+    case 'open': {
+      const type = [StagePainting, TimelinePainting].find(({ kind }) => kind === message.what)
+      assert(type !== undefined, 'the worker knows every kind of painting')
+      paintings.set(message.id, new type(message.surface))
       return
+    }
     case 'order': {
       const painting = paintings.get(message.id)
       if (painting === undefined) return

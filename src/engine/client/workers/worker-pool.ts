@@ -1,0 +1,56 @@
+import type { WorkerPort } from './worker-port.ts'
+
+interface WorkerPoolOptions<Job, Report> {
+  readonly startWorker: () => WorkerPort<Job, Report>
+  readonly size: number
+  /** The first job of each worker. Indexes start at 0. */
+  readonly job: (index: number, size: number) => Job
+  readonly onReport: (report: Report, index: number) => void
+  /** Called once per failed worker with a sentence for the user, possibly before `startWorkerPool` returns. */
+  readonly onFail: (message: string, index: number, remaining: number) => void
+}
+
+/** Workers that share one task. */
+export interface WorkerPool<Job> {
+  /** Sends a job to one worker. Does nothing if that worker has failed. */
+  post(index: number, job: Job): void
+  /** Terminates all workers. No callback runs afterwards. */
+  stop(): void
+}
+
+const MAX_POOL_SIZE = 8
+
+/** The number of workers to start, leaving one core for the page and its simulation. */
+export const workerPoolSize = (cores = navigator.hardwareConcurrency): number =>
+  Math.min(MAX_POOL_SIZE, Math.max(1, (cores || 1) - 1))
+
+/** Starts `size` workers and sends each its first job. A failed worker is not replaced, and the others continue. */
+export function startWorkerPool<Job, Report>(options: WorkerPoolOptions<Job, Report>): WorkerPool<Job> {
+  const { startWorker, size, job, onReport, onFail } = options
+  const ports = new Map(Array.from({ length: size }, (_, index) => [index, startWorker()]))
+  for (const [index, port] of ports) {
+    let hasReported = false
+    port.onmessage = ({ data }) => {
+      hasReported = true
+      onReport(data, index)
+    }
+    port.onerror = ({ message }) => {
+      port.terminate()
+      ports.delete(index)
+      onFail(describeFailure(message, hasReported), index, ports.size)
+    }
+    port.postMessage(job(index, size))
+  }
+  return {
+    post: (index, next) => ports.get(index)?.postMessage(next),
+    stop() {
+      for (const port of ports.values()) port.terminate()
+      ports.clear()
+    },
+  }
+}
+
+const describeFailure = (reason: string, hasReported: boolean): string =>
+  hasReported
+    ? `One of the background workers broke off${reason ? `: ${reason}` : ' without saying why'}.`
+    : `A background worker could not be started: ${reason || 'a part of this page did not load'}.`

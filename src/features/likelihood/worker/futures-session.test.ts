@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import type { Micros } from '../../../core/base/ids.ts'
+import { firstLeader, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { FuturesSession } from './futures-session.ts'
+
+test('a worker answers each job once, and two workers agree', () => {
+  const setup = setupOf({ settings: { noOp: true }, script: firstLeader })
+  const heard = [new FuturesSession(), new FuturesSession()].map((session) => [
+    session.do({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
+    session.do({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
+  ])
+  expect(heard[0]).toMatchObject([
+    { kind: 'course', course: { happened: null, horizon: 1_300_000 } },
+    { kind: 'tally', tally: { batch: { events: 5, first: 10, count: 7 }, hits: 0 } },
+  ])
+  expect(heard[1]).toEqual(heard[0])
+})
+
+test('futures cannot be tried of nothing', () => {
+  const job = { kind: 'try', batch: { events: 0, first: 0, count: 1 } } as const
+  expect(() => new FuturesSession().do(job)).toThrow('there is a scenario to try futures of')
+})

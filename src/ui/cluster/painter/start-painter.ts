@@ -1,0 +1,12 @@
+import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
+import type { PainterMessage } from '../../canvas/painting.ts'
+import inter from '../../fonts/inter.woff2?url'
+
+/** Starts the worker that paints the stage and timeline canvases, and has it load the page's font. */
+export function startPainterWorker(): WorkerPort<PainterMessage, never> {
+  const port = openWorkerPort<PainterMessage, never>(
+    () => new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' }),
+  )
+  port.postMessage({ kind: 'font', family: 'Inter', source: inter, weight: '400 700' })
+  return port
+}
