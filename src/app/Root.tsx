@@ -1,11 +1,13 @@
-import { lazy, Suspense, useEffect, useState } from 'react'
-import { type Place, placeIn } from '../services/routing/routes.ts'
+import { lazy, type ReactElement, Suspense, useLayoutEffect, useState } from 'react'
+import { Joining } from '../features/join/Joining.tsx'
+import { currentRoute, onNavigation } from '../services/routing/navigation.ts'
+import type { Route } from '../services/routing/routes.ts'
+import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
 import { App } from './App.tsx'
+import { openFile } from './open-file.ts'
 import { useFullScreen } from './screen.ts'
 
-// Who looks at the cluster needs no lessons.
 const Learn = lazy(() => import('../features/course/Learn.tsx').then((it) => ({ default: it.Learn })))
-// The first page that people see after they scan a code. It needs little else.
 const JoinPage = lazy(() => import('../features/join/JoinPage.tsx').then((it) => ({ default: it.JoinPage })))
 const LogBoard = lazy(() =>
   import('../features/log-board/LogBoard.tsx').then((it) => ({ default: it.LogBoard })),
@@ -19,38 +21,51 @@ const Lectures = lazy(() =>
 const HandoutPage = lazy(() =>
   import('../features/handout/HandoutPage.tsx').then((it) => ({ default: it.HandoutPage })),
 )
+const SpeakerPage = lazy(() =>
+  import('../features/presentation/speaker/SpeakerPage.tsx').then((it) => ({ default: it.SpeakerPage })),
+)
 
-/** The viewer’s cluster, the course or a lecture, as the address has it. */
+/** Renders the page of the current route. Every page but the simulator is loaded on demand. */
 export function Root() {
-  const { place, turn } = usePlace()
+  const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
+  useLayoutEffect(
+    () =>
+      onNavigation(({ route }, hasFragmentChanged) => {
+        if (hasFragmentChanged) setPage(({ key }) => ({ route, key: key + 1 }))
+      }),
+    [],
+  )
   useFullScreen()
-  if (place.kind === 'cluster') return <App />
   return (
-    <Suspense fallback={null}>
-      {place.kind === 'join' ? (
-        <JoinPage to={place.to} />
-      ) : place.kind === 'course' || place.kind === 'lesson' ? (
-        <Learn key={turn} place={place} />
-      ) : place.kind === 'board' ? (
-        <LogBoard place={place} />
-      ) : place.kind === 'trace' ? (
-        <TracePage />
-      ) : place.kind === 'handout' ? (
-        <HandoutPage key={place.of} of={place.of} />
-      ) : (
-        <Lectures key={turn} place={place} />
-      )}
-    </Suspense>
+    <FileOpenerContext value={openFile}>
+      {route.kind === 'cluster' ? <App /> : <Suspense>{lazyPage(route, key)}</Suspense>}
+    </FileOpenerContext>
   )
 }
 
-/** `turn` counts where the viewer went: a link to another stop of the same lesson begins the lesson anew there. */
-function usePlace(): { readonly place: Place; readonly turn: number } {
-  const [at, setAt] = useState(() => ({ place: placeIn(globalThis.location?.hash ?? ''), turn: 0 }))
-  useEffect(() => {
-    const onChange = () => setAt(({ turn }) => ({ place: placeIn(location.hash), turn: turn + 1 }))
-    addEventListener('hashchange', onChange)
-    return () => removeEventListener('hashchange', onChange)
-  }, [])
-  return at
+/** `key` changes with each navigation, so that a link to another stop of the open lesson or lecture restarts it there. */
+function lazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
+  switch (route.kind) {
+    case 'course':
+    case 'lesson':
+      return <Learn key={key} route={route} />
+    case 'lectures':
+    case 'talk':
+      return <Lectures key={key} route={route} />
+    case 'speaker':
+      return <SpeakerPage key={key} hall={route.presentationId} />
+    case 'board':
+      return (
+        <>
+          <LogBoard route={route} />
+          <Joining />
+        </>
+      )
+    case 'trace':
+      return <TracePage />
+    case 'join':
+      return <JoinPage to={route.to} />
+    case 'handout':
+      return <HandoutPage key={route.of} of={route.of} />
+  }
 }

@@ -4,6 +4,7 @@ import { recallWhatIf } from '../features/what-if/state/remember.ts'
 import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
 import { titleOf } from '../services/persistence/names.ts'
 import { takeOver } from '../services/persistence/old-works.ts'
+import { IN_PROGRESS, opensFresh } from '../services/persistence/opens-fresh.ts'
 import { progress, syncProgress } from '../services/persistence/progress.ts'
 import { isBehind, shelf, type Work } from '../services/persistence/shelf.ts'
 import {
@@ -15,9 +16,16 @@ import {
   wasPresenting,
 } from '../services/persistence/tab.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/timeout.ts'
-import { IN_PROGRESS, idHere, isLink, opensFresh } from '../services/routing/opens-fresh.ts'
-import { placeIn } from '../services/routing/routes.ts'
-import { openBeside, openLink } from '../services/sharing/share.ts'
+import {
+  cancelNavigation,
+  currentFragment,
+  currentNavigation,
+  currentRoute,
+  type Navigation,
+  onNavigation,
+} from '../services/routing/navigation.ts'
+import { type ScenarioLink, scenarioLinkOf } from '../services/routing/routes.ts'
+import { openComparison, openLink } from '../services/sharing/share.ts'
 import { lasting } from '../services/storage/safe-storage.ts'
 import { isPresenting, page, say, setNotice, startPresenting } from '../services/ui-state/page.ts'
 
@@ -29,17 +37,16 @@ const STARTUP_TIMEOUT_MS = 1000
  * from then on. Called once, before or after the engine is started; it waits for neither.
  */
 export async function begin(run: Run): Promise<void> {
-  const here = idHere()
-  const { hash } = location
+  const navigation = currentNavigation()
   const isFresh = opensFresh()
-  if (isFresh) takePlace(idOf(run), hash)
+  if (isFresh) takePlace(idOf(run), currentFragment())
   if (wasPresenting()) startPresenting()
   keepSaving(run)
   watchProgress()
-  addEventListener('popstate', () => void follow(run))
-  if (!isFresh) return openFirst(run, here, hash)
+  onNavigation((next) => void follow(run, next))
+  if (!isFresh) return openFirst(run, navigation)
   // After a crash of the browser there may be work all the same. To make a new database would delay each first visit.
-  void openFirst(run, here, hash)
+  void openFirst(run, navigation)
 }
 
 /** Each edit is written at once: there is no moment at which a crash could take it. */
@@ -47,7 +54,10 @@ function keepSaving(run: Run): void {
   run.state.subscribe(({ edited, steps }, before) => {
     if (!edited || steps === before.steps) return
     // A link in the address no longer tells what is shown.
-    if (isLink(location.hash)) takePlace(idOf(run), null)
+    if (scenarioLinkOf(currentRoute()) !== null) {
+      cancelNavigation()
+      takePlace(idOf(run), null)
+    }
     save(run)
   })
   addEventListener('pagehide', () => save(run))
@@ -70,36 +80,34 @@ function watchProgress(): void {
 
 /** What was tried beside this scenario before a reload, or else the other scenario that its link holds. */
 async function openOther(): Promise<void> {
-  const isHere = placeIn(location.hash).kind === 'cluster'
-  if (isHere && tab.get(BESIDE) !== null && recallWhatIf()) return
-  await openBeside(location.hash)
+  const { route, signal } = currentNavigation()
+  if (route.kind !== 'cluster') return
+  if (tab.get(BESIDE) !== null && recallWhatIf()) return
+  await openComparison(route.link, signal)
 }
 
-async function openFirst(run: Run, here: string | null, hash: string): Promise<void> {
+async function openFirst(run: Run, { route, workId, signal }: Navigation): Promise<void> {
   try {
-    if (here !== null && (await openPlace(run, here))) return await openOther()
-    await openLinkOrWork(run, isLink(hash) ? hash : null)
+    if (workId !== null && (await openPlace(run, workId, signal))) return await openOther()
+    await openLinkOrWork(run, scenarioLinkOf(route), signal)
   } catch {
     say('The page could not open what was here before. Look for it under Scenarios.', 'bad')
   } finally {
-    // Whoever has gone on to a link meanwhile gets what it names (follow).
-    if (idHere() === null && location.hash === hash) takePlace(idOf(run), hash)
+    if (workId === null && !signal.aborted) takePlace(idOf(run), currentFragment())
   }
 }
 
 /** Follows the viewer through the tab's history, and to a link that is put into the address. */
-async function follow(run: Run): Promise<void> {
-  const id = idHere()
-  const { hash } = location
-  if (id === idOf(run)) return
-  if (id !== null && (await openPlace(run, id))) return
-  const isWanted = () => idHere() === id && location.hash === hash
-  if (isLink(hash) && (await openLink(run, hash, isWanted))) return
-  if (isWanted()) takePlace(idOf(run), hash)
+async function follow(run: Run, { route, workId, signal }: Navigation): Promise<void> {
+  if (workId === idOf(run)) return
+  if (workId !== null && (await openPlace(run, workId, signal))) return
+  const link = scenarioLinkOf(route)
+  if (link !== null && (await openLink(run, link, signal))) return
+  if (!signal.aborted) takePlace(idOf(run), currentFragment())
 }
 
-/** Opens what was open at a place in the tab's history. False if nothing is known of it. */
-async function openPlace(run: Run, id: string): Promise<boolean> {
+/** Restores the scenario of a history entry. Resolves to false if the caller should open something else instead. */
+async function openPlace(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const here = recall(id)
   // The browser may have crashed since, or another tab gone on with the same work.
   const lookup = here?.edited === false ? Promise.resolve(null) : shelf.find(id)
@@ -109,27 +117,24 @@ async function openPlace(run: Run, id: string): Promise<boolean> {
     return null
   })
   const latest = kept ?? here
-  // The viewer may have gone on meanwhile.
-  return idHere() !== id || (latest !== null && openKept(run, latest))
+  return signal.aborted || (latest !== null && openKept(run, latest))
 }
 
 /** A link goes before the work in progress, unless that is what became of this very link. */
-async function openLinkOrWork(run: Run, link: string | null): Promise<void> {
-  const initialId = idOf(run)
+async function openLinkOrWork(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = takeOver(lasting, shelf).then(() => shelf.inProgress())
   const work = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
-  const showsLink =
-    link !== null && work?.link !== link && (await openLink(run, link, () => location.hash === link))
-  const shownId = showsLink ? idOf(run) : initialId
+  const showsLink = link !== null && work?.link !== link.fragment && (await openLink(run, link, signal))
+  // Opening the link ended the initial navigation.
+  const resumeSignal = showsLink ? currentNavigation().signal : signal
   const onFound = (found: Work | null) => {
-    if (found === null || found.id === idOf(run) || (showsLink && found.link !== link)) return
+    if (found === null || found.id === idOf(run) || (showsLink && found.link !== link.fragment)) return
     // Never replace something that the user has edited or opened in the meantime.
-    const hasNavigated = idOf(run) !== shownId || (isLink(location.hash) && location.hash !== link)
-    if (hasNavigated || run.state.getState().edited) offerSaved(run, found)
+    if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, found)
     else resume(run, found, link)
   }
   if (work !== undefined) return onFound(work)
-  const isExpected = location.hash === '' && lasting.get(IN_PROGRESS) !== null
+  const isExpected = currentFragment() === '' && lasting.get(IN_PROGRESS) !== null
   if (isExpected)
     void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => page.getState().notice ?? say(NOT_LOADED))
   void lookup.then(onFound)
@@ -144,7 +149,7 @@ function offerSaved(run: Run, { id, name }: Work): void {
   })
 }
 
-function resume(run: Run, work: Work, link: string | null): void {
+function resume(run: Run, work: Work, link: ScenarioLink | null): void {
   const { notice } = page.getState()
   const left = leftAt()
   const hasMoved = left?.id === work.id && left.savedAt > work.savedAt
@@ -152,7 +157,7 @@ function resume(run: Run, work: Work, link: string | null): void {
   const isOpen = (hasMoved && openKept(run, { ...work, view: left.view })) || openKept(run, work)
   if (!isOpen) return
   if (notice?.text !== NOT_LOADED) setNotice(notice)
-  if (link !== null && work.link === link) {
+  if (link !== null && work.link === link.fragment) {
     say('You changed this scenario after you opened the link.', 'plain', {
       label: 'Open the link as it was',
       run: () => void openLink(run, link),

@@ -1,4 +1,4 @@
-import { placeIn } from '../services/routing/routes.ts'
+import { currentRoute } from '../services/routing/navigation.ts'
 import { isPresenting, page, say } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 
@@ -30,7 +30,7 @@ async function register(): Promise<void> {
 
 function offerUpdate(): void {
   // The speaker window is part of a running lecture.
-  if (placeIn(location.hash).kind === 'speaker') return
+  if (currentRoute().kind === 'speaker') return
   say('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
 }
 

@@ -6,7 +6,8 @@ import { BEGINNING, isTrace } from '../features/trace/state/is-trace.ts'
 import { checkTrace } from '../features/trace/state/trace-check.ts'
 import { pause } from '../services/actions/navigate.ts'
 import { openAnother } from '../services/persistence/current.ts'
-import { TRACE_ADDRESS, visit } from '../services/routing/routes.ts'
+import { navigate } from '../services/routing/navigation.ts'
+import { TRACE_ADDRESS } from '../services/routing/routes.ts'
 import { say } from '../services/ui-state/page.ts'
 
 /** Opens the file of a scenario, a lecture or a trace, or says why not. */
@@ -17,7 +18,7 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
     .catch(() => '')
   if (isTrace(file.name, beginning)) {
     checkTrace(file.name, { kind: 'file', file })
-    visit(TRACE_ADDRESS)
+    navigate(TRACE_ADDRESS)
     return true
   }
   if (file.size > LONGEST_FILE) {
@@ -36,16 +37,4 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
     void openAnother(run, checked.scenario)
   } else say(checked?.sentence ?? 'This file could not be read.', 'bad')
   return checked?.ok === true
-}
-
-/** Lets the viewer choose a file and opens it. `opened` is called if that went well. */
-export function chooseFile(run: Run, opened: () => void): void {
-  const input = document.createElement('input')
-  input.type = 'file'
-  // Nothing is left out: traces have any ending, or none.
-  input.onchange = async () => {
-    const file = input.files?.[0]
-    if (file !== undefined && (await openFile(run, file))) opened()
-  }
-  input.click()
 }

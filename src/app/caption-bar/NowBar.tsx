@@ -5,7 +5,8 @@ import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
 import { attemptOf } from '../../features/course/state/challenge.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { dismissWelcome, progress } from '../../services/persistence/progress.ts'
-import { lessonAddress, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { lessonAddress } from '../../services/routing/routes.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { useCaption } from '../../ui/cluster/caption/use-caption.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -88,7 +89,7 @@ function Welcome() {
   if (isWelcomed) return null
   const begin = () => {
     dismissWelcome()
-    visit(lessonAddress('raft-in-three-minutes'))
+    navigate(lessonAddress('raft-in-three-minutes'))
   }
   return (
     <aside className="now-welcome" aria-label="New to Raft?">

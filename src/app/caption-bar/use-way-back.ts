@@ -1,5 +1,7 @@
 import { useStore } from 'zustand'
-import { excursion, placeIn, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { parseRoute } from '../../services/routing/routes.ts'
+import { excursion } from '../../ui/tour/use-explore.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 
 /** Back to where the viewer left to try something in their own cluster; `null` if they came from nowhere. */
@@ -8,7 +10,7 @@ export function useWayBack(): Onward | null {
   if (from === null) return null
   const go = () => {
     excursion.setState({ from: null })
-    visit(from)
+    navigate(from)
   }
-  return { label: placeIn(from).kind === 'board' ? 'Back to the logs' : 'Back to the lesson', go }
+  return { label: parseRoute(from).kind === 'board' ? 'Back to the logs' : 'Back to the lesson', go }
 }

@@ -1,7 +1,8 @@
 import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun } from 'lucide-react'
 import { unsafeCount } from '../../services/actions/unsafe.ts'
 import { titleOf } from '../../services/persistence/names.ts'
-import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
 import { type Dialog, openDialog, startPresenting } from '../../services/ui-state/page.ts'
 import { toggleTheme } from '../../services/ui-state/preferences.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -38,7 +39,7 @@ export function Header() {
       {isUnsafe && <UnsafeNotice />}
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" onClick={() => visit(COURSE_ADDRESS)}>
+        <Button look="quiet" onClick={() => navigate(COURSE_ADDRESS)}>
           Learn
         </Button>
         <Button look="quiet" aria-label="Scenarios" onClick={open('scenarios')}>

@@ -1,17 +1,18 @@
 import type { Challenge } from '../../content/lessons/challenges.ts'
-import { type Place, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import type { RouteOf } from '../../services/routing/routes.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { CoursePage } from './CoursePage.tsx'
 import { LessonPage } from './LessonPage.tsx'
 import { tryChallenge } from './state/challenge.ts'
 
 /** The course, or one lesson of it. The viewer's own run waits meanwhile. */
-export function Learn({ place }: { place: Extract<Place, { kind: 'course' | 'lesson' }> }) {
+export function Learn({ route }: { route: RouteOf<'course' | 'lesson'> }) {
   const own = useRun()
-  if (place.kind === 'lesson') return <LessonPage id={place.id} stop={place.stop} />
+  if (route.kind === 'lesson') return <LessonPage id={route.id} stop={route.stop} />
   const attempt = (challenge: Challenge) => {
-    visit('#/')
+    navigate('#/')
     tryChallenge(own, challenge)
   }
-  return <CoursePage part={place.part} onTry={attempt} />
+  return <CoursePage part={route.part} onTry={attempt} />
 }

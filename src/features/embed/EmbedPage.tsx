@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import { currentFragment } from '../../services/routing/navigation.ts'
 import { messageOf } from '../../services/ui-state/faults.ts'
 import { preferences } from '../../services/ui-state/preferences.ts'
 import { Failure } from '../../ui/errors/Failure.tsx'
@@ -29,7 +30,7 @@ export function EmbedPage() {
 }
 
 function Open({ options, isSeen }: { options: EmbedOptions; isSeen: boolean }) {
-  const [fragment, setFragment] = useState(() => location.hash)
+  const [fragment, setFragment] = useState(() => currentFragment())
   const shown = useEmbeddedRun(fragment, options)
   const run = shown === null || typeof shown === 'string' ? null : shown.run
   const problem = typeof shown === 'string' ? shown : null

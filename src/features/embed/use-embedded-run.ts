@@ -38,6 +38,6 @@ function begin({ scenario, lesson }: Told): Run {
   pause(run)
   run.player.start()
   run.start()
-  if (lesson !== null) void startTour(run, [lesson.act], lesson.stop)
+  if (lesson !== null) void startTour(run, lesson.acts, lesson.stop)
   return run
 }

@@ -1,7 +1,7 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -24,7 +24,7 @@ export function HandoutPage({ of }: { of: string }) {
   return (
     <div className="handout">
       <header className="handout-head">
-        <Button look="quiet" onClick={() => visit(of)}>
+        <Button look="quiet" onClick={() => navigate(of)}>
           <ChevronLeft aria-hidden="true" /> Back
         </Button>
         <h1>Hand-out</h1>

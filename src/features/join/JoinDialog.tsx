@@ -2,6 +2,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { pause } from '../../services/actions/navigate.ts'
+import { onNavigation } from '../../services/routing/navigation.ts'
 import { invitationAddress, type Meeting, meetHere } from '../../services/sharing/join.ts'
 import { isForHalls, type QrCode, qrCode } from '../../services/sharing/qr.ts'
 import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
@@ -87,10 +88,10 @@ function useMeeting(): Meeting | null {
       },
     )
     // Back leads to another page, to which the code does not belong.
-    addEventListener('popstate', close)
+    const unsubscribe = onNavigation(close)
     return () => {
       gone = true
-      removeEventListener('popstate', close)
+      unsubscribe()
     }
   }, [run])
   return meeting

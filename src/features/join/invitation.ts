@@ -1,10 +1,9 @@
+import type { Lesson } from '../../content/lessons/lesson.ts'
+import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { findLecture } from '../../services/lectures/find-lecture.ts'
 import { lectureTitle } from '../../services/lectures/lectures.ts'
-import { talkAddress } from '../../services/routing/lecture-routes.ts'
-import { isLink, LIBRARY_ADDRESS } from '../../services/routing/opens-fresh.ts'
-import { lessonAddress, placeIn } from '../../services/routing/routes.ts'
-import { readAddress } from '../../services/sharing/library-address.ts'
+import { parseRoute, type ScenarioSource, scenarioAddress } from '../../services/routing/routes.ts'
+import { loadRouteContent } from '../../services/sharing/route-content.ts'
 import { count } from '../../ui/components/format.ts'
 
 /** What an address leads to, in words for people who may never have heard of Raft. */
@@ -24,13 +23,15 @@ const RAFT = 'Raft keeps the same list on several servers, even when some of the
 
 /** What an address leads to, or a sentence about what is wrong with it. */
 export async function invitationTo(address: string): Promise<Invitation | string> {
-  const place = placeIn(address)
-  if (place.kind === 'lesson') return toLesson(place.id, place.stop)
-  if (place.kind === 'talk') return toLecture(place.of, place.stop)
-  if (place.kind === 'board') return TO_BOARD
-  if (!isLink(address)) return 'The address is not complete.'
-  const read = await readAddress(address)
-  return read.ok ? toScenario(read.scenario, address) : read.sentence
+  const route = parseRoute(address)
+  if (route.kind === 'board') return TO_BOARD
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  if (content.kind === 'scenario') return toScenario(content.scenario, content.link.source)
+  const { stop, stopCount, start } = content
+  const summary =
+    content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
+  return { ...summary, step: { at: Math.min(stop, stopCount), of: stopCount }, start }
 }
 
 const TO_BOARD: Invitation = {
@@ -41,36 +42,19 @@ const TO_BOARD: Invitation = {
   start: null,
 }
 
-async function toLesson(id: string, stop: number): Promise<Invitation | string> {
-  const { COURSE } = await import('../../content/lessons/course/course.ts')
-  const lesson = COURSE.find((one) => one.id === id)
-  if (lesson === undefined) return 'There is no lesson at this address.'
-  const steps = lesson.scenes.reduce((sum, { scenario }) => sum + scenario.stops.length, 0)
-  const isFirst = lesson.chapter === null
-  return {
-    title: lesson.title,
-    about: isFirst ? [lesson.about] : [RAFT, 'This lesson answers one question about it, step by step.'],
-    picture: lesson.picture,
-    step: { at: Math.min(stop, steps), of: steps },
-    start: lessonAddress(id),
-  }
-}
+const describeLesson = ({ title, chapter, about, picture }: Lesson) => ({
+  title,
+  about: chapter === null ? [about] : [RAFT, 'This lesson answers one question about it, step by step.'],
+  picture,
+})
 
-async function toLecture(of: string, stop: number): Promise<Invitation | string> {
-  const lecture = await findLecture(of)
-  if (typeof lecture === 'string') return lecture
-  const { programmeOf, stopsIn } = await import('../../services/lectures/programme.ts')
-  const steps = programmeOf(lecture).reduce((sum, act) => sum + stopsIn(act), 0)
-  return {
-    title: lectureTitle(lecture),
-    about: [lecture.about || RAFT, 'Follow the lecture here, and try everything yourself.'],
-    picture: 'L1 f1 f1 f1 f1',
-    step: { at: Math.min(stop, steps), of: steps },
-    start: talkAddress(of),
-  }
-}
+const describeLecture = (lecture: Lecture) => ({
+  title: lectureTitle(lecture),
+  about: [lecture.about || RAFT, 'Follow the lecture here, and try everything yourself.'],
+  picture: 'L1 f1 f1 f1 f1',
+})
 
-function toScenario({ name, servers, stops, view }: Scenario, address: string): Invitation {
+function toScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): Invitation {
   const [first] = stops
   const told =
     first === undefined
@@ -84,7 +68,7 @@ function toScenario({ name, servers, stops, view }: Scenario, address: string): 
       first === undefined
         ? null
         : { at: Math.max(1, stops.findLastIndex(({ at }) => at <= view.at) + 1), of: stops.length },
-    start: address.startsWith(LIBRARY_ADDRESS) ? address.replace(/\/\d+\W*$/, '') : null,
+    start: source.kind === 'library' ? scenarioAddress(source.id) : null,
   }
 }
 

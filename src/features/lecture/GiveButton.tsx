@@ -1,8 +1,8 @@
 import { Presentation } from 'lucide-react'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
-import { talkAddress } from '../../services/routing/lecture-routes.ts'
-import { visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { talkAddress } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
@@ -11,7 +11,7 @@ export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
   const isEmpty = programmeOf(lecture).every((act) => stopsIn(act) === 0)
   const give = () => {
     startPresenting()
-    visit(talkAddress(id))
+    navigate(talkAddress(id))
   }
   return (
     <Button look="primary" whyNot={isEmpty ? 'Add a lesson or a scenario first.' : null} onClick={give}>

@@ -9,8 +9,8 @@ import { changeLecture, lectures, stepHistory, watchLectures } from '../../servi
 import { sizeOf } from '../../services/lectures/programme.ts'
 import { saveLecture } from '../../services/lectures/save-lecture.ts'
 import { typedLines } from '../../services/persistence/names.ts'
-import { LECTURES_ADDRESS, talkAddress } from '../../services/routing/lecture-routes.ts'
-import { handoutAddress, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { handoutAddress, LECTURES_ADDRESS, talkAddress } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
 import { AddParts } from './AddParts.tsx'
@@ -42,7 +42,7 @@ export function LectureEditor({ id }: { id: string }) {
           <StorageStatus />
         )}
         <div className="lectures-ways">
-          <Button look="primary" onClick={() => visit(LECTURES_ADDRESS)}>
+          <Button look="primary" onClick={() => navigate(LECTURES_ADDRESS)}>
             Your lectures
           </Button>
         </div>
@@ -62,7 +62,7 @@ export function LectureEditor({ id }: { id: string }) {
               <Download aria-hidden="true" /> Save to file
             </Button>
             <ShareLecture lecture={lecture} />
-            <Button onClick={() => visit(handoutAddress(talkAddress(id)))}>
+            <Button onClick={() => navigate(handoutAddress(talkAddress(id)))}>
               <Printer aria-hidden="true" /> Hand-out
             </Button>
             <GiveButton id={id} lecture={lecture} />

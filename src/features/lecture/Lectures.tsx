@@ -1,12 +1,10 @@
-import type { LecturePlace } from '../../services/routing/lecture-routes.ts'
-import { SpeakerPage } from '../presentation/speaker/SpeakerPage.tsx'
+import type { RouteOf } from '../../services/routing/routes.ts'
 import { LectureEditor } from './LectureEditor.tsx'
 import { LecturesPage } from './LecturesPage.tsx'
 import { TalkPage } from './TalkPage.tsx'
 
 /** Where lectures are made, and given. */
-export function Lectures({ place }: { place: LecturePlace }) {
-  if (place.kind === 'talk') return <TalkPage of={place.of} stop={place.stop} />
-  if (place.kind === 'speaker') return <SpeakerPage hall={place.hall} />
-  return place.id === null ? <LecturesPage /> : <LectureEditor key={place.id} id={place.id} />
+export function Lectures({ route }: { route: RouteOf<'lectures' | 'talk'> }) {
+  if (route.kind === 'talk') return <TalkPage of={route.of} stop={route.stop} />
+  return route.id === null ? <LecturesPage /> : <LectureEditor key={route.id} id={route.id} />
 }

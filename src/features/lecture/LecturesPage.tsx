@@ -1,7 +1,6 @@
 import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { chooseFile } from '../../app/open-file.ts'
 import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
 import {
   addLecture,
@@ -12,11 +11,11 @@ import {
   watchLectures,
 } from '../../services/lectures/lectures.ts'
 import { sizeOf } from '../../services/lectures/programme.ts'
-import { lectureAddress } from '../../services/routing/lecture-routes.ts'
-import { visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { lectureAddress } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 import { GiveButton } from './GiveButton.tsx'
 import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
 import { StorageStatus } from './StorageStatus.tsx'
@@ -24,12 +23,12 @@ import './lectures.css'
 
 /** The lectures made in this browser, and the ways to a new one. */
 export function LecturesPage() {
-  const run = useRun()
+  const pickFile = useFilePicker()
   const { all, deleted } = useStore(lectures)
   useEffect(watchLectures, [])
   // A deleted lecture keeps its row, so that no other Delete button moves under the pointer.
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
-  const begin = (lecture = EMPTY) => visit(lectureAddress(addLecture(lecture)))
+  const begin = (lecture = EMPTY) => navigate(lectureAddress(addLecture(lecture)))
   return (
     <CourseFrame part="Lectures" title="Give a lecture">
       <p className="learn-about">
@@ -43,7 +42,7 @@ export function LecturesPage() {
         <Button singleClick onClick={() => begin(RAFT_IN_45)}>
           Start from “Raft in 45 minutes”
         </Button>
-        <Button look="quiet" onClick={() => chooseFile(run, () => undefined)}>
+        <Button look="quiet" onClick={pickFile}>
           <FolderOpen aria-hidden="true" /> Open file…
         </Button>
       </div>

@@ -3,8 +3,8 @@ import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { lectures } from '../../services/lectures/lectures.ts'
 import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
-import { LECTURES_ADDRESS, lectureAddress, talkAddress } from '../../services/routing/lecture-routes.ts'
-import { noteStop, visit } from '../../services/routing/routes.ts'
+import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
+import { LECTURES_ADDRESS, lectureAddress, talkAddress } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
 import { useLecture } from './use-lecture.ts'
@@ -25,7 +25,7 @@ export function TalkPage({ of, stop }: Props) {
 
 function Given({ of, lecture, stop }: Props & { lecture: Lecture }) {
   const acts = useMemo(() => programmeOf(lecture).filter((act) => stopsIn(act) > 0), [lecture])
-  const onStop = useCallback((stop: number) => noteStop(talkAddress(of, stop)), [of])
+  const onStop = useCallback((stop: number) => replaceFragment(talkAddress(of, stop)), [of])
   const isOwn = useStore(lectures, ({ all }) => all?.some(({ id }) => id === of) === true)
   if (acts.length === 0) return <NoLecture why="There is nothing in this lecture yet." />
   const home = isOwn
@@ -38,7 +38,7 @@ const NoLecture = ({ why }: { why: string }) => (
   <main className="lesson-missing">
     <h1>This lecture cannot be shown</h1>
     <p>{why}</p>
-    <Button look="primary" onClick={() => visit(LECTURES_ADDRESS)}>
+    <Button look="primary" onClick={() => navigate(LECTURES_ADDRESS)}>
       All lectures
     </Button>
   </main>

@@ -3,14 +3,14 @@ import { useState } from 'react'
 import { addressOf } from '../../content/log-board/address.ts'
 import { inWords } from '../../content/narration/sentence.ts'
 import { MOST_SERVERS } from '../../core/base/ids.ts'
-import { BOARD_ADDRESS, fullAddress, type Place } from '../../services/routing/routes.ts'
+import { fullAddress } from '../../services/routing/navigation.ts'
+import { BOARD_ADDRESS, type RouteOf } from '../../services/routing/routes.ts'
 import { copyText } from '../../services/sharing/share.ts'
 import { openDialog, say, togglePresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
 import { useTitle } from '../../ui/components/use-title.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { Joining } from '../join/Joining.tsx'
 import { Answers } from './Answers.tsx'
 import { AsText } from './AsText.tsx'
 import { withSize } from './change.ts'
@@ -32,17 +32,15 @@ import './log-board.css'
 
 const SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
 
-type BoardPlace = Extract<Place, { kind: 'board' }>
-
-export function LogBoard({ place }: { place: BoardPlace }) {
-  const { logs } = place
-  if (!logs?.startsWith(ASK)) return <OpenBoard place={place} />
+export function LogBoard({ route }: { route: RouteOf<'board'> }) {
+  const { logs } = route
+  if (!logs?.startsWith(ASK)) return <OpenBoard route={route} />
   return <Puzzle key={logs} logs={logs.slice(ASK.length)} />
 }
 
 /** Any logs, and what follows from them. */
-function OpenBoard({ place }: { place: BoardPlace }) {
-  const { board, selected, change, select, undo } = useBoard(place)
+function OpenBoard({ route }: { route: RouteOf<'board'> }) {
+  const { board, selected, change, select, undo } = useBoard(route)
   const open = useOpen()
   const [hasPicture, setPicture] = useState(false)
   const { answered, lose } = useAnswers(board, open)
@@ -130,7 +128,6 @@ function OpenBoard({ place }: { place: BoardPlace }) {
           </div>
         </div>
       </div>
-      <Joining />
     </CourseFrame>
   )
 }

@@ -2,12 +2,13 @@ import { useEffect, useState } from 'react'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
 import { addressOf, readAddress } from '../../content/log-board/address.ts'
 import { parseBoard } from '../../content/log-board/parse.ts'
-import { BOARD_ADDRESS, noteStop, type Place } from '../../services/routing/routes.ts'
+import { replaceFragment } from '../../services/routing/navigation.ts'
+import { BOARD_ADDRESS, type Route, type RouteOf } from '../../services/routing/routes.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { FIRST } from './examples.ts'
 
 interface State {
-  readonly place: Place
+  readonly route: Route
   readonly board: Board
   readonly selected: Cell | null
   /** What it was before each change, the latest last. */
@@ -17,16 +18,16 @@ interface State {
 export type Change = (board: Board, selected?: Cell | null) => void
 
 /** The logs on the board. The address has them too, so that it can be shared, and Back leads to those before. */
-export function useBoard(place: Extract<Place, { kind: 'board' }>) {
-  const [state, setState] = useState<State>(() => opened(place))
-  if (state.place !== place) setState(opened(place))
-  const problem = problemWith(place.logs)
+export function useBoard(route: RouteOf<'board'>) {
+  const [state, setState] = useState<State>(() => opened(route))
+  if (state.route !== route) setState(opened(route))
+  const problem = problemWith(route.logs)
   useEffect(() => {
     if (problem !== null) say(problem, 'bad')
   }, [problem])
   const { board, selected, before } = state
   const show = (next: Partial<State> & { readonly board: Board }) => {
-    noteStop(`${BOARD_ADDRESS}/${addressOf(next.board)}`)
+    replaceFragment(`${BOARD_ADDRESS}/${addressOf(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
   const change: Change = (next, cell = selected) => {
@@ -44,10 +45,10 @@ export function useBoard(place: Extract<Place, { kind: 'board' }>) {
   }
 }
 
-function opened(place: Extract<Place, { kind: 'board' }>): State {
-  const read = readAddress(place.logs ?? FIRST)
+function opened(route: RouteOf<'board'>): State {
+  const read = readAddress(route.logs ?? FIRST)
   const first = read.ok ? read : readAddress(FIRST)
-  return { place, board: first.ok ? first.board : [], selected: null, before: [] }
+  return { route, board: first.ok ? first.board : [], selected: null, before: [] }
 }
 
 function problemWith(logs: string | null): string | null {

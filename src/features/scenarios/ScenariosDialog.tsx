@@ -5,7 +5,8 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { setPlaying } from '../../services/actions/navigate.ts'
 import { openAnother } from '../../services/persistence/current.ts'
 import { libraryGroups } from '../../services/persistence/library.ts'
-import { BOARD_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -59,7 +60,7 @@ export function ScenariosDialog() {
 function AnyLogs() {
   const draw = () => {
     closeDialog()
-    visit(BOARD_ADDRESS)
+    navigate(BOARD_ADDRESS)
   }
   return (
     <section className="own-part" aria-label="Any logs">

@@ -1,6 +1,5 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
-import { chooseFile } from '../../app/open-file.ts'
 import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
 import { rename } from '../../services/actions/edit.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
@@ -8,10 +7,12 @@ import { typedName } from '../../services/persistence/names.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 
 /** The scenario that is open: its name, and the ways into a file and out of one. */
 export function ThisScenario() {
   const run = useRun()
+  const pickFile = useFilePicker(closeDialog)
   const id = useId()
   const name = useRunState(({ scenario }) => scenario.name)
   /** What is being typed; `null` while nothing is. */
@@ -39,7 +40,7 @@ export function ThisScenario() {
         <Button onClick={() => void saveToFile(run)}>
           <Download aria-hidden="true" /> Save to file
         </Button>
-        <Button onClick={() => chooseFile(run, closeDialog)}>
+        <Button onClick={pickFile}>
           <FolderOpen aria-hidden="true" /> Open file…
         </Button>
       </div>

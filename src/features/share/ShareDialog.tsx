@@ -5,7 +5,8 @@ import type { Selection } from '../../core/scenario/scenario.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
 import { titleOf } from '../../services/persistence/names.ts'
-import { handoutAddress, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { handoutAddress } from '../../services/routing/routes.ts'
 import { copyAddress, type Link, makeLink } from '../../services/sharing/share.ts'
 import { closeDialog, openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -84,7 +85,7 @@ function LinkField({ link }: { link: Link | null }) {
 
 function printHandout(): void {
   closeDialog()
-  visit(handoutAddress('#/'))
+  navigate(handoutAddress('#/'))
 }
 
 function CopyButton({ link }: { link: Link | null }) {

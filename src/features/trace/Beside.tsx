@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { openAnother } from '../../services/persistence/current.ts'
-import { visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { RunContext } from '../../ui/hooks/run-context.ts'
@@ -22,7 +22,7 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
     const view = frame === null ? scenario.view : { ...scenario.view, at: correct.player.here(frame).at }
     stopCorrectRaft()
     void openAnother(own, { ...scenario, view })
-    visit('#/')
+    navigate('#/')
   }
   return (
     <div className="trace-beside">

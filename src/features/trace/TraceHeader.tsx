@@ -1,4 +1,5 @@
-import { COURSE_ADDRESS, visit } from '../../services/routing/routes.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
@@ -41,7 +42,7 @@ export function TraceHeader() {
       </span>
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" className="header-wide" onClick={() => visit(COURSE_ADDRESS)}>
+        <Button look="quiet" className="header-wide" onClick={() => navigate(COURSE_ADDRESS)}>
           Learn
         </Button>
         {input}

@@ -5,7 +5,8 @@ import { createState } from '../../engine/client/run/create-state.ts'
 import { newId } from '../persistence/chance.ts'
 import type { Contents, Unreadable } from '../persistence/repository.ts'
 import { createSaveWatcher, watchDeletion } from '../persistence/save-warning.ts'
-import { lectureAddress } from '../routing/lecture-routes.ts'
+import { currentFragment, navigate } from '../routing/navigation.ts'
+import { lectureAddress } from '../routing/routes.ts'
 import { page, say, setNotice } from '../ui-state/page.ts'
 import { applyPatch, diffLectures } from './history.ts'
 import {
@@ -64,7 +65,7 @@ export function watchLectures(): () => void {
 function mergeStored({ works, unreadable, isPartial }: Contents<LectureRecord>): void {
   const { all, deleted } = lectures.getState()
   const isRetained = ({ id }: KeptLecture) =>
-    isPartial || unconfirmed.has(id) || location.hash === lectureAddress(id)
+    isPartial || unconfirmed.has(id) || currentFragment() === lectureAddress(id)
   const merged = new Map(all?.filter(isRetained).map((one) => [one.id, one]))
   for (const stored of works.flatMap((record) => fromRecord(record) ?? [])) {
     const covers = (one: KeptLecture) => one.id === stored.id && includesVersion(one.version, stored.version)
@@ -202,7 +203,7 @@ function put(edited: KeptLecture): KeptLecture {
 
 function switchToCopy(one: KeptLecture, copyId: string): void {
   lectures.setState(({ all }) => ({ all: [{ ...one, id: copyId }, ...without(all, copyId)] }))
-  if (location.hash === lectureAddress(one.id)) location.replace(lectureAddress(copyId))
+  if (currentFragment() === lectureAddress(one.id)) navigate(lectureAddress(copyId), { replace: true })
   say('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
   void readLectures()
 }

@@ -1,10 +1,10 @@
 import { COURSE } from '../../content/lessons/course/course.ts'
+import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
-import type { ActWithScenes } from '../../ui/tour/use-tour-run.ts'
 import { libraryEntry } from '../persistence/library.ts'
 import { titleOf } from '../persistence/names.ts'
-import { lessonAddress } from '../routing/routes.ts'
-import { scenarioAddress } from '../sharing/library-address.ts'
+import { lessonAddress, scenarioAddress } from '../routing/routes.ts'
+import type { ActWithScenes } from '../tour/tour.ts'
 
 /** One part of a lecture as it is told. */
 export interface PlannedAct extends ActWithScenes {
@@ -20,7 +20,7 @@ const MINUTES_PER_STOP = 0.8
 export function actOf(part: LecturePart): PlannedAct | null {
   const { notes } = part
   if (part.kind === 'lesson') {
-    const lesson = COURSE.find(({ id }) => id === part.id)
+    const lesson = findLesson(part.id)
     if (lesson === undefined) return null
     const { title, scenes } = lesson
     const minutes = Math.round(lesson.minutes * IN_A_HALL)
@@ -33,6 +33,17 @@ export function actOf(part: LecturePart): PlannedAct | null {
   const address = part.kind === 'library' ? scenarioAddress(part.id) : null
   return { title: titleOf(scenario.name), scenes: [scenario], notes, address, minutes }
 }
+
+/** Returns a lesson as a tour, titled with its number in the course. The introduction has no number. */
+export function lessonAct(lesson: Lesson): ActWithScenes {
+  const number = COURSE.indexOf(lesson)
+  const title = number > 0 ? `${number} · ${lesson.title}` : lesson.title
+  const scenes = lesson.scenes.map(({ scenario }) => scenario)
+  return { title, notes: '', address: lessonAddress(lesson.id), scenes }
+}
+
+/** Returns the lesson with this id, if the course has one. */
+export const findLesson = (id: string): Lesson | undefined => COURSE.find((lesson) => lesson.id === id)
 
 /** All that there is to tell. */
 export const programmeOf = ({ parts }: Lecture): readonly PlannedAct[] =>

@@ -1,7 +1,7 @@
-import { OLD_CURRENT } from '../routing/opens-fresh.ts'
 import type { Store } from '../storage/safe-storage.ts'
 import { say } from '../ui-state/page.ts'
 import { newId } from './chance.ts'
+import { OLD_CURRENT } from './opens-fresh.ts'
 import { isWork, type Shelf } from './shelf.ts'
 
 const OLD_SHELF = 'whitewater.shelf'

@@ -1,4 +1,11 @@
-import { idHere, isLink } from '../routing/opens-fresh.ts'
+import {
+  cancelNavigation,
+  currentFragment,
+  currentRoute,
+  currentWorkId,
+  writeHistoryEntry,
+} from '../routing/navigation.ts'
+import { scenarioLinkOf } from '../routing/routes.ts'
 import { lastingStore } from '../storage/safe-storage.ts'
 import { isWork, type Work } from './shelf.ts'
 
@@ -22,22 +29,22 @@ const placed = new Set<string>()
 /** Makes the present place that of a scenario. `fragment` is its link, if that still tells what is shown. */
 export function takePlace(id: string, fragment: string | null): void {
   placed.add(id)
-  history.replaceState({ whitewater: id }, '', addressWith(fragment))
+  writeHistoryEntry('replace', id, fragment ?? pageFragment())
 }
 
 /** Goes on to a new place, for another scenario: Back leads to the present one. */
 export function newPlace(id: string, fragment: string | null): void {
   placed.add(id)
-  const here = idHere()
+  const here = currentWorkId()
   if (here === id) return
+  cancelNavigation()
   // Nothing is known of the present place: Back would lead nowhere.
   if (here === null || tab.get(PREFIX + here) === null) takePlace(id, fragment)
-  else history.pushState({ whitewater: id }, '', addressWith(fragment))
+  else writeHistoryEntry('push', id, fragment ?? pageFragment())
 }
 
-/** What names something else than a scenario stays in the address. */
-const addressWith = (fragment: string | null): string =>
-  location.pathname + location.search + (fragment ?? (isLink(location.hash) ? '' : location.hash))
+/** Returns the current fragment if it names a page, or an empty string if it is a scenario link. */
+export const pageFragment = (): string => (scenarioLinkOf(currentRoute()) === null ? currentFragment() : '')
 
 /** Remembers what was open, if Back or a reload may lead there. */
 export function remember(visited: Visited): void {
@@ -61,4 +68,4 @@ export function rememberPresenting(presenting: boolean): void {
   else tab.remove(PRESENTING)
 }
 
-export const wasPresenting = (): boolean => idHere() !== null && tab.get(PRESENTING) !== null
+export const wasPresenting = (): boolean => currentWorkId() !== null && tab.get(PRESENTING) !== null

@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest'
-import { joinAddress, lessonAddress, placeIn } from './routes.ts'
+import { joinAddress, lessonAddress, parseRoute } from './routes.ts'
 
 test.for([
-  ['', { kind: 'cluster' }],
-  ['#/', { kind: 'cluster' }],
-  ['#w1.abc', { kind: 'cluster' }],
-  ['#/scenario/leader-crash/3', { kind: 'cluster' }],
-  ['#/joinery', { kind: 'cluster' }],
+  ['', { kind: 'cluster', link: null }],
+  ['#/', { kind: 'cluster', link: null }],
+  ['#/lectures', { kind: 'lectures', id: null }],
+  ['#/lectures/a-1', { kind: 'lectures', id: 'a-1' }],
+  ['#/talk/l1.abc/0', { kind: 'talk', of: 'l1.abc', stop: 1 }],
+  ['#/speaker/a-1', { kind: 'speaker', presentationId: 'a-1' }],
+  ['#/handout/', { kind: 'handout', of: '#/' }],
+  ['#/joinery', { kind: 'cluster', link: null }],
   ['#/learn', { kind: 'course', part: 'lessons' }],
   ['#/learn/challenges', { kind: 'course', part: 'challenges' }],
   ['#/learn/two-leaders', { kind: 'lesson', id: 'two-leaders', stop: 1 }],
@@ -14,11 +17,19 @@ test.for([
   ['#/board', { kind: 'board', logs: null }],
   ['#/board/112.11.0d', { kind: 'board', logs: '112.11.0d' }],
   ['#/trace', { kind: 'trace' }],
-  ['#/boarding', { kind: 'cluster' }],
+  ['#/boarding', { kind: 'cluster', link: null }],
   ['#/join', { kind: 'join', to: '#/' }],
   ['#/join/learn/two-leaders/4', { kind: 'join', to: '#/learn/two-leaders/4' }],
-] as const)('%s', ([fragment, place]) => {
-  expect(placeIn(fragment)).toEqual(place)
+] as const)('%s', ([fragment, route]) => {
+  expect(parseRoute(fragment)).toEqual(route)
+})
+
+test.for([
+  ['#w1.abc', { kind: 'encoded', fragment: '#w1.abc' }, null],
+  ['#/scenario/leader-crash/3', { kind: 'library', id: 'leader-crash', stop: 3 }, null],
+  ['#w1.a~w1.b', { kind: 'encoded', fragment: '#w1.a' }, { kind: 'encoded', fragment: '#w1.b' }],
+] as const)('%s is a scenario link', ([fragment, source, comparison]) => {
+  expect(parseRoute(fragment)).toEqual({ kind: 'cluster', link: { fragment, source, comparison } })
 })
 
 test.for([
@@ -28,5 +39,5 @@ test.for([
   '#w0.x',
   '#/talk/w1.x/3',
 ])('an invitation leads to %s', (to) => {
-  expect(placeIn(joinAddress(to))).toEqual({ kind: 'join', to })
+  expect(parseRoute(joinAddress(to))).toEqual({ kind: 'join', to })
 })

@@ -1,69 +1,127 @@
-import { createStore } from 'zustand/vanilla'
-import { type LecturePlace, lecturePlaceIn } from './lecture-routes.ts'
+/** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
+export type ScenarioSource =
+  | { readonly kind: 'library'; readonly id: string; readonly stop: number }
+  | { readonly kind: 'encoded'; readonly fragment: string }
 
-/** Where in the page the viewer is: the address says so, so that Back leads back. */
-export type Place =
-  | { readonly kind: 'cluster' }
+/** A URL fragment that names a scenario, and optionally a second one to compare it with. */
+export interface ScenarioLink {
+  /** The whole fragment. Saved work records it as its origin. */
+  readonly fragment: string
+  readonly source: ScenarioSource
+  readonly comparison: ScenarioSource | null
+}
+
+/** A parsed URL fragment. Every `stop` counts from 1. */
+export type Route =
+  /** The simulator. Without a link it shows the user's current scenario. */
+  | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
   | { readonly kind: 'course'; readonly part: 'lessons' | 'challenges' }
   | { readonly kind: 'lesson'; readonly id: string; readonly stop: number }
-  | LecturePlace
-  /** `logs` is what `board/address.ts` made of them; `null` for those that it begins with. */
+  /** The editor of a saved lecture, or the list of lectures if `id` is null. */
+  | { readonly kind: 'lectures'; readonly id: string | null }
+  /** A lecture being given. `of` is the id of a saved lecture or the output of `encodeLecture`. */
+  | { readonly kind: 'talk'; readonly of: string; readonly stop: number }
+  | { readonly kind: 'speaker'; readonly presentationId: string }
+  /** The log board with encoded logs, or with the default example if `logs` is null. */
   | { readonly kind: 'board'; readonly logs: string | null }
-  /** Where a trace of somebody's own Raft is judged. */
   | { readonly kind: 'trace' }
-  /** It says what is at another address, to people who have never been here. */
+  /** The landing page of a QR code that leads to the fragment `to`. */
   | { readonly kind: 'join'; readonly to: string }
-  /** What is told at another address, on paper. */
+  /** The printable version of the fragment `of`. */
   | { readonly kind: 'handout'; readonly of: string }
 
-export function placeIn(fragment: string): Place {
-  if (/^#\/join(\/|$)/.test(fragment)) return { kind: 'join', to: addressWithin(fragment) }
-  if (fragment.startsWith('#/handout/')) return { kind: 'handout', of: addressWithin(fragment) }
-  const lecture = lecturePlaceIn(fragment)
-  if (lecture !== null) return lecture
-  const [board, logs] = /^#\/board(?:\/(.*))?$/.exec(fragment) ?? []
-  if (board !== undefined) return { kind: 'board', logs: logs || null }
-  if (fragment === TRACE_ADDRESS) return { kind: 'trace' }
-  const [, learn, id, stop] = /^#\/(learn)(?:\/([\w-]+))?(?:\/(\d{1,2}))?$/.exec(fragment) ?? []
-  if (learn === undefined) return { kind: 'cluster' }
-  if (id === undefined || id === 'challenges')
-    return { kind: 'course', part: id === undefined ? 'lessons' : 'challenges' }
-  return { kind: 'lesson', id, stop: Math.max(1, Number(stop ?? 1)) }
+/** The routes of the given kinds. */
+export type RouteOf<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
+
+/** The first matching pattern wins, and its capture groups are passed to the function. */
+const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) => Route])[] = [
+  [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
+  [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
+  [
+    /^#\/learn\/([\w-]+)(?:\/(\d{1,2}))?$/,
+    (id = '', stop) => ({ kind: 'lesson', id, stop: parseStop(stop) }),
+  ],
+  [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
+  [/^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/, (of = '', stop) => ({ kind: 'talk', of, stop: parseStop(stop) })],
+  [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
+  [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
+  [/^#\/trace$/, () => ({ kind: 'trace' })],
+  [/^#\/join(?:\/(.*))?$/s, (path) => ({ kind: 'join', to: nestedFragment(path) })],
+  [/^#\/handout\/(.*)$/s, (path) => ({ kind: 'handout', of: nestedFragment(path) })],
+  [
+    /^(#(?:\/scenario\/|[^/]).*)$/s,
+    (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
+  ],
+]
+
+/** Parses a URL fragment, including its `#`. Never fails: an unknown fragment leads to the simulator. */
+export function parseRoute(fragment: string): Route {
+  for (const [pattern, toRoute] of ROUTES) {
+    const match = pattern.exec(fragment)
+    if (match !== null) return toRoute(...match.slice(1))
+  }
+  return { kind: 'cluster', link: null }
 }
 
+/** Returns the scenario link of a route, or null if it has none. */
+export const scenarioLinkOf = (route: Route): ScenarioLink | null =>
+  route.kind === 'cluster' ? route.link : null
+
+/** Separates the two scenarios of a comparison link. */
+export const COMPARISON_SEPARATOR = '~'
+const LIBRARY_PREFIX = '#/scenario/'
+
+/** Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded. */
+export function parseScenarioLink(fragment: string): ScenarioLink {
+  const [first = '', second] = fragment.split(COMPARISON_SEPARATOR)
+  return {
+    fragment,
+    source: parseSource(first),
+    comparison: second === undefined ? null : parseSource(`#${second}`),
+  }
+}
+
+function parseSource(fragment: string): ScenarioSource {
+  if (!fragment.startsWith(LIBRARY_PREFIX)) return { kind: 'encoded', fragment }
+  // Links copied from prose often end in punctuation. The lookahead prevents backtracking on long input.
+  const [, id = '', stop] =
+    /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
+  return { kind: 'library', id, stop: parseStop(stop) }
+}
+
+const parseStop = (digits = '1'): number => Math.max(1, Number(digits))
+const withStop = (fragment: string, stop: number): string => (stop === 1 ? fragment : `${fragment}/${stop}`)
+
+/** Encoded scenarios are the only fragments without a leading slash. */
+const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
+const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
+
+/** The fragment of the list of lessons. */
 export const COURSE_ADDRESS = '#/learn'
-/** Where logs are drawn, and questions about them answered. */
+/** The fragment of the list of lectures. */
+export const LECTURES_ADDRESS = '#/lectures'
+/** The fragment of the log board. */
 export const BOARD_ADDRESS = '#/board'
+/** The fragment of the trace checker. */
 export const TRACE_ADDRESS = '#/trace'
 
-/** `stop` counts from 1, as people do. */
-export const lessonAddress = (id: string, stop = 1): string =>
-  stop === 1 ? `${COURSE_ADDRESS}/${id}` : `${COURSE_ADDRESS}/${id}/${stop}`
+/** Returns the fragment of a library scenario. `stop` counts from 1. */
+export const scenarioAddress = (id: string, stop = 1): string => withStop(LIBRARY_PREFIX + id, stop)
 
-/** Where a code leads that is scanned in a hall. `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3` */
-export const joinAddress = (address: string): string => `#/join/${address.replace(/^#\/?/, '')}`
+/** Returns the fragment of a lesson. `stop` counts from 1. */
+export const lessonAddress = (id: string, stop = 1): string => withStop(`${COURSE_ADDRESS}/${id}`, stop)
 
-/** Where the same is told on paper. `#/learn/two-leaders` → `#/handout/learn/two-leaders` */
-export const handoutAddress = (address: string): string => `#/handout/${address.replace(/^#\/?/, '')}`
+/** Returns the fragment of a saved lecture's editor. */
+export const lectureAddress = (id: string): string => `${LECTURES_ADDRESS}/${id}`
 
-/** The address behind the first word of one. A scenario's link is the only one without a slash: `#/join/w1.…` → `#w1.…` */
-function addressWithin(fragment: string): string {
-  const rest = fragment.replace(/^#\/\w+\/?/, '')
-  return /^w\d/.test(rest) ? `#${rest}` : `#/${rest}`
-}
+/** Returns the fragment that plays a saved or encoded lecture. `stop` counts from 1 across all its parts. */
+export const talkAddress = (of: string, stop = 1): string => withStop(`#/talk/${of}`, stop)
 
-/** The whole address of a place, to be sent to others. */
-export const fullAddress = (fragment: string): string => location.href.replace(/#.*$/s, '') + fragment
+/** Returns the fragment of a presentation's speaker window. */
+export const speakerAddress = (presentationId: string): string => `#/speaker/${presentationId}`
 
-/** Goes to another place; to the cluster where none is named. */
-export function visit(address: string): void {
-  location.hash = address
-}
+/** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */
+export const joinAddress = (fragment: string): string => `#/join/${nestedPath(fragment)}`
 
-/** The stop that the viewer left to try something in a cluster of their own; `null` if there is none to go back to. */
-export const excursion = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
-
-/** Keeps the address up with what is told: each stop can be shared, and Back leads away from all of it at once. */
-export function noteStop(address: string): void {
-  if (location.hash !== address) history.replaceState(history.state, '', address)
-}
+/** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/handout/learn/two-leaders`. */
+export const handoutAddress = (fragment: string): string => `#/handout/${nestedPath(fragment)}`

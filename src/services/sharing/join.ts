@@ -3,8 +3,8 @@ import { encodeLink } from '../../core/scenario/link.ts'
 import { settledScenario } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { findLecture } from '../lectures/find-lecture.ts'
-import { talkAddress } from '../routing/lecture-routes.ts'
-import { fullAddress, joinAddress, placeIn } from '../routing/routes.ts'
+import { currentFragment, currentRoute, fullAddress } from '../routing/navigation.ts'
+import { joinAddress, talkAddress } from '../routing/routes.ts'
 import { tourOf } from '../tour/tour.ts'
 import { addressOfOriginal, shortAddress } from './library-address.ts'
 
@@ -18,9 +18,9 @@ export interface Meeting {
 
 /** Where one is, in as few characters as can be: each more makes the squares of a QR code smaller. */
 export async function meetHere(run: Run): Promise<Meeting> {
-  const place = placeIn(location.hash)
-  if (place.kind === 'talk') return { to: await addressInLecture(run, place.of, place.stop), original: null }
-  if (place.kind !== 'cluster') return { to: location.hash, original: null }
+  const route = currentRoute()
+  if (route.kind === 'talk') return { to: await addressInLecture(run, route.of, route.stop), original: null }
+  if (route.kind !== 'cluster') return { to: currentFragment(), original: null }
   return meetAt(run)
 }
 
@@ -43,7 +43,7 @@ async function addressInLecture(run: Run, of: string, stop: number): Promise<str
   const { legs, index, scenes } = tourOf(run).getState()
   const leg = legs[index]
   const scenario = leg === undefined ? undefined : scenes[leg.scene]
-  if (leg === undefined || scenario === undefined) return location.hash
+  if (leg === undefined || scenario === undefined) return currentFragment()
   const { act } = leg
   const { at, skip } = leg.stop
   if (act.address === null) return encodeLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)

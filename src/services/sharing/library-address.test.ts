@@ -4,7 +4,10 @@ import { millis } from '../../core/base/ids.ts'
 import { fromFile, toFile } from '../../core/scenario/file.ts'
 import { encodeLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { addressOfOriginal, readAddress, scenarioAddress, shortAddress } from './library-address.ts'
+import { parseScenarioLink, scenarioAddress } from '../routing/routes.ts'
+import { addressOfOriginal, loadScenario, shortAddress } from './library-address.ts'
+
+const readAddress = (address: string) => loadScenario(parseScenarioLink(address).source)
 
 const scenarioAt = async (address: string): Promise<Scenario> => {
   const read = await readAddress(address)

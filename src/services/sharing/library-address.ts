@@ -1,34 +1,29 @@
 import { type Decoded, decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { LIBRARY_ADDRESS } from '../routing/opens-fresh.ts'
+import { type ScenarioSource, scenarioAddress } from '../routing/routes.ts'
 
 /** Loaded when needed: most links hold their whole scenario. */
 const library = async () => (await import('../../content/library/library.ts')).LIBRARY
 
-/** A scenario of the library at one of its stops; `stop` counts from 1, as people do. */
-export const scenarioAddress = (id: string, stop = 1): string =>
-  stop === 1 ? LIBRARY_ADDRESS + id : `${LIBRARY_ADDRESS}${id}/${stop}`
-
-/** The scenario that an address names: by its id in the library, or by all it holds. */
-export async function readAddress(fragment: string): Promise<Decoded> {
-  if (!fragment.startsWith(LIBRARY_ADDRESS)) return decodeLink(fragment)
-  const [, id, stop] =
-    /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_ADDRESS.length)) ?? []
+/** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
+export async function loadScenario(source: ScenarioSource): Promise<Decoded> {
+  if (source.kind === 'encoded') return decodeLink(source.fragment)
+  const { id, stop } = source
   const known = await library().catch(() => null)
   const found = known?.find((entry) => entry.id === id)
   if (found === undefined)
     return { ok: false, problem: 'not a scenario', sentence: known === null ? LIBRARY_LOAD_ERROR : NONE }
-  return { ok: true, scenario: atStop(found.scenario, Number(stop ?? 1)), stateHash: null }
+  return { ok: true, scenario: atStop(found.scenario, stop), stateHash: null }
 }
 
 const NONE = 'There is no scenario at this address. It may have been typed or copied wrongly.'
-/** The sentence that `readAddress` returns when the library's chunk is missing. */
+/** The sentence that `loadScenario` returns when the library's chunk is missing. */
 export const LIBRARY_LOAD_ERROR =
   'The scenario could not be loaded. Check the connection, then reload the page.'
 
 function atStop(scenario: Scenario, stop: number): Scenario {
   const { stops, view } = scenario
-  const there = stops[Math.min(Math.max(stop, 1), stops.length) - 1]
+  const there = stops[Math.min(stop, stops.length) - 1]
   return there === undefined ? scenario : { ...scenario, view: { ...view, at: there.at, skip: there.skip } }
 }
 

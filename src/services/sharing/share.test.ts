@@ -6,6 +6,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
 import { goToStart, goToTime, play } from '../actions/navigate.ts'
+import { parseScenarioLink } from '../routing/routes.ts'
 import { makeLink, openLink } from './share.ts'
 
 let run: Run
@@ -54,14 +55,14 @@ test('a link is made to what is on the screen once the last wish is there, and o
   expect(decoded).toMatchObject({ ok: true, scenario: { view: { at: 300_000 } } })
   goToStart(run)
   await port.answerAll()
-  await answerUntil(openLink(run, link?.address.replace(/^.*#/, '#') ?? ''))
+  await answerUntil(openLink(run, parseScenarioLink(new URL(link.address).hash)))
   await port.answerAll()
   expect(run.player.now).toBe(300_000)
   expect(run.state.getState().strayed).toBeNull()
 })
 
 test('a far link whose history differs says so when it is there', async () => {
-  await openLink(run, await encodeLink(far, 12345))
+  await openLink(run, parseScenarioLink(await encodeLink(far, 12345)))
   await port.answerAll()
   await vi.waitFor(async () => {
     await port.answerAll()
@@ -71,7 +72,7 @@ test('a far link whose history differs says so when it is there', async () => {
 })
 
 test('whoever leaves a far link before it is there stays where they went, and hears nothing of it', async () => {
-  await openLink(run, await encodeLink(far, 12345))
+  await openLink(run, parseScenarioLink(await encodeLink(far, 12345)))
   for (let i = 0; i < 3; i++) await port.answer()
   expect(run.state.getState().frame?.time).toBeLessThan(120_000_000)
   goToStart(run)

@@ -4,10 +4,11 @@ import { settledScenario } from '../../engine/client/run/current-view.ts'
 import { positionOf, type Run } from '../../engine/client/run/run.ts'
 import { pause } from '../actions/navigate.ts'
 import { openAnother } from '../persistence/current.ts'
-import { fullAddress } from '../routing/routes.ts'
+import { currentNavigation, fullAddress } from '../routing/navigation.ts'
+import type { ScenarioLink } from '../routing/routes.ts'
 import { openDialog, say, startComparison } from '../ui-state/page.ts'
 import { reloadPage } from '../ui-state/reload.ts'
-import { LIBRARY_LOAD_ERROR, readAddress } from './library-address.ts'
+import { LIBRARY_LOAD_ERROR, loadScenario } from './library-address.ts'
 import { setDivergenceWarning, strayedText } from './strayed.ts'
 
 export interface Link {
@@ -74,11 +75,13 @@ function copyBySelection(text: string): boolean {
   return copied
 }
 
-/** Opens a link, if it is still wanted once it is read. A bad one says what is wrong with it, and changes nothing. */
-export async function openLink(run: Run, fragment: string, isWanted = () => true): Promise<boolean> {
-  const [own = ''] = fragment.split(AND)
-  const decoded = await readAddress(own)
-  if (!isWanted()) return false
+/**
+ * Opens a link in `run`. Resolves to false and leaves the run unchanged if `signal` is aborted first, or if the link is
+ * invalid, which is reported in a toast.
+ */
+export async function openLink(run: Run, link: ScenarioLink, signal?: AbortSignal): Promise<boolean> {
+  const decoded = await loadScenario(link.source)
+  if (signal?.aborted) return false
   if (!decoded.ok) {
     const needsReload = decoded.problem === 'newer version' || decoded.sentence === LIBRARY_LOAD_ERROR
     say(decoded.sentence, 'bad', needsReload ? { label: 'Reload', run: reloadPage } : null)
@@ -87,20 +90,18 @@ export async function openLink(run: Run, fragment: string, isWanted = () => true
   const { scenario, stateHash } = decoded
   // Whoever sent it means this moment, and a story begins at rest.
   if (scenario.view.at > 0 || scenario.stops.length > 0) pause(run)
-  const shown = openAnother(run, scenario, fragment)
+  const shown = openAnother(run, scenario, link.fragment)
   void shown.then(() => compare(run, scenario, stateHash))
-  await openBeside(fragment)
+  await openComparison(link, currentNavigation().signal)
   return true
 }
 
-/** Between the links of two scenarios that are to be compared. */
-export const AND = '~'
-
-/** Opens the other scenario that a link holds, if it holds two, beside the one that is open. */
-export async function openBeside(fragment: string): Promise<void> {
-  const [, other] = fragment.split(AND)
-  if (other === undefined) return
-  const decoded = await readAddress(`#${other}`)
+/** Opens the second scenario of a comparison link beside the first. Does nothing for other links. */
+export async function openComparison(link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
+  const source = link?.comparison
+  if (!source) return
+  const decoded = await loadScenario(source)
+  if (signal.aborted) return
   if (decoded.ok) startComparison({ scenario: decoded.scenario })
   else say(`Only one of two scenarios could be opened. ${decoded.sentence}`, 'bad')
 }

@@ -46,6 +46,11 @@ export interface Act {
   readonly address: string | null
 }
 
+/** A part of a tour, with the scenarios that it plays in order. */
+export interface ActWithScenes extends Act {
+  readonly scenes: readonly Scenario[]
+}
+
 const UNASKED = { chosen: [], isAnswered: false, candidacies: null, isOver: false } as const
 const NO_ACT: Act = { title: '', notes: '', address: null }
 const NOWHERE: Tour = {
@@ -113,11 +118,7 @@ const SHORTEST_MS = 900
 const LONGEST_MS = 4000
 
 /** Begins a tour through several acts, of one or more scenarios each, at one of its stops. */
-export function startTour(
-  run: Run,
-  acts: readonly (Act & { readonly scenes: readonly Scenario[] })[],
-  index = 0,
-): Promise<void> {
+export function startTour(run: Run, acts: readonly ActWithScenes[], index = 0): Promise<void> {
   const parts = acts.flatMap((act) => act.scenes.map((scenario) => ({ act, scenario })))
   const scenes = parts.map((part) => part.scenario)
   const legs = parts.flatMap((part, scene) =>

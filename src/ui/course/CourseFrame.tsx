@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react'
-import { LECTURES_ADDRESS } from '../../services/routing/lecture-routes.ts'
-import { BOARD_ADDRESS, COURSE_ADDRESS, TRACE_ADDRESS } from '../../services/routing/routes.ts'
+import {
+  BOARD_ADDRESS,
+  COURSE_ADDRESS,
+  LECTURES_ADDRESS,
+  TRACE_ADDRESS,
+} from '../../services/routing/routes.ts'
 import { Notice } from '../components/Notice.tsx'
 import './learn.css'
 

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { pause } from '../../services/actions/navigate.ts'
 import { openFresh } from '../../services/persistence/current.ts'
 import { rescue } from '../../services/persistence/files.ts'
-import { placeIn } from '../../services/routing/routes.ts'
+import { currentRoute } from '../../services/routing/navigation.ts'
 import { isChunkLoadError } from '../../services/ui-state/faults.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { ReloadButton } from './ReloadButton.tsx'
@@ -15,7 +15,7 @@ import './failure.css'
 export function Failure({ message }: { message: string }) {
   const run = useRun()
   // Its cluster is part of it.
-  const isLesson = placeIn(location.hash).kind === 'lesson'
+  const isLesson = currentRoute().kind === 'lesson'
   useEffect(() => pause(run), [run])
   // Restarting cannot help, because the browser remembers a failed import.
   if (isChunkLoadError(message))

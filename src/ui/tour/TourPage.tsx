@@ -8,8 +8,9 @@ import { Hall } from '../../features/presentation/Hall.tsx'
 import { recallWhatIf } from '../../features/what-if/state/remember.ts'
 import { useWhatIf } from '../../features/what-if/use-what-if.tsx'
 import { WhatIfButton } from '../../features/what-if/WhatIfButton.tsx'
-import { handoutAddress, visit } from '../../services/routing/routes.ts'
-import { actIn, comeBack } from '../../services/tour/tour.ts'
+import { currentFragment, navigate } from '../../services/routing/navigation.ts'
+import { handoutAddress } from '../../services/routing/routes.ts'
+import { type ActWithScenes, actIn, comeBack } from '../../services/tour/tour.ts'
 import {
   endComparison,
   isPresenting,
@@ -30,7 +31,7 @@ import { useIsAway, useTour } from '../hooks/use-tour.ts'
 import { StopPanel } from './StopPanel.tsx'
 import { useExplore } from './use-explore.ts'
 import { useLessonKeys } from './use-lesson-keys.ts'
-import { type ActWithScenes, useTourRun } from './use-tour-run.ts'
+import { useTourRun } from './use-tour-run.ts'
 import type { Onward } from './Ways.tsx'
 import './lesson.css'
 
@@ -97,7 +98,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
       <header className="lesson-head">
-        <Button look="quiet" label={home.label} onClick={() => visit(home.address)}>
+        <Button look="quiet" label={home.label} onClick={() => navigate(home.address)}>
           <ChevronLeft aria-hidden="true" />
         </Button>
         <h1>{title}</h1>
@@ -121,7 +122,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
           look="quiet"
           className="lesson-print"
           label="Print as a hand-out"
-          onClick={() => visit(handoutAddress(location.hash))}
+          onClick={() => navigate(handoutAddress(currentFragment()))}
         >
           <Printer aria-hidden="true" />
         </Button>

@@ -1,14 +1,18 @@
+import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { openAnother } from '../../services/persistence/current.ts'
-import { excursion, visit } from '../../services/routing/routes.ts'
+import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
+
+/** The fragment of the page that the user left to explore a scenario, or null if there is none to return to. */
+export const excursion = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
 
 /** Lets the viewer try what was shown, in their own cluster: a button there leads back to the same stop. */
 export function useExplore(): (scenario: Scenario) => void {
   const own = useRun()
   return (scenario) => {
-    excursion.setState({ from: location.hash })
-    visit('#/')
+    excursion.setState({ from: currentFragment() })
+    navigate('#/')
     void openAnother(own, scenario)
   }
 }

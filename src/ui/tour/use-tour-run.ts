@@ -1,12 +1,7 @@
 import { useEffect, useState } from 'react'
-import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { pause } from '../../services/actions/navigate.ts'
-import { type Act, startTour } from '../../services/tour/tour.ts'
-
-export interface ActWithScenes extends Act {
-  readonly scenes: readonly Scenario[]
-}
+import { type ActWithScenes, startTour } from '../../services/tour/tour.ts'
 
 /** A run of its own for what is told, beside the viewer's. It ends with the page. */
 export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | null {

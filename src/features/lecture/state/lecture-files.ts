@@ -1,13 +1,13 @@
 import { fromLectureFile } from '../../../core/scenario/lecture-file.ts'
 import { addLecture } from '../../../services/lectures/lectures.ts'
-import { lectureAddress } from '../../../services/routing/lecture-routes.ts'
-import { visit } from '../../../services/routing/routes.ts'
+import { navigate } from '../../../services/routing/navigation.ts'
+import { lectureAddress } from '../../../services/routing/routes.ts'
 import { say } from '../../../services/ui-state/page.ts'
 
 /** Keeps the lecture of a file from now on, and shows it; or says why not. */
 export function openLecture(text: string): boolean {
   const read = fromLectureFile(text)
-  if (read.ok) visit(lectureAddress(addLecture(read.lecture)))
+  if (read.ok) navigate(lectureAddress(addLecture(read.lecture)))
   else say(read.sentence, 'bad')
   return read.ok
 }

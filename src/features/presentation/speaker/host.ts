@@ -1,7 +1,7 @@
 import type { Run } from '../../../engine/client/run/run.ts'
 import { takeStep } from '../../../services/actions/edit.ts'
 import { newId } from '../../../services/persistence/chance.ts'
-import { speakerAddress } from '../../../services/routing/lecture-routes.ts'
+import { speakerAddress } from '../../../services/routing/routes.ts'
 import { lastingStore } from '../../../services/storage/safe-storage.ts'
 import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
 import { activeComparison, isScreenBlank, toggleBlank } from '../../../services/ui-state/page.ts'

@@ -2,9 +2,9 @@ import type { View } from '../../../core/scenario/scenario.ts'
 import { viewNow } from '../../../engine/client/run/current-view.ts'
 import { readJournal } from '../../../services/persistence/journal.ts'
 import { journalOf } from '../../../services/persistence/shelf.ts'
-import { BESIDE, tab } from '../../../services/persistence/tab.ts'
-import { idHere, isLink } from '../../../services/routing/opens-fresh.ts'
-import { AND } from '../../../services/sharing/share.ts'
+import { BESIDE, pageFragment, tab } from '../../../services/persistence/tab.ts'
+import { currentFragment, currentWorkId, replaceFragment } from '../../../services/routing/navigation.ts'
+import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
 import { type Comparison, page, startComparison } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'
 
@@ -17,7 +17,7 @@ interface Remembered {
 }
 
 /** A lesson has an address of its own, with the stop. */
-const placeNow = (): string => `${idHere()} ${isLink(location.hash) ? '' : location.hash}`
+const placeNow = (): string => `${currentWorkId()} ${pageFragment()}`
 
 /** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
 export function keepRemembering({ other, opened, begun }: Pair, { title }: Comparison): () => void {
@@ -45,8 +45,8 @@ export function keepRemembering({ other, opened, begun }: Pair, { title }: Compa
 /** Once it is left, neither a reload nor the address leads back to it. */
 function forget(): void {
   tab.remove(BESIDE)
-  const [own = '', other] = location.hash.split(AND)
-  if (other !== undefined) history.replaceState(history.state, '', own)
+  const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
+  if (other !== undefined) replaceFragment(own)
 }
 
 /** Shows again what was tried here before a reload. False if nothing was. */

@@ -1,8 +1,9 @@
 import { encodeLink, fitsLink } from '../../../core/scenario/link.ts'
 import { presentScenario } from '../../../engine/client/run/current-view.ts'
 import { pause } from '../../../services/actions/navigate.ts'
-import { fullAddress } from '../../../services/routing/routes.ts'
-import { AND, copyText, makeLink } from '../../../services/sharing/share.ts'
+import { fullAddress, replaceFragment } from '../../../services/routing/navigation.ts'
+import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
+import { copyText, makeLink } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
 import type { Pair } from './pair.ts'
 
@@ -10,7 +11,7 @@ import type { Pair } from './pair.ts'
 export async function shareBoth(pair: Pair): Promise<void> {
   const address = linkToBoth(pair)
   if (await copyText(address)) return say('Link to both copied')
-  history.replaceState(history.state, '', await address)
+  replaceFragment(new URL(await address).hash)
   say('This browser does not let the page copy. The link stands in the address bar.', 'bad')
 }
 
@@ -19,9 +20,9 @@ async function linkToBoth({ own, other }: Pair): Promise<string> {
   const { address } = await makeLink(own)
   const { view, ...scenario } = presentScenario(other)
   const link = await encodeLink({ ...scenario, view: { ...view, selection: null } }, null)
-  const both = address + AND + link.slice(1)
+  const both = address + COMPARISON_SEPARATOR + link.slice(1)
   if (fitsLink(both)) return both
   // The words of a lesson can be longer than all that happens in it.
   const bare = await encodeLink({ ...presentScenario(own), stops: [] }, null)
-  return fullAddress(bare) + AND + link.slice(1)
+  return fullAddress(bare) + COMPARISON_SEPARATOR + link.slice(1)
 }

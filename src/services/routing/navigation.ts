@@ -1,0 +1,85 @@
+// The only module that reads or writes the URL fragment and the session history.
+import { parseRoute, type Route } from './routes.ts'
+
+/** An arrival at a history entry: by loading the page, following a link, editing the URL, or Back and Forward. */
+export interface Navigation {
+  readonly route: Route
+  /** The scenario that was open at this entry, or null if the entry is new. */
+  readonly workId: string | null
+  /** Aborted by the next navigation and by `cancelNavigation`. Check it after every `await`. */
+  readonly signal: AbortSignal
+}
+
+type NavigationListener = (navigation: Navigation, hasFragmentChanged: boolean) => void
+
+const listeners = new Set<NavigationListener>()
+let controller = new AbortController()
+let lastFragment = ''
+
+/** Returns the URL fragment with its `#`. Empty if there is none, or outside a browser. */
+export const currentFragment = (): string => globalThis.location?.hash ?? ''
+
+/** Returns the route of the current URL, including changes made by `replaceFragment`. */
+export const currentRoute = (): Route => parseRoute(currentFragment())
+
+/** Returns the id of the scenario recorded in the current history entry, or null if there is none. */
+export function currentWorkId(): string | null {
+  const id: unknown = history.state?.whitewater
+  return typeof id === 'string' ? id : null
+}
+
+/** Describes the current history entry. Its signal is not yet aborted. */
+export const currentNavigation = (): Navigation => ({
+  route: currentRoute(),
+  workId: currentWorkId(),
+  signal: controller.signal,
+})
+
+/**
+ * Calls `listener` after each navigation, and returns a function that unsubscribes.
+ * The fragment does not always change: Back can lead to another scenario at the same URL.
+ */
+export function onNavigation(listener: NavigationListener): () => void {
+  if (listeners.size === 0) {
+    lastFragment = currentFragment()
+    // Browsers fire popstate for new fragments as well as for Back and Forward, so hashchange is not needed.
+    addEventListener('popstate', handlePopState)
+  }
+  listeners.add(listener)
+  return () => void listeners.delete(listener)
+}
+
+function handlePopState(): void {
+  cancelNavigation()
+  const navigation = currentNavigation()
+  const hasFragmentChanged = currentFragment() !== lastFragment
+  lastFragment = currentFragment()
+  for (const listener of listeners) listener(navigation, hasFragmentChanged)
+}
+
+/** Aborts whatever the latest navigation is still loading. */
+export function cancelNavigation(): void {
+  controller.abort()
+  controller = new AbortController()
+}
+
+/** Navigates to a fragment. With `replace`, Back skips the current entry. */
+export function navigate(fragment: string, { replace = false } = {}): void {
+  if (replace) location.replace(fragment)
+  else location.hash = fragment
+}
+
+/** Updates the URL to match what is already shown, such as a lesson's stop. This is not a navigation. */
+export function replaceFragment(fragment: string): void {
+  if (currentFragment() !== fragment) history.replaceState(history.state, '', fragment)
+  lastFragment = currentFragment()
+}
+
+/** Records the open scenario in a new or the current history entry. This is not a navigation. */
+export function writeHistoryEntry(mode: 'push' | 'replace', workId: string, fragment: string): void {
+  history[`${mode}State`]({ whitewater: workId }, '', location.pathname + location.search + fragment)
+  lastFragment = currentFragment()
+}
+
+/** Returns the absolute URL of a fragment, for sharing. */
+export const fullAddress = (fragment: string): string => location.href.replace(/#.*$/s, '') + fragment

@@ -1,0 +1,22 @@
+import { createContext, useContext } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import { useRun } from './run-context.ts'
+
+/** Opens a file of any supported type and resolves to whether that succeeded. Provided by the application root. */
+export const FileOpenerContext = createContext<((run: Run, file: File) => Promise<boolean>) | null>(null)
+
+/** Returns a function that shows the file picker and opens the chosen file. `onOpened` is called on success. */
+export function useFilePicker(onOpened?: () => void): () => void {
+  const run = useRun()
+  const openFile = useContext(FileOpenerContext)
+  return () => {
+    const input = document.createElement('input')
+    // No `accept` filter: a trace can have any extension, or none.
+    input.type = 'file'
+    input.onchange = async () => {
+      const file = input.files?.[0]
+      if (file !== undefined && (await openFile?.(run, file))) onOpened?.()
+    }
+    input.click()
+  }
+}
