@@ -2,6 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { answerBoard, type BoardAnswer } from '../analysis/log-board/answer.ts'
 import type { Board } from '../analysis/log-board/board.ts'
 import { parseBoard } from '../content/log-board/parse.ts'
+import { boardHistoryScenario } from '../content/log-board/scenarios.ts'
 import { tellAnswer, tellCandidate } from '../content/narration/board.ts'
 import { nameOf } from '../core/base/ids.ts'
 import { encodeLink } from '../core/scenario/link.ts'
@@ -15,7 +16,7 @@ const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
 async function main(args: readonly string[]): Promise<void> {
   const { board, json } = read(args)
   const answer = answerBoard(board)
-  const link = answer.kind === 'possible' ? await encodeLink(answer.run, null) : null
+  const link = answer.kind === 'possible' ? await encodeLink(boardHistoryScenario(answer.played), null) : null
   print(json ? asJson(answer, link) : asText(board, answer, link))
 }
 

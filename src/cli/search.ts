@@ -7,9 +7,10 @@ import {
   shownBy,
 } from '../analysis/search/breakages.ts'
 import type { Broken, FoundKind } from '../analysis/search/finding.ts'
+import { FOUND_KINDS } from '../analysis/search/finding.ts'
 import { Search } from '../analysis/search/search.ts'
 import { shrunk } from '../analysis/search/shrink.ts'
-import { endingOf, FOUND_KINDS } from '../content/counterexample/endings.ts'
+import { endingOf } from '../content/counterexample/endings.ts'
 import { type FoundScenario, foundScenario, linkOf } from '../content/counterexample/found-scenario.ts'
 import { tellViolation } from '../content/narration/safety/safety.ts'
 import { plain } from '../content/narration/sentence.ts'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseBoard } from '../../content/log-board/parse.ts'
+import { boardHistoryScenario, boardStartScenario } from '../../content/log-board/scenarios.ts'
 import { tellCandidate, tellImpossible, tellPast, tellWay } from '../../content/narration/board.ts'
 import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import { validate } from '../../core/scenario/validate.ts'
@@ -39,15 +40,15 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
   ])
   expect(tellPast(answer.past)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
   expect(tellWay(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
-  expect(answer.run.script.length).toBeLessThanOrEqual(15)
-  expect(answer.run.stops.map(({ text }) => text)).toEqual([
+  expect(boardHistoryScenario(answer.played).script.length).toBeLessThanOrEqual(15)
+  expect(boardHistoryScenario(answer.played).stops.map(({ text }) => text)).toEqual([
     '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
     '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
     '**S5 leads term 3.** It adds entry 3.',
     '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
   ])
-  const link = await decodeLink(await encodeLink(answer.run, null))
-  expect(link.ok && link.scenario).toEqual(answer.run)
+  const link = await decodeLink(await encodeLink(boardHistoryScenario(answer.played), null))
+  expect(link.ok && link.scenario).toEqual(boardHistoryScenario(answer.played))
 })
 
 test.each([
@@ -105,7 +106,9 @@ test('the cluster that begins with a board is valid, and agrees on who can win',
     const board: Board = boardOf(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
     const answer = answerBoard(board)
     if (answer.kind !== 'possible') continue
-    const { start, run, candidates } = answer
+    const { played, candidates } = answer
+    const start = boardStartScenario(board, played)
+    const run = boardHistoryScenario(played)
     expect(validate(start)).toEqual({ ok: true, scenario: start })
     expect(validate(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { boardStartScenario, entryLossScenario } from '../../content/log-board/scenarios.ts'
 import { tellSafety } from '../../content/narration/board.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
@@ -6,7 +7,7 @@ import { World } from '../../core/simulation/world.ts'
 import { answerBoard } from './answer.ts'
 import type { Board } from './board.ts'
 import { fatesOf } from './committed.ts'
-import { findLoss, playLoss } from './lose.ts'
+import { findLoss } from './lose.ts'
 import { findPast } from './past.ts'
 import { boardIn, boardOf, combinations, logsUpTo } from './testing/test-kit.ts'
 
@@ -23,7 +24,7 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   expect(tellSafety('no', 3, 5, loss)).toBe(
     'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
   )
-  const run = playLoss(figure8c, answer.start, loss, entry(1, 3))
+  const run = entryLossScenario(figure8c, boardStartScenario(figure8c, answer.played), loss, entry(1, 3))
   expect(validate(run)).toEqual({ ok: true, scenario: run })
   const world = new World(run)
   while (world.now < 1_000_000 && world.advance());

@@ -1,6 +1,5 @@
-import { slowdownFor } from '../../content/counterexample/found-scenario.ts'
-import { micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import type { Setup } from '../../core/simulation/script.ts'
 import type { Board, Cell } from './board.ts'
 import { type Candidate, candidatesOf } from './electable.ts'
 import { sharedLength } from './past.ts'
@@ -41,8 +40,12 @@ function hasEntry(board: Board, server: ServerId, { server: holder, index }: Cel
 }
 
 /** Shows it, from a cluster that begins with these logs. All servers come back, so that the entry is gone everywhere. */
-export function playLoss(board: Board, start: Scenario, { winner }: Loss, cell: Cell): Scenario {
-  const stage = new Stage(board.length, { initial: start.initial })
+export function playLoss(
+  board: Board,
+  initial: Setup['initial'],
+  { winner }: Loss,
+): { setup: Setup; end: Micros } {
+  const stage = new Stage(board.length, { initial })
   for (const [s, { up }] of board.entries()) if (!up) stage.act({ kind: 'Crash', server: serverId(s + 1) })
   for (const [s, { up }] of board.entries()) if (!up) stage.act({ kind: 'Restart', server: serverId(s + 1) })
   const latest = Math.max(...stage.ids.map((id) => stage.server(id).currentTerm))
@@ -51,7 +54,5 @@ export function playLoss(board: Board, start: Scenario, { winner }: Loss, cell: 
   const length = stage.server(winner).log.length + 1
   stage.write(winner, length)
   stage.until(() => stage.ids.every((id) => stage.isEqualUpTo(length, id, winner)))
-  const view = { at: micros(0), skip: null, selection: null, slowdown: slowdownFor(stage.now) }
-  const name = `How entry ${cell.index} of term ${board[cell.server - 1]?.log[cell.index - 1]} is lost`
-  return { ...stage.setup, engine: ENGINE, name, view, stops: [] }
+  return { setup: stage.setup, end: stage.now }
 }

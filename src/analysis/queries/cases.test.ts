@@ -22,7 +22,7 @@ import { clusterConfiguration } from './cluster.ts'
 import { clusterOf } from './world.ts'
 
 function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
-  const file = fromFile(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), 'utf8'))
+  const file = fromFile(readFileSync(new URL(`testing/${name}.json`, import.meta.url), 'utf8'))
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
   runTo(world, millis(ms), null)

@@ -6,6 +6,30 @@ import type { Setup } from '../../core/simulation/script.ts'
 /** What can go wrong: a promise that is broken, or what a server would have to do and never may. */
 export type FoundKind = PropertyId | Impossibility['kind']
 
+/** Every `FoundKind`. Written as a record so that a missing kind does not compile. */
+export const FOUND_KINDS = Object.keys({
+  ElectionSafety: true,
+  LeaderAppendOnly: true,
+  LogMatching: true,
+  LeaderCompleteness: true,
+  StateMachineSafety: true,
+  TermsRise: true,
+  OneVote: true,
+  CommitRises: true,
+  IndexOrder: true,
+  LogTermsRise: true,
+  StoreFollowsLog: true,
+  CommittedStays: true,
+  ExactlyOnce: true,
+  TwoLeaders: true,
+  LeaderOverwrites: true,
+  CommitMovesBack: true,
+  VouchesForMore: true,
+  ErasesCommitted: true,
+  Contradiction: true,
+  Linearizability: true,
+} satisfies Record<FoundKind, true>) as FoundKind[]
+
 /** What runs are searched for. */
 export interface Wanted {
   /** `null` for anything that is wrong and was promised. */

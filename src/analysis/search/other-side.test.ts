@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { FOUND_KINDS } from '../../content/counterexample/endings.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/check/client-operation.ts'
 import type { Violation } from '../../core/check/properties.ts'
@@ -8,6 +7,7 @@ import type { Loose } from '../../core/raft/testing/test-kit.ts'
 import type { FactRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { Finding } from './finding.ts'
+import { FOUND_KINDS } from './finding.ts'
 import { otherSide } from './other-side.ts'
 
 /** As much of a fact as matters here. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { crashPlans, safePlans } from '../../core/check/testing/plans-kit.ts'
 import { type Plan, runPlan } from '../../core/check/testing/test-kit.ts'
 import { asInLabs, byClock, byServer, without, withoutRestarts } from './testing/rewrite-kit.ts'
-import { Lines, problemsIn } from './testing/test-kit.ts'
+import { checkTraceLines, Lines } from './testing/test-kit.ts'
 import type { WrittenLine } from './writing/run-writer.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
@@ -27,7 +27,7 @@ const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }
 
 /** Fails with the first problem, and the lines that lead to it. */
 function expectNone(lines: readonly WrittenLine[], form = 'as it is'): void {
-  const [first] = problemsIn(lines)
+  const [first] = checkTraceLines(lines).problems
   if (first === undefined) return
   throw new Error(
     [form, first, ...lines.slice(Math.max(0, first.line - 12), first.line)]

@@ -2,8 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { at, firstLeader, put, setupOf } from '../../core/simulation/testing/test-kit.ts'
 import { World } from '../../core/simulation/world.ts'
+import { problemsIn } from './testing/lab-kit.ts'
 import { asInLabs } from './testing/rewrite-kit.ts'
-import { Lines, problemsIn } from './testing/test-kit.ts'
+import { Lines } from './testing/test-kit.ts'
 import type { WrittenLine } from './writing/run-writer.ts'
 
 function someTrace(): readonly WrittenLine[] {

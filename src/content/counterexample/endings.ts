@@ -29,6 +29,3 @@ export function endingOf({ kind, violation }: Finding): string {
     return 'a committed entry is lost'
   return ENDINGS[kind]
 }
-
-/** Everything that can be looked for. */
-export const FOUND_KINDS = Object.keys(ENDINGS) as FoundKind[]

@@ -1,7 +1,6 @@
 import type { Broken } from '../../analysis/search/finding.ts'
-import type { Micros } from '../../core/base/ids.ts'
 import { encodeLink } from '../../core/scenario/link.ts'
-import { ENGINE, type Scenario, SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { ENGINE, type Scenario, slowdownFor } from '../../core/scenario/scenario.ts'
 import { History } from '../../core/simulation/history.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -15,13 +14,6 @@ export interface FoundScenario {
   /** The whole chain of causes. */
   readonly captions: readonly Caption[]
 }
-
-/** How long, in µs of real time, it may take to watch. */
-const LONGEST = 20_000_000
-
-/** So slow that it takes about ten to twenty seconds to watch. */
-export const slowdownFor = (at: Micros): number =>
-  SLOWDOWNS.findLast((slowdown) => at * slowdown <= LONGEST) ?? 1
 
 /** `title` says which rule is broken; empty where none is. */
 export function foundScenario(broken: Broken, title: string): FoundScenario {

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { commandWords } from '../../core/raft/format-command.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { validate } from '../../core/scenario/validate.ts'
 import { parseCommand } from './parse-command.ts'
 
 describe('what somebody types', () => {
@@ -56,3 +58,13 @@ it('an oversized command is rejected by its length, before it is parsed', () => 
     sentence: expect.stringMatching(/^This command is too long/),
   })
 })
+
+it.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍👩‍👧', 'put कुंजी می‌خواهم'])(
+  'what can be typed can be opened again: %s',
+  (text) => {
+    const parsed = parseCommand(text)
+    if (!parsed.ok) throw new Error(parsed.sentence)
+    const script = [{ at: 0, skip: 0, act: { kind: 'Command', server: null, command: parsed.command } }]
+    expect(validate({ ...fresh, script })).toMatchObject({ ok: true })
+  },
+)

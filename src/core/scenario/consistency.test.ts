@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { figure7 } from '../../content/library/figure-7.ts'
-import { figure8d } from '../../content/library/figure-8.ts'
 import { millis, serverId } from '../base/ids.ts'
 import { contradiction } from './consistency.ts'
 import { fresh } from './fresh.ts'
@@ -28,8 +26,6 @@ describe('an entry is of a term that a majority was in, or it had no leader (§5
     ['that later terms followed', starting([2, '2'], [7, ''], [1, ''])],
     ['that nobody has an entry of', starting([9, '1'], [1, ''], [1, ''])],
     ['of a cluster of one', starting([3, '123'])],
-    ['of Figure 7', figure7],
-    ['of Figure 8', figure8d],
   ])('accepted: a term %s', (_, scenario) => {
     expect(contradiction(scenario)).toBeNull()
   })

@@ -18,6 +18,12 @@ export const LONGEST_NAME = 80
 /** The slowdowns that the page's speed keys and slider step through: real time to a thousandth. */
 export const SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as const
 
+const MAX_PLAYBACK_MICROS = 20_000_000
+
+/** Returns the largest slowdown that plays `duration` of simulated time within 20 real seconds, or 1 if none does. */
+export const slowdownFor = (duration: Micros): number =>
+  SLOWDOWNS.findLast((slowdown) => duration * slowdown <= MAX_PLAYBACK_MICROS) ?? 1
+
 /** What the viewer has selected. */
 export type Selection =
   | { readonly kind: 'server'; readonly server: ServerId }

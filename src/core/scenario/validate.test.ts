@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
-import { parseCommand } from '../../content/narration/parse-command.ts'
 import { fresh } from './fresh.ts'
 import { ENGINE } from './scenario.ts'
 import { validate } from './validate.ts'
@@ -122,13 +120,6 @@ test.each([null, 5, 'text', [], undefined])('%j is no scenario', (value) => {
   expect(validate(value)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
 })
 
-test.each(LIBRARY.map((entry) => [entry.id, entry.scenario] as const))(
-  '%s passes unchanged',
-  (_, scenario) => {
-    expect(validate(scenario)).toEqual({ ok: true, scenario })
-  },
-)
-
 test.each([
   ['\u200b', ''],
   ['\u3164\u2800 \u200d\ufe0f', ''],
@@ -144,13 +135,3 @@ test('a name of another prototype is just another unknown field', () => {
   const hostile: unknown = JSON.parse(JSON.stringify(fresh).replace('{', '{"__proto__":{"seed":1},'))
   expect(validate(hostile)).toMatchObject({ sentence: 'It has a field that is not known, "__proto__".' })
 })
-
-test.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍👩‍👧', 'put कुंजी می‌خواهم'])(
-  'what can be typed can be opened again: %s',
-  (text) => {
-    const parsed = parseCommand(text)
-    if (!parsed.ok) throw new Error(parsed.sentence)
-    const typed = script({ kind: 'Command', server: null, command: parsed.command })
-    expect(validate({ ...fresh, ...typed })).toMatchObject({ ok: true })
-  },
-)

@@ -3,6 +3,7 @@ import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
 import type { Candidate } from '../../analysis/log-board/electable.ts'
 import type { Loss } from '../../analysis/log-board/lose.ts'
+import { boardHistoryScenario, boardStartScenario } from '../../content/log-board/scenarios.ts'
 import { tellCandidate, tellImpossible, tellSafety, tellWay } from '../../content/narration/board.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -33,7 +34,7 @@ export function Answers({ answered, isLate, cell, onOpen, onLose }: Props) {
   const asked = isThere ? cell : entryToAsk(answered)
   return (
     <div className="board-found" data-late={isLate || undefined} aria-busy={isLate}>
-      <Reachable answer={answer} onOpen={onOpen} />
+      <Reachable board={board} answer={answer} onOpen={onOpen} />
       {answer.kind !== 'impossible' && (
         <>
           <Candidates candidates={answer.candidates} />
@@ -52,7 +53,15 @@ export function Answers({ answered, isLate, cell, onOpen, onLose }: Props) {
   )
 }
 
-function Reachable({ answer, onOpen }: { answer: BoardAnswer; onOpen: Props['onOpen'] }) {
+function Reachable({
+  board,
+  answer,
+  onOpen,
+}: {
+  board: Board
+  answer: BoardAnswer
+  onOpen: Props['onOpen']
+}) {
   return (
     <section>
       <div aria-live="polite">
@@ -60,10 +69,10 @@ function Reachable({ answer, onOpen }: { answer: BoardAnswer; onOpen: Props['onO
       </div>
       {answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onOpen(storyOf(answer.run))}>
+          <Button onClick={() => onOpen(storyOf(boardHistoryScenario(answer.played)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button look="quiet" onClick={() => onOpen(answer.start)}>
+          <Button look="quiet" onClick={() => onOpen(boardStartScenario(board, answer.played))}>
             Play on from here
           </Button>
         </div>
@@ -151,7 +160,7 @@ function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
       </p>
       {loss !== null && answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onLose(answer.start, loss, cell)}>
+          <Button onClick={() => onLose(boardStartScenario(board, answer.played), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { findLoss } from '../../analysis/log-board/lose.ts'
 import { readAddress } from '../../content/log-board/address.ts'
+import { boardHistoryScenario } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { EXAMPLES } from './examples.ts'
@@ -37,11 +38,11 @@ test.for(EXAMPLES)(
     const { answer } = answersFor(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (answer.kind !== 'possible') return
-    const story = storyOf(answer.run)
+    const story = storyOf(boardHistoryScenario(answer.played))
     expect(validate(story)).toEqual({ ok: true, scenario: story })
     expect(story.view.at).toBe(0)
     expect(story.stops.at(-1)?.text).toContain('These are your logs')
-    expect(story.stops.at(-1)?.at).toBe(answer.run.view.at)
+    expect(story.stops.at(-1)?.at).toBe(boardHistoryScenario(answer.played).view.at)
     const times = story.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
@@ -49,5 +50,5 @@ test.for(EXAMPLES)(
 
 test('empty logs are a story of one stop', () => {
   const { answer } = answersFor('0.0.0')
-  expect(answer.kind === 'possible' && storyOf(answer.run).stops).toHaveLength(1)
+  expect(answer.kind === 'possible' && storyOf(boardHistoryScenario(answer.played)).stops).toHaveLength(1)
 })

@@ -1,9 +1,8 @@
-import { addressOf } from '../../../content/log-board/address.ts'
 import { serverId, type Term } from '../../../core/base/ids.ts'
 import type { Board } from '../board.ts'
 import { fatesOf } from '../committed.ts'
 import { findPast } from '../past.ts'
-import { fatesIn, isNewer, logsUpTo, partsTaken } from './test-kit.ts'
+import { boardKey, fatesIn, isNewer, logsUpTo, partsTaken } from './test-kit.ts'
 
 interface One {
   readonly log: string
@@ -122,7 +121,7 @@ function withSent(state: State, term: number, change: Partial<Sent>): State {
 export function disagreementsWithVotes(servers: number, mostEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()
   for (const { servers: all, committed } of everywhere(servers, mostEntries, lastTerm)) {
-    const address = addressOf(all.map(shownOf))
+    const address = boardKey(all.map(shownOf))
     reached.set(address, (reached.get(address) ?? new Set()).add(committed))
   }
   const shown = logsUpTo(mostEntries, lastTerm).flatMap((log) =>
@@ -139,7 +138,7 @@ export function disagreementsWithVotes(servers: number, mostEntries: number, las
     if (i < servers) boards = boards.flatMap((board) => shown.map((one) => [...board, one]))
     else
       for (const board of boards) {
-        const address = addressOf(board)
+        const address = boardKey(board)
         const expected = fatesIn(
           board.map(({ log }) => log.join('')),
           reached.get(address),

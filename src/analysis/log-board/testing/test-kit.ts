@@ -168,3 +168,7 @@ export function troubled(seed: number): World {
   const settings = { ...section5Defaults, ...network, maxEntries: pick(4, 0, 1, 3) }
   return new World({ seed, servers, settings, initial: null, script })
 }
+
+/** A string that is equal for equal boards, for use as a map key and in failure messages. */
+export const boardKey = (board: Board): string =>
+  JSON.stringify(board.map(({ log, currentTerm, votedFor, up }) => [log, currentTerm, votedFor, up]))

@@ -1,9 +1,9 @@
-import { addressOf } from '../../../content/log-board/address.ts'
 import { serverId, type Term, term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
 import { answerBoard } from '../answer.ts'
 import type { Board } from '../board.ts'
 import { sharedLength } from '../past.ts'
+import { boardKey } from './test-kit.ts'
 
 interface Wandered {
   readonly board: Board
@@ -111,7 +111,7 @@ export function mistakesAbout(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
     const { board, committed } = wander(seed, serversFor(seed), 8, 6)
     const answer = answerBoard(board)
-    const place = `seed ${seed}, ${addressOf(board)}`
+    const place = `seed ${seed}, ${boardKey(board)}`
     if (answer.kind !== 'possible') return [`${place}: ${answer.kind}`]
     return answer.fates.flatMap((fates, s) =>
       fates.flatMap((fate, i) => {

@@ -3,7 +3,7 @@ import { judge } from '../checks/judge.ts'
 import { orderOf } from '../checks/order.ts'
 import { pairMessages } from '../checks/pairs.ts'
 import { Reading, type Recording } from '../reading/reading.ts'
-import { problemsIn } from '../testing/test-kit.ts'
+import { problemsIn } from '../testing/lab-kit.ts'
 
 function read(text: string, size = text.length): Recording {
   const reading = new Reading()

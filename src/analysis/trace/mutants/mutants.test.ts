@@ -9,7 +9,7 @@ import { safePlans } from '../../../core/check/testing/plans-kit.ts'
 import { type Plan, runPlan } from '../../../core/check/testing/test-kit.ts'
 import { BREAKABLE_RULES } from '../../../core/raft/settings.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
-import { problemsIn } from '../testing/test-kit.ts'
+import { checkTraceLines } from '../testing/test-kit.ts'
 import { MUTANTS, type Mutant } from './mutants.ts'
 import { Oracle } from './oracle.ts'
 
@@ -52,7 +52,7 @@ function tally(name: string, run: typeof runPlan, broken: Partial<Settings>, run
   for (const plan of fc.sample(safePlans, { numRuns: runs * 10, seed: 7 })) {
     if (result.shown === runs) break
     const { first, lines } = traceOf(plan, run, broken)
-    const line = problemsIn(lines)[0]?.line ?? Number.POSITIVE_INFINITY
+    const line = checkTraceLines(lines).problems[0]?.line ?? Number.POSITIVE_INFINITY
     if (line < (first?.from ?? line + 1) && line < Number.POSITIVE_INFINITY) result.early++
     if (first === null) continue
     result.shown++

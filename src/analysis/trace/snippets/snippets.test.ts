@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { problemsIn } from '../testing/test-kit.ts'
+import { problemsIn } from '../testing/lab-kit.ts'
 
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 const GUIDE = readFileSync(join(HERE, '../../../../docs/your-own-raft.md'), 'utf8')

@@ -1,4 +1,11 @@
-import { problemsIn } from './test-kit.ts'
+import { type ToldProblem, tellProblem } from '../../../content/narration/trace/problems.ts'
+import { checkTraceLines } from './test-kit.ts'
+
+/** Checks a trace and describes each problem, with its line number. */
+export function problemsIn(lines: readonly (string | object)[]): (ToldProblem & { line: number })[] {
+  const { problems, names } = checkTraceLines(lines)
+  return problems.map((problem) => ({ ...tellProblem(problem, names), line: problem.line }))
+}
 
 /** A line of a trace. The time is the line's place. */
 export type Line = Readonly<Record<string, unknown>>

@@ -1,25 +1,18 @@
-import { type ToldProblem, tellProblem } from '../../../content/narration/trace/problems.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { judge } from '../checks/judge.ts'
+import type { Problem } from '../checks/problem.ts'
 import { Reading } from '../reading/reading.ts'
 import { RunWriter, type WrittenLine } from '../writing/run-writer.ts'
 
-/** A problem with its line and the server's name. */
-export type Found = ToldProblem & { readonly line: number; readonly node: string; readonly kind: string }
-
-/** What is found in a trace, given as its lines, or as the objects in them. */
-export function problemsIn(lines: readonly (string | object)[]): Found[] {
+/** Parses and checks a trace, given as lines or as their JSON objects. Inconclusive problems are left out. */
+export function checkTraceLines(lines: readonly (string | object)[]): {
+  problems: Problem[]
+  names: readonly string[]
+} {
   const reading = new Reading()
   for (const line of lines) reading.take(line)
   const recording = reading.end()
-  return judge(recording)
-    .filter(({ isDoubtful }) => !isDoubtful)
-    .map((problem) => ({
-      ...tellProblem(problem, recording.names),
-      line: problem.line,
-      node: recording.names[problem.server - 1] ?? '',
-      kind: problem.what.kind,
-    }))
+  return { problems: judge(recording).filter(({ isDoubtful }) => !isDoubtful), names: recording.names }
 }
 
 /** Writes the trace of a run into `lines`. */
