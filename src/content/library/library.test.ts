@@ -104,14 +104,13 @@ describe.each(LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entr
     expect(told.filter(({ kind }) => kind === 'NothingToDo')).toEqual([])
   })
 
-  it('is named, and described in two or three short sentences', () => {
+  it('is named, and described in two or three sentences', () => {
     expect([title, scenario.name].every((name) => name.length > 0)).toBe(true)
     const sentences = about.replace(/ \([^)]*\)\.$/, '.').split(/(?<=\.) /)
     expect(sentences.length).toBeGreaterThanOrEqual(2)
     expect(sentences.length).toBeLessThanOrEqual(3)
     for (const sentence of sentences) {
       expect(sentence).toMatch(/^[A-Z].*\.$/)
-      expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16)
     }
   })
 

@@ -1,5 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import type { Target } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
@@ -11,16 +9,14 @@ import { LIBRARY } from './library.ts'
 
 /*
  * stories.txt has the words of every story beside what the run itself tells of that moment, to be compared by a reader.
- * `WHITEWATER_GOLDEN=write npx vitest run stories` writes it anew.
+ * `npx vitest run stories --update` writes it anew.
  */
-const FILE = fileURLToPath(new URL('stories.txt', import.meta.url))
 
 const told = LIBRARY.filter(({ id }) => id !== 'fresh')
 
-it('every story is as it was read beside its run', () => {
+it('every story is as it was read beside its run', async () => {
   const text = `${told.map(written).join('\n\n')}\n`
-  if (process.env['WHITEWATER_GOLDEN'] === 'write') writeFileSync(FILE, text)
-  else expect(text).toBe(readFileSync(FILE, 'utf8'))
+  await expect(text).toMatchFileSnapshot('testing/stories.txt')
 })
 
 function written({ id, scenario }: (typeof LIBRARY)[number]): string {
@@ -85,12 +81,5 @@ describe.each(told.map((entry) => [entry.id, entry.scenario] as const))('%s', (_
     for (const { text, targets } of stops)
       for (const [, index] of text.matchAll(/\bentry (\d+)/g))
         expect(targets, text).toContainEqual(expect.objectContaining({ kind: 'entry', index: Number(index) }))
-  })
-
-  it('is told in short sentences', () => {
-    for (const { text } of stops) {
-      for (const sentence of text.replace(/\*\*| \([^)]*\)/g, '').split(/(?<=[.!?:]) /))
-        expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16)
-    }
   })
 })

@@ -4,8 +4,8 @@ import { clientId, micros } from '../base/ids.ts'
 import type { Command, Result } from '../raft/commands.ts'
 import { type ClientOperation, effectOf } from './client-operation.ts'
 import { Contradictions, type Evidence, upTo } from './evidence.ts'
-import { judgeLinearizability } from './linearizability.ts'
 import { LinearizabilityJudge } from './linearizability-judge.ts'
+import { judgeLinearizability } from './testing/linearizability.ts'
 import { linearize } from './wing-gong.ts'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 50_000 : 2500

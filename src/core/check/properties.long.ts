@@ -1,4 +1,3 @@
 // Registers the tests of these files, which try many more runs here.
 import './linearizability.test.ts'
-import './liveness.test.ts'
 import './properties.test.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { findLoss } from '../../analysis/log-board/lose.ts'
-import { hardnessOf, makePuzzles } from '../../analysis/log-board/testing/puzzle-kit.ts'
 import { readAddress } from '../../content/log-board/address.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { PUZZLES } from './puzzles.ts'
 import { entryToAsk } from './question.ts'
+import { hardnessOf, makePuzzles } from './testing/puzzle-kit.ts'
 import { isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
 
 function answersTo(logs: string) {

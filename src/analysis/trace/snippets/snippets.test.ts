@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { problemsIn } from '../testing/lab-kit.ts'
+import { problemsIn } from '../../../content/narration/trace/testing/lab-kit.ts'
 
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 const GUIDE = readFileSync(join(HERE, '../../../../docs/your-own-raft.md'), 'utf8')

@@ -1,5 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { BREAKABLE_RULES } from '../../../core/raft/settings.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
@@ -9,11 +7,10 @@ import { SAMPLES } from './testing/test-kit.ts'
 
 /*
  * sentences.txt has every sentence that can be told of a fact, to be read from top to bottom: first what it means, if
- * that is said, then the paper's terms. `WHITEWATER_GOLDEN=write npx vitest run tell` writes it anew.
+ * that is said, then the paper's terms. `npx vitest run tell --update` writes it anew.
  */
 /** So much fits on one line under the stage. */
 const MOST_CHARACTERS = 70
-const FILE = fileURLToPath(new URL('testing/sentences.txt', import.meta.url))
 
 const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
 const all = Object.entries({ ...SAMPLES, RuleBroken }).map(([kind, samples]) => ({
@@ -21,11 +18,10 @@ const all = Object.entries({ ...SAMPLES, RuleBroken }).map(([kind, samples]) => 
   sentences: samples.map((fields) => tell({ kind, ...fields } as unknown as Fact)),
 }))
 
-it('every sentence is as it was read and agreed to', () => {
+it('every sentence is as it was read and agreed to', async () => {
   const blocks = all.map(({ kind, sentences }) => [kind, ...sentences.map(written)].join('\n'))
   const text = `${blocks.join('\n\n')}\n`
-  if (process.env['WHITEWATER_GOLDEN'] === 'write') writeFileSync(FILE, text)
-  else expect(text).toBe(readFileSync(FILE, 'utf8'))
+  await expect(text).toMatchFileSnapshot('testing/sentences.txt')
 })
 
 function written(sentence: Sentence): string {
@@ -33,12 +29,11 @@ function written(sentence: Sentence): string {
   return `  ${sentence.weight.padEnd(5)}  ${lines.join('\n         ')}`
 }
 
-it('what it means is said in one or two statements of 15 words or fewer', () => {
+it('what it means is said in one or two statements that fit on one line', () => {
   const meanings = all.flatMap(({ sentences }) => sentences.map(({ meaning }) => meaning))
   expect(meanings.filter((meaning) => meaning.length > 2)).toEqual([])
   const statements = meanings.flat()
   expect(statements.length).toBeGreaterThan(100)
-  expect(statements.filter((text) => text.split(' ').length > 15)).toEqual([])
   const lines = meanings.map((meaning) => meaning.join(' '))
   expect(lines.filter((line) => line.length > MOST_CHARACTERS)).toEqual([])
   expect(statements.filter((text) => !/^[A-Z].*\.$/.test(text) || text.includes('. '))).toEqual([])

@@ -1,6 +1,16 @@
 import { describe, expect, it, test } from 'vitest'
-import { endingOf } from '../../content/counterexample/endings.ts'
-import { foundScenario, linkOf, nameOf } from '../../content/counterexample/found-scenario.ts'
+import {
+  BREAKAGES,
+  type Breakage,
+  breakageNamed,
+  HUNTS,
+  settingsWith,
+} from '../../analysis/search/breakages.ts'
+import { type Broken, FOUND_KINDS, type FoundKind, only } from '../../analysis/search/finding.ts'
+import { LastEvent } from '../../analysis/search/last-event.ts'
+import { rerun } from '../../analysis/search/run.ts'
+import { Search } from '../../analysis/search/search.ts'
+import { shrunk } from '../../analysis/search/shrink.ts'
 import { Judges } from '../../core/check/judges.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import { decodeLink } from '../../core/scenario/link.ts'
@@ -10,12 +20,8 @@ import { validate } from '../../core/scenario/validate.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { BREAKAGES, type Breakage, breakageNamed, HUNTS, settingsWith } from './breakages.ts'
-import { type Broken, FOUND_KINDS, type FoundKind, only } from './finding.ts'
-import { LastEvent } from './last-event.ts'
-import { rerun } from './run.ts'
-import { Search } from './search.ts'
-import { shrunk } from './shrink.ts'
+import { endingOf } from './endings.ts'
+import { foundScenario, linkOf, nameOf } from './found-scenario.ts'
 
 function named(name: string): Breakage {
   const breakage = breakageNamed(name)

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { figure8d } from '../../content/library/figure-8.ts'
-import { LIBRARY } from '../../content/library/library.ts'
-import { section5Defaults } from '../simulation/settings.ts'
-import { fromFile, toFile } from './file.ts'
-import { ENGINE, type Scenario } from './scenario.ts'
+import { fromFile, toFile } from '../../core/scenario/file.ts'
+import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import { section5Defaults } from '../../core/simulation/settings.ts'
+import { figure8d } from '../library/figure-8.ts'
+import { LIBRARY } from '../library/library.ts'
 
 describe('a scenario file', () => {
   it.each(LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(

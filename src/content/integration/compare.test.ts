@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { movedTo, onlyIn } from '../../analysis/compare/change.ts'
+import { differencesUntil } from '../../analysis/compare/course.ts'
+import { stretchesApart } from '../../analysis/compare/lanes.ts'
+import { leadershipWithin, ledAlikeUntil } from '../../analysis/compare/leadership.ts'
+import { type ComparedMoment, differenceOf } from '../../analysis/compare/moment.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
 import { votersOf } from '../../core/raft/configuration.ts'
 import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
@@ -7,11 +11,7 @@ import { configuration } from '../../core/raft/server.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { movedTo, onlyIn } from './change.ts'
-import { differencesUntil } from './course.ts'
-import { stretchesApart } from './lanes.ts'
-import { leadershipWithin, ledAlikeUntil } from './leadership.ts'
-import { type ComparedMoment, differenceOf } from './moment.ts'
+import { LIBRARY } from '../library/library.ts'
 
 const crash = (server: number, ms: number): ScriptItem => ({
   at: millis(ms),

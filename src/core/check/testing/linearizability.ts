@@ -1,6 +1,6 @@
-import { type ClientOperation, effectOf, type Value } from './client-operation.ts'
-import { type Evidence, evidenceOf, replay, upTo } from './evidence.ts'
-import { linearize, type Step } from './wing-gong.ts'
+import { type ClientOperation, effectOf, type Value } from '../client-operation.ts'
+import { type Evidence, evidenceOf, replay, upTo } from '../evidence.ts'
+import { linearize, type Step } from '../wing-gong.ts'
 
 /** Whether clients could tell the cluster from one store that does one thing at a time. */
 export type Linearizability =

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../checks/judge.ts'
-import { orderOf } from '../checks/order.ts'
-import { pairMessages } from '../checks/pairs.ts'
-import { Reading, type Recording } from '../reading/reading.ts'
-import { problemsIn } from '../testing/lab-kit.ts'
+import { judge } from '../../../analysis/trace/checks/judge.ts'
+import { orderOf } from '../../../analysis/trace/checks/order.ts'
+import { pairMessages } from '../../../analysis/trace/checks/pairs.ts'
+import { Reading, type Recording } from '../../../analysis/trace/reading/reading.ts'
+import { problemsIn } from './testing/lab-kit.ts'
 
 function read(text: string, size = text.length): Recording {
   const reading = new Reading()

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { factsOf } from '../../../analysis/trace/playing/facts.ts'
+import { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { Reading } from '../../../analysis/trace/reading/reading.ts'
+import { RunWriter } from '../../../analysis/trace/writing/run-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { Reading } from '../reading/reading.ts'
-import { RunWriter } from '../writing/run-writer.ts'
-import { factsOf } from './facts.ts'
-import { Replay } from './replay.ts'
+import { tell } from '../facts/tell.ts'
+import { plain } from '../sentence.ts'
 
 const setup = setupOf({
   servers: 3,

@@ -1,22 +1,28 @@
 import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
-import { micros } from '../base/ids.ts'
-import { cleanName } from '../base/visible.ts'
-import { BREAKABLE_RULES } from '../raft/settings.ts'
-import type { Intervention } from '../simulation/script.ts'
-import { section5Defaults } from '../simulation/settings.ts'
-import { type FieldMakers, interventionOf, KINDS } from '../simulation/testing/test-kit.ts'
-import { toBase64url } from './base64url.ts'
-import { ByteWriter } from './bytes.ts'
-import { crc32 } from './crc.ts'
-import { decodeLink, encodeLink, fitsLink, LINK_BUDGET, replaysDifferently } from './link.ts'
-import { writePayload } from './payload.ts'
-import { ENGINE, type Scenario } from './scenario.ts'
-import type { SettingRow } from './setting-row.ts'
-import { LINK_KEYS, SETTINGS } from './settings-table.ts'
-import { validate } from './validate.ts'
+import { micros } from '../../core/base/ids.ts'
+import { cleanName } from '../../core/base/visible.ts'
+import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
+import { toBase64url } from '../../core/scenario/base64url.ts'
+import { ByteWriter } from '../../core/scenario/bytes.ts'
+import { crc32 } from '../../core/scenario/crc.ts'
+import {
+  decodeLink,
+  encodeLink,
+  fitsLink,
+  LINK_BUDGET,
+  replaysDifferently,
+} from '../../core/scenario/link.ts'
+import { writePayload } from '../../core/scenario/payload.ts'
+import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import type { SettingRow } from '../../core/scenario/setting-row.ts'
+import { LINK_KEYS, SETTINGS } from '../../core/scenario/settings-table.ts'
+import { validate } from '../../core/scenario/validate.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+import { section5Defaults } from '../../core/simulation/settings.ts'
+import { type FieldMakers, interventionOf, KINDS } from '../../core/simulation/testing/test-kit.ts'
+import { LIBRARY } from '../library/library.ts'
 
 const wordOf = (least: number) =>
   fc

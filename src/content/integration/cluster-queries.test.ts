@@ -1,28 +1,23 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import {
-  type AnswerWords,
-  commitWords,
-  progressWords,
-  winnersWords,
-} from '../../content/narration/futures/asking.ts'
-import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
-import { standstill } from '../../content/narration/standstill.ts'
+import { whatCommits } from '../../analysis/ask/commit.ts'
+import { Moment } from '../../analysis/ask/future.ts'
+import { canProgress } from '../../analysis/ask/progress.ts'
+import { clusterConfiguration } from '../../analysis/queries/cluster.ts'
+import { clusterOf } from '../../analysis/queries/world.ts'
+import { whoCanWin } from '../../analysis/search/elections.ts'
 import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
 import { fromFile } from '../../core/scenario/file.ts'
 import { at, crash } from '../../core/scenario/script-builders.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { whatCommits } from '../ask/commit.ts'
-import { Moment } from '../ask/future.ts'
-import { canProgress } from '../ask/progress.ts'
-import { whoCanWin } from '../search/elections.ts'
-import { clusterConfiguration } from './cluster.ts'
-import { clusterOf } from './world.ts'
+import { type AnswerWords, commitWords, progressWords, winnersWords } from '../narration/futures/asking.ts'
+import { tellCandidacy } from '../narration/futures/candidacy.ts'
+import { standstill } from '../narration/standstill.ts'
 
 function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
-  const file = fromFile(readFileSync(new URL(`testing/${name}.json`, import.meta.url), 'utf8'))
+  const file = fromFile(readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'))
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
   runTo(world, millis(ms), null)

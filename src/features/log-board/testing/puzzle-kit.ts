@@ -1,12 +1,12 @@
+import { type Board, isUpToDate, lastOf } from '../../../analysis/log-board/board.ts'
+import { fatesOf } from '../../../analysis/log-board/committed.ts'
+import { candidatesOf } from '../../../analysis/log-board/electable.ts'
+import { type Impossibility, whyImpossible } from '../../../analysis/log-board/impossible.ts'
+import { findPast } from '../../../analysis/log-board/past.ts'
+import { wander } from '../../../analysis/log-board/testing/wander-kit.ts'
 import { addressOf } from '../../../content/log-board/address.ts'
 import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
-import { type Board, isUpToDate, lastOf } from '../board.ts'
-import { fatesOf } from '../committed.ts'
-import { candidatesOf } from '../electable.ts'
-import { type Impossibility, whyImpossible } from '../impossible.ts'
-import { findPast } from '../past.ts'
-import { wander } from './wander-kit.ts'
 
 /** How many puzzles there are, and in which places the logs are impossible: now and then, and not in a row. */
 const PUZZLES = 20

@@ -2,31 +2,31 @@
 // queries: it records every commit as it happens, counts by brute force, and plays futures of its own.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
+import { whatCommits } from '../../../analysis/ask/commit.ts'
+import { Moment, type Played } from '../../../analysis/ask/future.ts'
+import type { Helped } from '../../../analysis/ask/help.ts'
+import { canBeLost } from '../../../analysis/ask/loss.ts'
+import { canProgress } from '../../../analysis/ask/progress.ts'
+import { clusterOf } from '../../../analysis/queries/world.ts'
+import { whoCanWin } from '../../../analysis/search/elections.ts'
 import {
   type AnswerWords,
   commitWords,
   lossWords,
   progressWords,
   winnersWords,
-} from '../../content/narration/futures/asking.ts'
-import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
-import { standstill } from '../../content/narration/standstill.ts'
-import { logIndex, millis, NEVER, type ServerId, serverId } from '../../core/base/ids.ts'
-import type { Configuration } from '../../core/raft/configuration.ts'
-import type { Entry, Log } from '../../core/raft/log.ts'
-import { type Host, setWake } from '../../core/simulation/host.ts'
-import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
-import { defaultSettings } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
-import { serverFrame } from '../../engine/worker/server-frame.ts'
-import { vitalsOf } from '../../ui/cluster/stage/Vitals.tsx'
-import { whatCommits } from '../ask/commit.ts'
-import { Moment, type Played } from '../ask/future.ts'
-import type { Helped } from '../ask/help.ts'
-import { canBeLost } from '../ask/loss.ts'
-import { canProgress } from '../ask/progress.ts'
-import { whoCanWin } from '../search/elections.ts'
-import { clusterOf } from './world.ts'
+} from '../../../content/narration/futures/asking.ts'
+import { tellCandidacy } from '../../../content/narration/futures/candidacy.ts'
+import { standstill } from '../../../content/narration/standstill.ts'
+import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
+import type { Configuration } from '../../../core/raft/configuration.ts'
+import type { Entry, Log } from '../../../core/raft/log.ts'
+import { type Host, setWake } from '../../../core/simulation/host.ts'
+import type { Intervention, ScriptItem, Setup } from '../../../core/simulation/script.ts'
+import { defaultSettings } from '../../../core/simulation/settings.ts'
+import { World } from '../../../core/simulation/world.ts'
+import { serverFrame } from '../../../engine/worker/server-frame.ts'
+import { vitalsOf } from './Vitals.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
 const MOMENTS_PER_RUN = 20

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { addressOf, readAddress } from '../../content/log-board/address.ts'
-import { answerBoard } from './answer.ts'
-import { disagreementsWithVotes } from './testing/everywhere-kit.ts'
-import { boardOf, mistakesAbout } from './testing/wander-kit.ts'
+import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { disagreementsWithVotes } from '../../analysis/log-board/testing/everywhere-kit.ts'
+import { boardOf, mistakesAbout } from '../../analysis/log-board/testing/wander-kit.ts'
+import { addressOf, readAddress } from './address.ts'
 
 const answerTo = (address: string) => {
   const read = readAddress(address)

@@ -1,19 +1,25 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { tell } from '../../content/narration/facts/tell.ts'
-import { parseCommand } from '../../content/narration/parse-command.ts'
-import { plain } from '../../content/narration/sentence.ts'
-import { type Micros, micros, millis, type ServerId, serverId, term } from '../base/ids.ts'
-import { MANUAL_CLIENT } from './clients.ts'
-import type { Fact } from './facts.ts'
-import type { InitialServer, Intervention, MessageName, ScriptItem, Setup } from './script.ts'
-import { type Settings, section5Defaults } from './settings.ts'
-import type { Trace } from './trace.ts'
-import { World } from './world.ts'
+import { type Micros, micros, millis, type ServerId, serverId, term } from '../../core/base/ids.ts'
+import { MANUAL_CLIENT } from '../../core/simulation/clients.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type {
+  InitialServer,
+  Intervention,
+  MessageName,
+  ScriptItem,
+  Setup,
+} from '../../core/simulation/script.ts'
+import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
+import type { Trace } from '../../core/simulation/trace.ts'
+import { World } from '../../core/simulation/world.ts'
+import { tell } from '../narration/facts/tell.ts'
+import { parseCommand } from '../narration/parse-command.ts'
+import { plain } from '../narration/sentence.ts'
 
 /*
- * Each file of golden/ is a scenario and what comes of it, in words. `WHITEWATER_GOLDEN=write npx vitest run golden`
+ * Each file of testing/golden/ is a scenario and what comes of it, in words. `npx vitest run golden --update`
  * writes the words anew: read every changed line against the paper before you keep it.
  *
  *   # What it shows.
@@ -23,8 +29,7 @@ import { World } from './world.ts'
  *   131.402 S5 became a candidate in term 3: … §5.2
  *   > until 400ms
  */
-const FOLDER = fileURLToPath(new URL('golden/', import.meta.url))
-const REWRITE = process.env['WHITEWATER_GOLDEN'] === 'write'
+const FOLDER = fileURLToPath(new URL('testing/golden/', import.meta.url))
 
 describe('golden traces', () => {
   const files = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'))
@@ -33,11 +38,8 @@ describe('golden traces', () => {
     expect(files.length).toBeGreaterThanOrEqual(30)
   })
 
-  it.each(files)('%s', (name) => {
-    const given = readFileSync(FOLDER + name, 'utf8')
-    const actual = replay(given)
-    if (REWRITE) writeFileSync(FOLDER + name, actual)
-    else expect(actual).toBe(given)
+  it.each(files)('%s', async (name) => {
+    await expect(replay(readFileSync(FOLDER + name, 'utf8'))).toMatchFileSnapshot(FOLDER + name)
   })
 })
 

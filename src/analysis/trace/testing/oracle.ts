@@ -7,7 +7,7 @@ import { type Input, step } from '../../../core/raft/step.ts'
 import { toLocal } from '../../../core/simulation/clock.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import { Lines } from '../testing/test-kit.ts'
+import { Lines } from './test-kit.ts'
 
 /** The lines of the first event in which a server did something that Raft forbids. */
 export interface FirstMistake {

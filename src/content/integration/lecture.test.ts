@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
-import type { Lecture } from './lecture.ts'
-import { fromLectureFile, toLectureFile } from './lecture-file.ts'
-import { decodeLecture, encodeLecture } from './lecture-link.ts'
-import { isLectureFile } from './lecture-mark.ts'
-import type { Scenario } from './scenario.ts'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { decodeLecture, encodeLecture } from '../../core/scenario/lecture-link.ts'
+import { isLectureFile } from '../../core/scenario/lecture-mark.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { LIBRARY } from '../library/library.ts'
 
 const figure8 = LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario
 const lecture: Lecture = {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { type Course, courseOf } from '../../analysis/search/course.ts'
+import { Curve, IN_FULL, type Point } from '../../analysis/search/curve.ts'
+import { Futures } from '../../analysis/search/futures.ts'
+import type { Outcome } from '../../analysis/search/outcome.ts'
+import { turnOf } from '../../analysis/search/turn.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import { at, firstLeader, setupOf } from '../../core/simulation/testing/test-kit.ts'
-import { type Course, courseOf } from './course.ts'
-import { Curve, IN_FULL, type Point } from './curve.ts'
-import { Futures } from './futures.ts'
-import type { Outcome } from './outcome.ts'
-import { turnOf } from './turn.ts'
+import { LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {
   const entry = LIBRARY.find((one) => one.id === id)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { lostLinesIn } from './checks/lost-lines.ts'
-import { Reading } from './reading/reading.ts'
+import { lostLinesIn } from '../../../analysis/trace/checks/lost-lines.ts'
+import { Reading } from '../../../analysis/trace/reading/reading.ts'
 import { append, found, type Line, recv, start, vote, yes } from './testing/lab-kit.ts'
 
 const send = (node: number, peer: number, type: string, msg: Line): Line => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { problemsIn } from '../testing/lab-kit.ts'
+import { problemsIn } from './testing/lab-kit.ts'
 
 const found = (lines: readonly string[]) =>
   problemsIn(lines).map(({ line, sentence, section }) => `${line}: ${sentence} ${section}`)

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { boardStartScenario, entryLossScenario } from '../../content/log-board/scenarios.ts'
-import { tellSafety } from '../../content/narration/board.ts'
+import { answerBoard } from '../../analysis/log-board/answer.ts'
+import type { Board } from '../../analysis/log-board/board.ts'
+import { fatesOf } from '../../analysis/log-board/committed.ts'
+import { findLoss } from '../../analysis/log-board/lose.ts'
+import { findPast } from '../../analysis/log-board/past.ts'
+import { boardIn, boardOf, combinations, logsUpTo } from '../../analysis/log-board/testing/test-kit.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'
-import { answerBoard } from './answer.ts'
-import type { Board } from './board.ts'
-import { fatesOf } from './committed.ts'
-import { findLoss } from './lose.ts'
-import { findPast } from './past.ts'
-import { boardIn, boardOf, combinations, logsUpTo } from './testing/test-kit.ts'
+import { tellSafety } from '../narration/board.ts'
+import { boardStartScenario, entryLossScenario } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: Board, ...ids: number[]): Board =>

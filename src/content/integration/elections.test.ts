@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { whoCanWin } from '../../analysis/search/elections.ts'
 import { type Micros, millis } from '../../core/base/ids.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
-import { whoCanWin } from './elections.ts'
+import { LIBRARY } from '../library/library.ts'
 
 function at(id: string, ms: number) {
   const scenario = LIBRARY.find((one) => one.id === id)?.scenario

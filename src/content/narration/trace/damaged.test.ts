@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { at, firstLeader, put, setupOf } from '../../core/simulation/testing/test-kit.ts'
-import { World } from '../../core/simulation/world.ts'
+import { asInLabs } from '../../../analysis/trace/testing/rewrite-kit.ts'
+import { Lines } from '../../../analysis/trace/testing/test-kit.ts'
+import type { WrittenLine } from '../../../analysis/trace/writing/run-writer.ts'
+import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../core/simulation/world.ts'
 import { problemsIn } from './testing/lab-kit.ts'
-import { asInLabs } from './testing/rewrite-kit.ts'
-import { Lines } from './testing/test-kit.ts'
-import type { WrittenLine } from './writing/run-writer.ts'
 
 function someTrace(): readonly WrittenLine[] {
   const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]

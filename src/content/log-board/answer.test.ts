@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { parseBoard } from '../../content/log-board/parse.ts'
-import { boardHistoryScenario, boardStartScenario } from '../../content/log-board/scenarios.ts'
-import { tellCandidate, tellImpossible, tellPast, tellWay } from '../../content/narration/board.ts'
+import { answerBoard, type BoardAnswer, type Possible } from '../../analysis/log-board/answer.ts'
+import type { Board } from '../../analysis/log-board/board.ts'
+import { boardOf, combinations, logsUpTo } from '../../analysis/log-board/testing/test-kit.ts'
+import { whoCanWin } from '../../analysis/search/elections.ts'
 import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
-import { whoCanWin } from '../search/elections.ts'
-import { answerBoard, type BoardAnswer, type Possible } from './answer.ts'
-import type { Board } from './board.ts'
-import { boardOf, combinations, logsUpTo } from './testing/test-kit.ts'
+import { tellCandidate, tellImpossible, tellPast, tellWay } from '../narration/board.ts'
+import { parseBoard } from './parse.ts'
+import { boardHistoryScenario, boardStartScenario } from './scenarios.ts'
 
 function answerTo(text: string): BoardAnswer {
   const parsed = parseBoard(text)

@@ -1,5 +1,5 @@
-import { type ToldProblem, tellProblem } from '../../../content/narration/trace/problems.ts'
-import { checkTraceLines } from './test-kit.ts'
+import { checkTraceLines } from '../../../../analysis/trace/testing/test-kit.ts'
+import { type ToldProblem, tellProblem } from '../problems.ts'
 
 /** Checks a trace and describes each problem, with its line number. */
 export function problemsIn(lines: readonly (string | object)[]): (ToldProblem & { line: number })[] {

@@ -1,0 +1,2 @@
+// Runs the same tests on many more random clusters.
+import './liveness.test.ts'
