@@ -13,7 +13,7 @@ import { shrunk } from '../analysis/search/shrink.ts'
 import { endingOf } from '../content/counterexample/endings.ts'
 import { type FoundScenario, foundScenario, linkOf } from '../content/counterexample/found-scenario.ts'
 import { tellViolation } from '../content/narration/safety/safety.ts'
-import { plain } from '../content/narration/sentence.ts'
+import { plain, pluralForm } from '../content/narration/sentence.ts'
 import { defaultSettings, type Settings } from '../core/simulation/settings.ts'
 import { Mistake, print, runTool } from './tool.ts'
 
@@ -140,7 +140,7 @@ function searchFor(options: Options): { readonly found: Broken | null; readonly 
 
 function effortText({ scenarios, events, seconds }: Effort): string {
   const count = (n: number) => Math.round(n).toLocaleString('en')
-  const some = `${count(scenarios)} ${scenarios === 1 ? 'scenario' : 'scenarios'}`
+  const some = `${count(scenarios)} ${pluralForm(scenarios, 'scenario')}`
   return `${some}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
 }
 

@@ -1,6 +1,7 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
+import { pluralForm } from '../content/narration/sentence.ts'
 import {
   type ReportedProblem,
   reportOf,
@@ -82,7 +83,7 @@ function linesOf(problem: ReportedProblem): string[] {
     `  ${detail}`,
     `  ${hint}`,
     ...(again.length > 0
-      ? [`  The same mistake shows again in ${again.length === 1 ? 'line' : 'lines'} ${some}${more}.`]
+      ? [`  The same mistake shows again in ${pluralForm(again.length, 'line')} ${some}${more}.`]
       : []),
     ...(then.length > 0 ? ['  It led to this:', ...then.map((other) => `    ${atLine(other)}`)] : []),
   ]

@@ -7,7 +7,7 @@ import type { Past, Reign } from '../../analysis/log-board/reign.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { logIndex, nameOf } from '../../core/base/ids.ts'
 import type { Rule } from '../../core/raft/facts.ts'
-import { capital, entries, inWords, many, names, of } from './sentence.ts'
+import { capital, entries, formatList, inWords, many, names, of, pluralForm } from './sentence.ts'
 
 /** Why something is as it is: in plain words, then what the paper calls it, if it has a name, and where. */
 export interface Reason {
@@ -81,7 +81,7 @@ function wrongVote({
 function noMajority({ leader, term, from, newer, absent }: Impossibility & { kind: 'NoMajority' }): string {
   const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
   const servers = newer.map(({ server }) => server)
-  const refused = `${log}, and ${names(servers)} had ${servers.length === 1 ? 'a newer log' : 'newer logs'}.`
+  const refused = `${log}, and ${names(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
   return [
     `${nameOf(leader)} cannot have won term ${term}.`,
     ...(servers.length > 0 ? [refused] : []),
@@ -96,7 +96,7 @@ export function tellPast(past: Past): string {
   return leaders
     .map((leader) => {
       const terms = past.filter((reign) => reign.leader === leader).map(({ term }) => `${term}`)
-      return `${nameOf(leader)} led ${terms.length === 1 ? 'term' : 'terms'} ${listed(terms)}.`
+      return `${nameOf(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
     })
     .join(' ')
 }
@@ -111,7 +111,7 @@ export function tellReign({ leader, term, from, to, takers }: Reign): string {
       .map(({ server }) => server)
       .sort((a, b) => a - b)
     const part = length === to ? '' : ` up to entry ${length}`
-    return ` ${names(servers)} ${servers.length === 1 ? 'copies' : 'copy'} its log${part}.`
+    return ` ${names(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
   })
   return `**${nameOf(leader)} leads term ${term}.**${added}${copied.join('')}`
 }
@@ -122,14 +122,14 @@ export function tellCandidate({ up, wins, voters, newer }: Candidate, servers: n
   if (wins) return voters.length === 0 ? 'wins' : `wins with ${names(voters)}`
   if ((voters.length + newer.length + 1) * 2 <= servers)
     return `loses: ${tooFew(voters.length + newer.length + 1, servers)}`
-  return `loses: ${names(newer)} ${newer.length === 1 ? 'has a newer log' : 'have newer logs'}`
+  return `loses: ${names(newer)} ${pluralForm(newer.length, 'has a newer log', 'have newer logs')}`
 }
 
 /** Whether an entry is safe: `No. Three of five servers have it, but S5 can win with S2 and S3 and erase it.` */
 export function tellSafety(fate: Fate | null, holders: number, servers: number, loss: Loss | null): string {
   if (fate === 'yes') return 'Yes. It is committed, so every later leader has it.'
   if (loss === null) return 'Every server that can win now has it.'
-  const has = holders === 1 ? 'has' : 'have'
+  const has = pluralForm(holders, 'has', 'have')
   const count = `${capital(inWords(holders))} of ${many(servers, 'server')} ${has} it.`
   const { winner, voters, comesBack, needsOthers } = loss
   const back = needsOthers
@@ -143,21 +143,16 @@ export function tellSafety(fate: Fate | null, holders: number, servers: number, 
 }
 
 const tooFew = (up: number, servers: number): string =>
-  `only ${inWords(up)} of ${inWords(servers)} servers ${up === 1 ? 'is' : 'are'} up`
-
-function listed(words: readonly string[]): string {
-  const last = words.at(-1) ?? ''
-  return words.length < 2 ? last : `${words.slice(0, -1).join(', ')} and ${last}`
-}
+  `only ${inWords(up)} of ${inWords(servers)} servers ${pluralForm(up, 'is', 'are')} up`
 
 /** How a correct cluster comes to some logs. A step is what changes a log, or who leads. */
 export function tellWay({ past }: Possible): string {
   if (past.length === 0) return tellPast(past)
   const written = past.reduce((sum, { from, to }) => sum + to - from, 0)
   const steps = past.length + written
-  const elections = `${past.length} ${past.length === 1 ? 'election' : 'elections'}`
-  const entries = written === 0 ? '' : ` and ${written} new ${written === 1 ? 'entry' : 'entries'}`
-  return `${tellPast(past)} The run takes ${steps} ${steps === 1 ? 'step' : 'steps'}: ${elections}${entries}.`
+  const elections = `${past.length} ${pluralForm(past.length, 'election')}`
+  const entries = written === 0 ? '' : ` and ${written} new ${pluralForm(written, 'entry', 'entries')}`
+  return `${tellPast(past)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
 }
 
 /** Whether a correct cluster can come to some logs, and how, or why not. */

@@ -42,12 +42,19 @@ export const partsOf = (pieces: readonly Piece[]): readonly Part[] =>
     .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
     .filter(({ text }) => text !== '')
 
+// en-GB, because en-US puts a comma before "and".
+const LIST_FORMAT = new Intl.ListFormat('en-GB')
+const PLURAL_RULES = new Intl.PluralRules('en')
+
+/** Joins items as `a, b and c`. Returns an empty string for no items. */
+export const formatList = (items: readonly string[]): string => LIST_FORMAT.format(items)
+
+/** Returns the form that agrees with `count`, without the number. `other` defaults to `one` followed by "s". */
+export const pluralForm = (count: number, one: string, other = `${one}s`): string =>
+  PLURAL_RULES.select(count) === 'one' ? one : other
+
 /** `S1, S2 and S3` */
-export function names(addresses: readonly Address[]): string {
-  const all = addresses.map(nameOf)
-  const last = all.pop() ?? ''
-  return all.length === 0 ? last : `${all.join(', ')} and ${last}`
-}
+export const names = (addresses: readonly Address[]): string => formatList(addresses.map(nameOf))
 
 /** Servers in groups that are apart: `S1, S2 | S3, S4` */
 export const groupsText = (groups: readonly (readonly Address[])[]): string =>
@@ -69,8 +76,7 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 export const inWords = (count: number): string => NUMBERS[count] ?? `${count}`
 
 /** `one server`, `three servers` */
-export const many = (count: number, what: string): string =>
-  `${inWords(count)} ${count === 1 ? what : `${what}s`}`
+export const many = (count: number, what: string): string => `${inWords(count)} ${pluralForm(count, what)}`
 
 /** `Three servers`: a sentence begins with it. */
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -4,7 +4,7 @@ import {
   type QuorumCount,
   quorumShortage,
 } from '../../analysis/queries/cluster.ts'
-import { inWords, many } from './sentence.ts'
+import { inWords, many, pluralForm } from './sentence.ts'
 
 /**
  * The status line for a cluster in which too few members are running; otherwise `null`. It says "No leader possible"
@@ -22,7 +22,7 @@ export function standstill(cluster: Cluster): string | null {
 /** `two of five servers are up, and three are needed`; `servers` includes those that are not members. */
 export function describeShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return `${describeCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${inWords(needed)} ${needed === 1 ? 'is' : 'are'} needed`
+  return `${describeCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${inWords(needed)} ${pluralForm(needed, 'is', 'are')} needed`
 }
 
 /** `two of five servers`, `none of three members` or `one of three new members`. */

@@ -5,7 +5,7 @@ import type { Flight } from '../../core/simulation/flight.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { actAhead } from './acts.ts'
 import { gistOf } from './messages.ts'
-import { names, of, type Part, type Piece, partsOf, type Sentence, strong } from './sentence.ts'
+import { names, of, type Part, type Piece, partsOf, pluralForm, type Sentence, strong } from './sentence.ts'
 
 /** Something that is due, as far as words need to know it. */
 export type Ahead = { readonly mayWaitForDisk?: boolean } & (
@@ -63,7 +63,7 @@ export function foretell(ahead: Ahead): Sentence {
       return due(ahead.server, strong('will abandon the transfer'), `, unless ${nameOf(ahead.to)} takes over`)
     case 'CatchUpEnd': {
       const { server, learners } = ahead
-      const unless = `, unless ${names(learners)} ${learners.length === 1 ? 'catches' : 'catch'} up`
+      const unless = `, unless ${names(learners)} ${pluralForm(learners.length, 'catches', 'catch')} up`
       return due(server, strong(`will give up adding ${names(learners)}`), unless)
     }
     case 'ClientWait': {

@@ -5,7 +5,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { actAhead } from './acts.ts'
-import { capital, inWords, ms } from './sentence.ts'
+import { capital, inWords, ms, pluralForm } from './sentence.ts'
 import { changeText } from './settings.ts'
 
 /** What became of one of two runs since they parted. */
@@ -70,7 +70,8 @@ export function outcomeWords(outcome: Outcome): readonly [string, string] {
 
 /** What differs apart from who leads: the first of these that does. */
 function differenceWords({ committed: [here, there], deposed, term, state, log }: Outcome): string {
-  if (here !== there) return `${capital(entriesWords(here, there))} ${here === 1 ? 'is' : 'are'} committed.`
+  if (here !== there)
+    return `${capital(entriesWords(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
   if (deposed !== null)
     return `${nameOf(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
   // A server whose disk was emptied is in term 0 again.

@@ -1,12 +1,15 @@
+import { pluralForm } from '../../content/narration/sentence.ts'
 import { nameOf, serverId } from '../../core/base/ids.ts'
 import { colorName } from './term-colors.ts'
 
 /** Words and numbers as the page writes them: simulated time in ms, with thin spaces between thousands. */
 
+const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
+
 /** 1842600 µs as "1 842.6"; the caller adds the unit. */
 export function msText(micros: number): string {
-  const [whole = '', tenths = '0'] = (Math.floor(micros / 100) / 10).toFixed(1).split('.')
-  return `${whole.replace(/\B(?=(\d{3})+$)/g, '\u202f')}.${tenths}`
+  // Adding 0 turns -0 into 0, which would otherwise be printed with its sign.
+  return ONE_DECIMAL.format(Math.floor(micros / 100) / 10 + 0).replaceAll(',', '\u202f')
 }
 
 /** 80000 µs as "80 ms", 1500 µs as "1.5 ms". */
@@ -23,7 +26,7 @@ export const grouped = (n: number): string => n.toLocaleString('en')
 
 /** `no servers`, `one server`, `3 servers` */
 export const count = (n: number, what: string): string =>
-  n === 0 ? `no ${what}s` : n === 1 ? `one ${what}` : `${grouped(n)} ${what}s`
+  `${['no', 'one'][n] ?? grouped(n)} ${pluralForm(n, what)}`
 
 export const serverName = (id: number): string => nameOf(serverId(id))
 

@@ -1,8 +1,8 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { logIndex, nameOf } from '../../../core/base/ids.ts'
+import { type LogIndex, logIndex, nameOf } from '../../../core/base/ids.ts'
 import type { CommitFact } from '../../../core/raft/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { capital, entries, names, strong } from '../sentence.ts'
+import { capital, entries, names, pluralForm, strong } from '../sentence.ts'
 import { means, says, type Tellers, type Telling } from './telling.ts'
 
 type Of<Kind extends CommitFact['kind']> = Extract<Fact, { kind: Kind }>
@@ -30,7 +30,7 @@ export const COMMIT: Tellers<CommitFact['kind']> = {
     )
   },
   CommitLearned: ({ first, last, leader }) =>
-    says(`learned from ${nameOf(leader)} that `, strong(areCommitted(entries(first, last)))),
+    says(`learned from ${nameOf(leader)} that `, strong(areCommitted(first, last))),
   Applied: ({ first, last }) => says(`applied ${entries(first, last)} to its store`),
 }
 
@@ -43,13 +43,14 @@ function tellCommitted(fact: Of<'Committed'>): Telling {
       strong(`committed ${committed}`),
       `: ${names(storedOn)} stored entry ${last}, but ${names(fact.lostBy)} lost it afterward`,
     )
-  const have = `${storedOn.length === 1 ? 'has' : 'have'} ${first === last ? 'it' : `entry ${last}`}`
+  const have = `${pluralForm(storedOn.length, 'has', 'have')} ${first === last ? 'it' : `entry ${last}`}`
   const isOwn = first + earlier <= last
   const own = isOwn ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
   const older = entries(first, logIndex(first + earlier - 1))
-  const along = earlier === 0 || !isOwn ? '' : `; older ${older} ${earlier === 1 ? 'comes' : 'come'} with it`
+  const along =
+    earlier === 0 || !isOwn ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
   return means(
-    [`${capital(areCommitted(committed))}.`, whetherSafe(fact, isOwn)],
+    [`${capital(areCommitted(first, last))}.`, whetherSafe(fact, isOwn)],
     strong(`committed ${committed}`),
     `: ${names(storedOn)} ${have}${own}${along}`,
   )
@@ -62,7 +63,8 @@ function whetherSafe({ first, last, onMinority }: Of<'Committed'>, isOwn: boolea
   return isOwn ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
 }
 
-const areCommitted = (what: string): string => `${what} ${what.startsWith('entry') ? 'is' : 'are'} committed`
+const areCommitted = (first: LogIndex, last: LogIndex): string =>
+  `${entries(first, last)} ${pluralForm(last - first + 1, 'is', 'are')} committed`
 
 function whoStores({ storedBy, lostBy }: Of<'CommitHeld'>): string {
   if (lostBy !== undefined) return 'enough servers acknowledged it'

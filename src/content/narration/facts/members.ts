@@ -3,7 +3,7 @@ import type { Configuration } from '../../../core/raft/configuration.ts'
 import { whyNoChange } from '../../../core/raft/format-command.ts'
 import type { MembershipFact } from '../../../core/raft/membership-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { capital, many, ms, names, strong } from '../sentence.ts'
+import { capital, many, ms, names, pluralForm, strong } from '../sentence.ts'
 import { means, says, type Tellers, type Telling } from './telling.ts'
 
 type Of<Kind extends MembershipFact['kind']> = Extract<Fact, { kind: Kind }>
@@ -37,7 +37,7 @@ export const MEMBERS: Tellers<MembershipFact['kind']> = {
     means(
       [
         `${nameOf(server)} lets ${names(learners)} catch up first.`,
-        `Until then, ${learners.length === 1 ? 'it has' : 'they have'} no vote.`,
+        `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
       ],
       strong(`helps ${names(learners)} catch up`),
       `: ${names(learners)} must have the log up to entry ${upTo} first`,

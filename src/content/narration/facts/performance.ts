@@ -1,7 +1,7 @@
 import { nameOf } from '../../../core/base/ids.ts'
 import type { PerformanceFact } from '../../../core/raft/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { entries, strong } from '../sentence.ts'
+import { entries, pluralForm, strong } from '../sentence.ts'
 import { says, type Tellers } from './telling.ts'
 
 /** D 10.2: what makes replication fast, and what waits for a disk. */
@@ -10,7 +10,7 @@ export const PERFORMANCE: Tellers<PerformanceFact['kind']> = {
   BatchSent: ({ first, last }) => says(strong('finished collecting a batch'), `: ${entries(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
     says(
-      `paused sending to ${nameOf(to)}: ${inFlight} ${inFlight === 1 ? 'message is' : 'messages are'} unanswered`,
+      `paused sending to ${nameOf(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
     ),
   ModeChanged: ({ follower, mode, why }) =>
     says(

@@ -8,7 +8,7 @@ import type {
   WhyNothing,
   WorldFact,
 } from '../../../core/simulation/facts.ts'
-import { capital, groupsText, inWords, many, of, strong } from '../sentence.ts'
+import { capital, groupsText, inWords, many, of, pluralForm, strong } from '../sentence.ts'
 import { changeText, diskText, linkText, rateText } from '../settings.ts'
 import { means, says, type Tellers, type Telling } from './telling.ts'
 
@@ -36,7 +36,7 @@ const DONE: Tellers<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
       ': messages to it wait until it resumes',
     ),
   ServerResumed: ({ server, waiting }) => {
-    const were = waiting === 1 ? 'was' : 'were'
+    const were = pluralForm(waiting, 'was', 'were')
     const waited = `${many(waiting, 'message')} ${were} waiting for it`
     return means(
       [`${nameOf(server)} is running again.`, `${capital(waited)}.`],
@@ -120,10 +120,10 @@ function tellCrash({ server, lastIndex, unwritten, diskIncomplete }: Of<'ServerC
   const plain = `${nameOf(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete)) return means([plain], strong('crashed'))
   if (unwritten === 0) return means([plain, 'Its log, term and vote stay on disk.'], strong('crashed'), kept)
-  const lost = `${unwritten === 1 ? 'one entry' : `${inWords(unwritten)} entries`} ${unwritten === 1 ? 'was' : 'were'} not on disk yet`
+  const lost = `${unwritten === 1 ? 'one entry' : `${inWords(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
     ...means(
-      [plain, `${capital(lost)} and ${unwritten === 1 ? 'is' : 'are'} lost.`],
+      [plain, `${capital(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
       strong('crashed'),
       `: ${lost}`,
     ),
@@ -132,7 +132,7 @@ function tellCrash({ server, lastIndex, unwritten, diskIncomplete }: Of<'ServerC
 }
 
 const logText = (lastIndex: number): string =>
-  lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${lastIndex === 1 ? 'entry' : 'entries'}`
+  lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
 
 function whyNothing(why: WhyNothing): string {
   switch (why.kind) {

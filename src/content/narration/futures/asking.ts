@@ -7,7 +7,7 @@ import type { Obstacle } from '../../../analysis/queries/obstacles.ts'
 import type { Candidacy } from '../../../analysis/search/elections.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
-import { capital, inWords, many, ms, names } from '../sentence.ts'
+import { capital, formatList, inWords, many, ms, names, pluralForm } from '../sentence.ts'
 import { describeCount, describeShortage } from '../standstill.ts'
 
 /** An answer: the short one first, and then why. */
@@ -146,7 +146,7 @@ function describeObstacle(obstacle: Obstacle): string {
       const leader = nameOf(obstacle.leader)
       const cutOff = `Right now the leader, ${leader}, cannot exchange messages with a majority.`
       if (followers.length === 0) return cutOff
-      return `${cutOff} ${names(followers)} can, but each heartbeat from ${leader} resets ${followers.length === 1 ? 'its election timer' : 'their election timers'}.`
+      return `${cutOff} ${names(followers)} can, but each heartbeat from ${leader} resets ${pluralForm(followers.length, 'its election timer', 'their election timers')}.`
     }
     case 'LostEntries': {
       const [leader, follower] = [nameOf(obstacle.leader), nameOf(obstacle.follower)]
@@ -166,8 +166,7 @@ const describeAlternatives = ({ instead }: Helped): readonly string[] =>
 function describeRemedy(help: readonly Help[]): string {
   const phase = ({ kind }: Help) => ['Elect', 'Command'].indexOf(kind)
   const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
-  const last = steps.pop() ?? ''
-  return steps.length === 0 ? last : `${steps.join(', ')} and ${last}`
+  return formatList(steps)
 }
 
 function describeStep(step: Help): string {
@@ -208,7 +207,7 @@ const says = (answer: string, why: readonly string[], rule: string | null): Answ
 export const entryWords = ({ index, term }: EntryName): string => `entry ${index} of term ${term}`
 
 /** `4 futures tried` */
-export const triedWords = (tried: number): string => `${tried} ${tried === 1 ? 'future' : 'futures'} tried`
+export const triedWords = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`
 
 /** Who can win an election now? `S2, S3 and S5 can win.` */
 export function winnersWords(candidacies: readonly Candidacy[]): string {

@@ -3,7 +3,7 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { PropertyId, Violation } from '../../../core/check/properties.ts'
 import type { Rule } from '../../../core/raft/facts.ts'
 import { commandWords } from '../../../core/raft/format-command.ts'
-import { names } from '../sentence.ts'
+import { names, pluralForm } from '../sentence.ts'
 import { tellEvidence } from './evidence.ts'
 
 /** A promise that Raft makes, in words. */
@@ -199,7 +199,7 @@ function tellHolders({ index, term, voters, holders }: Violation & { kind: 'Comm
   const entry = `committed entry ${index} of term ${term}`
   if (voters.length === 1) return `${names(voters)}, the only member, no longer has ${entry} on disk.`
   if (holders.length === 0) return `None of ${names(voters)} has ${entry} on disk.`
-  const have = holders.length === 1 ? 'has' : 'have'
+  const have = pluralForm(holders.length, 'has', 'have')
   return `Of ${names(voters)}, only ${names(holders)} ${have} ${entry} on disk: no majority.`
 }
 

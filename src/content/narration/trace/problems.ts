@@ -5,7 +5,7 @@ import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 import { messageText } from '../messages.ts'
 import { PROPERTY_WORDS, tellViolation } from '../safety/safety.ts'
-import { entries, inWords, names as namesOf, of } from '../sentence.ts'
+import { entries, inWords, names as namesOf, of, pluralForm } from '../sentence.ts'
 import { HINTS } from './hints.ts'
 import { MARKS } from './marks.ts'
 import { withNames } from './names.ts'
@@ -107,7 +107,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { index, holders, servers } = what
       return [
         `${who} committed entry ${index}, though no majority stores it.`,
-        `Of ${inWords(servers)} servers, only ${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} the entry.`,
+        `Of ${inWords(servers)} servers, only ${namesOf(holders)} ${pluralForm(holders.length, 'has', 'have')} the entry.`,
         '§5.3',
       ]
     }
