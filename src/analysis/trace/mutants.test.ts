@@ -25,7 +25,7 @@ async function runnerWith({ name, file, from, to }: Mutant): Promise<typeof runP
     return code.replace(from, () => to)
   }
   const build = await rolldown({
-    input: join(SRC, 'check/test-kit.ts'),
+    input: join(SRC, 'core/check/testing/test-kit.ts'),
     platform: 'node',
     plugins: [{ name: 'mistake', transform: replace }],
   })
