@@ -1,38 +1,34 @@
-import { LikelyCurve } from '../features/likelihood/LikelyCurve.tsx'
-import { OwnHall } from '../features/presentation/OwnHall.tsx'
-import { useWhatIf } from '../features/what-if/use-what-if.tsx'
-import { isPresenting, stopPresenting, usePage } from '../services/ui-state/page.ts'
-import { Aside } from '../ui/cluster/panels/Aside.tsx'
 import { Transport } from '../ui/cluster/playback/Transport.tsx'
+import { Ending } from '../ui/cluster/safety/Ending.tsx'
 import { Stage } from '../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
 import { useFocus } from '../ui/components/focus.ts'
 import { Area } from '../ui/errors/Area.tsx'
 import { Part } from '../ui/errors/Part.tsx'
+import { Slot } from '../ui/extensions/registry.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 import { useTour } from '../ui/hooks/use-tour.ts'
 import { useKeys } from '../ui/keyboard/use-keys.ts'
+import { Aside } from '../ui/workspace/Aside.tsx'
+import { Dialogs } from '../ui/workspace/Dialogs.tsx'
+import { Workspace } from '../ui/workspace/Workspace.tsx'
 import { NowBar } from './caption-bar/NowBar.tsx'
 import { StoryBar } from './caption-bar/StoryBar.tsx'
-import { Dialogs } from './Dialogs.tsx'
-import { Ending } from './Ending.tsx'
+import { useOnward } from './caption-bar/use-onward.ts'
 import { Header } from './header/Header.tsx'
 import { useDocumentTitle } from './screen.ts'
-import './app.css'
+import '../ui/workspace/app.css'
 import './forced-colors.css'
 
 /** The viewer's own cluster, on their desk or before an audience. */
 export function App() {
-  const presenting = usePage(isPresenting)
-  const whatIf = useWhatIf()
+  const onward = useOnward()
   useFocus()
   useDocumentTitle()
-  if (whatIf !== null) return whatIf
-  if (!presenting) return <Desk />
   return (
-    <Part onMissing={stopPresenting}>
-      <OwnHall />
-    </Part>
+    <Workspace onward={onward} onExplore={null}>
+      <Desk />
+    </Workspace>
   )
 }
 
@@ -73,7 +69,7 @@ function Desk() {
         </Area>
         {curve && (
           <Part>
-            <LikelyCurve presenting={false} />
+            <Slot name="aboveTimeline" presenting={false} />
           </Part>
         )}
         <Area name="The timeline">

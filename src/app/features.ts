@@ -1,4 +1,29 @@
+import { askFeature } from '../features/ask/feature.ts'
+import { counterexampleFeature } from '../features/counterexample/feature.ts'
+import { exportFeature } from '../features/export/feature.ts'
+import { helpFeature } from '../features/help/feature.ts'
+import { joinFeature } from '../features/join/feature.ts'
+import { likelihoodFeature } from '../features/likelihood/feature.ts'
+import { presentationFeature } from '../features/presentation/feature.ts'
+import { scenariosFeature } from '../features/scenarios/feature.ts'
+import { settingsFeature } from '../features/settings/feature.ts'
+import { shareFeature } from '../features/share/feature.ts'
+import { tourEditorFeature } from '../features/tour-editor/feature.ts'
+import { whatIfFeature } from '../features/what-if/feature.ts'
 import type { Feature } from '../ui/extensions/registry.ts'
 
 /** The features that extend the shared UI. Where several fill the same slot, they appear in this order. */
-export const FEATURES: readonly Feature[] = []
+export const FEATURES: readonly Feature[] = [
+  tourEditorFeature,
+  whatIfFeature,
+  askFeature,
+  joinFeature,
+  counterexampleFeature,
+  likelihoodFeature,
+  presentationFeature,
+  scenariosFeature,
+  settingsFeature,
+  shareFeature,
+  exportFeature,
+  helpFeature,
+]

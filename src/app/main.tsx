@@ -7,11 +7,16 @@ import { tellFaults } from '../services/ui-state/faults.ts'
 import { sayMissing } from '../services/ui-state/page.ts'
 import { paintElsewhere } from '../ui/canvas/painter.ts'
 import { startPainterWorker } from '../ui/cluster/painter/start-painter.ts'
+import { registerFeatures } from '../ui/extensions/registry.ts'
 import { begin } from './begin.ts'
 import { workOffline } from './offline.ts'
 import { supportPageTranslation } from './translation.ts'
 import { Whole } from './Whole.tsx'
 import './tokens.css'
+// Last, so that the style sheets of features override those of the shared UI.
+import { FEATURES } from './features.ts'
+
+registerFeatures(FEATURES)
 
 /** Renders the application. `first` is the simulation worker that was started while this module was loading. */
 export function open(first: FrameSourcePort): void {

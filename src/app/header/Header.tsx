@@ -9,7 +9,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 import { UnsafeNotice } from './UnsafeNotice.tsx'
-import './header.css'
+import '../../ui/workspace/header.css'
 
 const open = (dialog: Dialog) => () => openDialog(dialog)
 

@@ -13,6 +13,7 @@ import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
+import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { type Answer, watch, watchElection } from './ask.ts'
 
@@ -48,7 +49,7 @@ function Words({ words, answer }: WordsProps) {
       </p>
       {tried > 0 && (
         <p className="asking-foot">
-          {found !== null && (
+          {found !== null && isSlotFilled('comparisonView') && (
             <Button small onClick={() => watch(run, found.future, futureTitle(answer))}>
               <Play aria-hidden="true" />
               Watch it
@@ -81,7 +82,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
               <span>
                 <b>{name}</b> {tellCandidacy(candidacy)}
               </span>
-              {(instead === null || instead === 'waits') && (
+              {(instead === null || instead === 'waits') && isSlotFilled('comparisonView') && (
                 <Button
                   small
                   look="quiet"

@@ -1,16 +1,16 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Now } from '../../app/caption-bar/NowBar.tsx'
 import { stepEvent, togglePlay } from '../../services/actions/navigate.ts'
+import { Now } from '../../ui/cluster/caption/Now.tsx'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
+import { isSlotFilled, Slot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
 import { StopWords } from '../../ui/tour/StopWords.tsx'
 import { Ways } from '../../ui/tour/Ways.tsx'
-import { WhatIf } from '../what-if/WhatIf.tsx'
 import type { Told } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
 
@@ -24,10 +24,10 @@ interface Props {
 /** The cluster, its logs, what happens in words, and the little that it takes to follow it. */
 export function Embedded({ told, options, address }: Props) {
   const hasStory = useTour((tour) => tour.legs.length > 0)
-  if (told.other !== null)
+  if (told.other !== null && isSlotFilled('comparisonView'))
     return (
       <div className="embed-pair">
-        <WhatIf whatIf={told.other} onExplore={null} />
+        <Slot name="comparisonView" whatIf={told.other} onExplore={null} />
       </div>
     )
   return (

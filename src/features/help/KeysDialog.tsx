@@ -4,7 +4,7 @@ import { caps, HALL_HELP, KEY_HELP, type KeyGroup } from '../../services/command
 import { KEYS } from '../../services/commands/keys.ts'
 import { preferences, setSingleKeys } from '../../services/ui-state/preferences.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { Switch } from '../settings/SettingField.tsx'
+import { Switch } from '../../ui/components/Switch.tsx'
 import './keys-dialog.css'
 
 interface Row {

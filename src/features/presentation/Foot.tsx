@@ -3,15 +3,13 @@ import { titleOf } from '../../services/persistence/names.ts'
 import { actIn } from '../../services/tour/tour.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { JoinButton } from '../../ui/components/JoinButton.tsx'
+import { Slot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { usePlace, useTour } from '../../ui/hooks/use-tour.ts'
+import { HallWays } from '../../ui/presentation/HallWays.tsx'
+import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
 import { type Onward, useWayOn } from '../../ui/tour/Ways.tsx'
-import { AskButton } from '../ask/AskButton.tsx'
-import { WhatIfButton } from '../what-if/WhatIfButton.tsx'
-import { HallWays } from './HallWays.tsx'
 import { openSpeaker } from './speaker/host.ts'
-import { TermStrip } from './TermStrip.tsx'
 import { back, next } from './use-hall-keys.ts'
 
 interface Props {
@@ -32,9 +30,7 @@ export function Foot({ typed, onward }: Props) {
     <footer className="hall-foot">
       <TermStrip />
       <HallWays onBack={() => back(run)} onNext={() => next(run, onward)} wayOn={wayOn}>
-        <WhatIfButton />
-        <AskButton />
-        <JoinButton />
+        <Slot name="tourToolbar" />
         <Button look="quiet" label="Open the speaker’s window" onClick={openNotes}>
           <NotebookText aria-hidden="true" />
         </Button>

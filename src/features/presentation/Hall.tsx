@@ -1,4 +1,3 @@
-import { Dialogs } from '../../app/Dialogs.tsx'
 import type { Tour } from '../../services/tour/tour.ts'
 import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
@@ -7,19 +6,20 @@ import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
+import { Slot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
+import { Blank } from '../../ui/presentation/Blank.tsx'
+import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
-import { LikelyCurve } from '../likelihood/LikelyCurve.tsx'
-import { Blank } from './Blank.tsx'
+import { Dialogs } from '../../ui/workspace/Dialogs.tsx'
 import { Foot } from './Foot.tsx'
 import { HallWords } from './HallWords.tsx'
 import { useHost } from './speaker/use-host.ts'
 import { back, next, useHallKeys } from './use-hall-keys.ts'
-import { useIsIdle } from './use-is-idle.ts'
-import './hall.css'
-import './hall-stage.css'
-import './hall-dialogs.css'
+import '../../ui/presentation/hall.css'
+import '../../ui/presentation/hall-stage.css'
+import '../../ui/presentation/hall-dialogs.css'
 
 /** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
 export function Hall({ onward }: { onward: Onward | null }) {
@@ -53,7 +53,7 @@ export function Hall({ onward }: { onward: Onward | null }) {
           <div className="hall-time">
             {curve && (
               <Part>
-                <LikelyCurve presenting />
+                <Slot name="aboveTimeline" presenting />
               </Part>
             )}
             <Area name="The timeline">

@@ -1,15 +1,15 @@
 import { type ReactNode, useRef } from 'react'
-import { Now } from '../../app/caption-bar/NowBar.tsx'
-import { Ending } from '../../app/Ending.tsx'
 import { forward } from '../../services/tour/questions.ts'
 import { beginning, comeBack } from '../../services/tour/tour.ts'
+import { Now } from '../../ui/cluster/caption/Now.tsx'
+import { Ending } from '../../ui/cluster/safety/Ending.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
+import { useFit } from '../../ui/presentation/use-fit.ts'
 import { StopWords } from '../../ui/tour/StopWords.tsx'
 import type { Onward } from '../../ui/tour/Ways.tsx'
-import { useFit } from './use-fit.ts'
-import './hall-words.css'
+import '../../ui/presentation/hall-words.css'
 
 /** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
 export function HallWords({ onward }: { onward: Onward | null }) {

@@ -4,14 +4,14 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { setPlaying } from '../../services/actions/navigate.ts'
 import { openAnother } from '../../services/persistence/current.ts'
-import { libraryGroups } from '../../services/persistence/library.ts'
+import { libraryEntry, libraryGroups } from '../../services/persistence/library.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
-import { closeDialog } from '../../services/ui-state/page.ts'
+import { closeDialog, startComparison } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { comparePair, firstOfPair } from '../what-if/state/library.ts'
 import { EarlierWork } from './EarlierWork.tsx'
 import { NewCluster } from './NewCluster.tsx'
 import { Ring } from './Ring.tsx'
@@ -74,12 +74,14 @@ function AnyLogs() {
 /** A scenario, and where it is one of several, the way to see it beside the first of them. */
 function Card({ entry }: { entry: LibraryEntry }) {
   const run = useRun()
-  const first = firstOfPair(entry)
+  const first = entry.pair === null || entry.pair.of === entry.id ? undefined : libraryEntry(entry.pair.of)
+  if (first === undefined || !isSlotFilled('comparisonView')) return <Open entry={entry} />
   const compare = () => {
     closeDialog()
-    if (first !== null) comparePair(run, first, entry)
+    void openAnother(run, first.scenario)
+    setPlaying(run, true)
+    startComparison({ scenario: entry.scenario })
   }
-  if (first === null) return <Open entry={entry} />
   return (
     <div className="scenarios-pair">
       <Open entry={entry} />

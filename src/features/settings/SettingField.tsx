@@ -4,6 +4,7 @@ import type { SettingRow } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
+import { Switch } from '../../ui/components/Switch.tsx'
 import { NumberSetting } from './NumberSetting.tsx'
 import { withUnit } from './setting-scale.ts'
 
@@ -93,32 +94,6 @@ function usualText(row: SettingRow, usual: Settings[keyof Settings]): string {
   if (row.kind === 'switch') return usual === true ? 'on' : 'off'
   if (row.kind !== 'choice') return withUnit(row, usual as number)
   return row.choices.find(({ value }) => value === usual)?.label ?? ''
-}
-
-interface SwitchProps {
-  readonly labelId: string
-  readonly value: boolean
-  readonly fixed: boolean
-  readonly onCommit: (on: boolean) => void
-}
-
-export function Switch({ labelId, value, fixed, onCommit }: SwitchProps) {
-  return (
-    <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>
-      {[true, false].map((on) => (
-        <label key={String(on)}>
-          <input
-            type="radio"
-            name={labelId}
-            checked={on === value}
-            disabled={fixed}
-            onChange={() => onCommit(on)}
-          />
-          <span>{on ? 'on' : 'off'}</span>
-        </label>
-      ))}
-    </div>
-  )
 }
 
 interface ChoiceProps {

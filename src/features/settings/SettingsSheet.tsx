@@ -14,8 +14,8 @@ import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { Slot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { FindButton } from '../counterexample/FindButton.tsx'
 import { SettingField } from './SettingField.tsx'
 import { UnsafeWays } from './UnsafeWays.tsx'
 import './settings-dialog.css'
@@ -57,7 +57,7 @@ export function SettingsSheet({ which, groups, calm }: Props) {
       shape="side"
       foot={
         <Foot found={found} calm={calm} canReset={!fixed && differing > 0} onReset={reset}>
-          {which === 'rules' && unsafe.length > 0 && <FindButton />}
+          {which === 'rules' && unsafe.length > 0 && <Slot name="safetyActions" />}
         </Foot>
       }
     >
@@ -70,7 +70,7 @@ export function SettingsSheet({ which, groups, calm }: Props) {
         <section key={name} className={classOf(name)} aria-label={name}>
           <h3>{name}</h3>
           {name === BREAKABLE && <p className="settings-unsafe">{WHAT_FOR}</p>}
-          {name === BREAKABLE && unsafe.length === 0 && <FindButton />}
+          {name === BREAKABLE && unsafe.length === 0 && <Slot name="safetyActions" />}
           {rows.map((row) => (
             <SettingField
               key={row.key}

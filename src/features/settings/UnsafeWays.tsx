@@ -2,7 +2,8 @@ import { useId } from 'react'
 import type { UnsafeWay } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, waysAmongOthers } from '../../services/actions/unsafe-ways.ts'
-import { About, Switch } from './SettingField.tsx'
+import { Switch } from '../../ui/components/Switch.tsx'
+import { About } from './SettingField.tsx'
 
 interface Props {
   readonly settings: Settings

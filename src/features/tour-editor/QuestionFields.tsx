@@ -4,6 +4,7 @@ import { LONGEST_STOP_TEXT, MOST_OPTIONS, type Question, type Stop } from '../..
 import { changeStop, FIRST_QUESTIONS } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
+import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { Typed } from './Typed.tsx'
 import { firstWhatIf, WhatIfFields } from './WhatIfFields.tsx'
@@ -45,7 +46,7 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
             {name}
           </option>
         ))}
-        <option value={WHAT_IF}>What if …?</option>
+        {isSlotFilled('comparisonView') && <option value={WHAT_IF}>What if …?</option>}
         {question?.kind === 'do' && <option value="do">Something to do</option>}
       </select>
       {question !== null && (

@@ -1,5 +1,5 @@
-import { Now } from '../../app/caption-bar/NowBar.tsx'
 import { goToEvents } from '../../services/actions/navigate.ts'
+import { Now } from '../../ui/cluster/caption/Now.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'

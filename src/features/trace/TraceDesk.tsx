@@ -3,7 +3,6 @@ import { useStore } from 'zustand'
 import { callServers } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { isPresenting, stopPresenting, usePage } from '../../services/ui-state/page.ts'
-import { Aside } from '../../ui/cluster/panels/Aside.tsx'
 import { Transport } from '../../ui/cluster/playback/Transport.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
@@ -12,16 +11,26 @@ import { Area } from '../../ui/errors/Area.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { Aside, EVENTS_PANEL, type PanelList, SAFETY_PANEL } from '../../ui/workspace/Aside.tsx'
 import { Beside } from './Beside.tsx'
 import { isOfEdits } from './is-of-edits.ts'
 import { ProblemBar } from './ProblemBar.tsx'
 import { ProblemMarks } from './ProblemMarks.tsx'
+import { RecordedServers } from './RecordedServers.tsx'
 import { correctRaft } from './state/correct-raft.ts'
 import type { OpenTrace } from './state/trace-check.ts'
 import { TraceHall } from './TraceHall.tsx'
 import { TraceHeader } from './TraceHeader.tsx'
+import { TracePanel } from './TracePanel.tsx'
 import { TraceContext, useTrace } from './trace-context.ts'
 import './trace-desk.css'
+
+const PANELS: PanelList = [
+  { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
+  EVENTS_PANEL,
+  { id: 'server', label: 'Server', Body: RecordedServers },
+  SAFETY_PANEL,
+]
 
 export type ShownTrace = OpenTrace & { readonly shown: NonNullable<OpenTrace['shown']> }
 
@@ -71,7 +80,7 @@ function Desk({ own }: { own: Run }) {
         <div className="app-stage">
           {correct === null ? <Stage /> : <Beside correct={correct} own={own} />}
         </div>
-        <Aside />
+        <Aside panels={PANELS} />
       </main>
       <Area name="The caption">
         <ProblemBar />

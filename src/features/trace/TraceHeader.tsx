@@ -8,7 +8,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { tryCorrectRaft } from './state/correct-raft.ts'
 import { stopCheck } from './state/trace-check.ts'
 import type { ShownProblem } from './worker/trace-messages.ts'
-import '../../app/header/header.css'
+import '../../ui/workspace/header.css'
 import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
 import { useTraceFile } from './use-trace-file.tsx'
 

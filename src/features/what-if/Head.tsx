@@ -6,7 +6,7 @@ import { leave } from './state/keep.ts'
 import { shareBoth } from './state/share.ts'
 import { useChange } from './use-change.ts'
 import { usePair } from './use-pair.ts'
-import '../../app/header/header.css'
+import '../../ui/workspace/header.css'
 
 /** What is asked here, and the way back. */
 export function Head() {

@@ -5,6 +5,7 @@ import { Stage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
+import type { SlotProps } from '../../ui/extensions/registry.ts'
 import { ChangeHandles } from './ChangeHandles.tsx'
 import { DifferenceMarks } from './DifferenceMarks.tsx'
 import { LaneMarks } from './LaneMarks.tsx'
@@ -14,10 +15,9 @@ import { useChange } from './use-change.ts'
 import { useIsNarrow } from './use-is-narrow.ts'
 import { useOutcome } from './use-outcome.ts'
 import { usePair } from './use-pair.ts'
-import type { WhatIfProps } from './use-what-if.tsx'
 
 /** One of the two runs: its cluster, its timeline, and what became of it. */
-export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<WhatIfProps, 'onExplore'>) {
+export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comparisonView'], 'onExplore'>) {
   const pair = usePair()
   const isOther = side === 1
   const name = isOther ? 'What if' : 'As it is'

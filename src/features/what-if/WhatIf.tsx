@@ -1,22 +1,23 @@
-import { OpenDialog } from '../../app/Dialogs.tsx'
 import { isPresenting, isScreenBlank, usePage } from '../../services/ui-state/page.ts'
+import { Slot, type SlotProps } from '../../ui/extensions/registry.ts'
 import { RunContext } from '../../ui/hooks/run-context.ts'
-import { Blank } from '../presentation/Blank.tsx'
-import { useHost } from '../presentation/speaker/use-host.ts'
+import { Blank } from '../../ui/presentation/Blank.tsx'
+import { OpenDialog } from '../../ui/workspace/Dialogs.tsx'
 import { Foot } from './Foot.tsx'
 import { Head } from './Head.tsx'
 import { Side } from './Side.tsx'
 import { leave } from './state/keep.ts'
 import { PairContext, useNewPair, usePair } from './use-pair.ts'
-import type { WhatIfProps } from './use-what-if.tsx'
 import { onward, useWhatIfKeys } from './use-what-if-keys.ts'
 // Before an audience, words are as large here as in the hall.
-import '../presentation/hall-stage.css'
-import '../presentation/hall-dialogs.css'
+import '../../ui/presentation/hall-stage.css'
+import '../../ui/presentation/hall-dialogs.css'
 import './what-if.css'
 
+type Props = SlotProps['comparisonView']
+
 /** A cluster as it is, and beside it the same one in which something is tried: both on one clock. */
-export function WhatIf({ whatIf, onExplore }: WhatIfProps) {
+export function WhatIf({ whatIf, onExplore }: Props) {
   const pair = useNewPair(whatIf)
   // It is there before the next frame is drawn.
   if (pair === null) return <div className="what-if" aria-busy="true" />
@@ -27,7 +28,7 @@ export function WhatIf({ whatIf, onExplore }: WhatIfProps) {
   )
 }
 
-function Both({ onExplore }: Pick<WhatIfProps, 'onExplore'>) {
+function Both({ onExplore }: Pick<Props, 'onExplore'>) {
   const pair = usePair()
   const presenting = usePage(isPresenting)
   const isBlank = usePage(isScreenBlank)
@@ -45,15 +46,8 @@ function Both({ onExplore }: Pick<WhatIfProps, 'onExplore'>) {
       <RunContext value={pair.other}>
         <OpenDialog />
       </RunContext>
-      {presenting && <Speaker />}
+      {presenting && <Slot name="remoteControl" onNext={() => onward(pair)} onBack={() => leave(pair)} />}
       {presenting && isBlank && <Blank />}
     </div>
   )
-}
-
-/** The speaker's window goes on, and leads back from here. */
-function Speaker() {
-  const pair = usePair()
-  useHost({ onNext: () => onward(pair), onBack: () => leave(pair) })
-  return null
 }

@@ -36,7 +36,7 @@ export interface SlotProps {
   tourToolbar: object
   /** Buttons in the playback bar of a simulation. */
   playbackToolbar: object
-  /** Directly above the timeline, on the same time axis. */
+  /** Directly above the timeline while `RunState.curve` is set. */
   aboveTimeline: { presenting: boolean }
   /** Buttons for a message in flight: icons on the stage (`compact`), labeled in the inspector. */
   messageActions: { message: Frame['flights'][number]['name']; compact: boolean }
@@ -103,3 +103,6 @@ export function Slot<Name extends keyof SlotProps>(props: { name: Name } & Attri
   })
   return createElement(Fragment, null, ...children)
 }
+
+/** Calls the features' `restoreSession` until one succeeds. Returns whether one did. */
+export const restoreFeatureSession = (): boolean => features.some((feature) => feature.restoreSession?.())

@@ -1,33 +1,23 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { useEffect } from 'react'
-import { OpenDialog } from '../../app/Dialogs.tsx'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { presentScenario } from '../../engine/client/run/current-view.ts'
-import { AskButton } from '../../features/ask/AskButton.tsx'
-import { Hall } from '../../features/presentation/Hall.tsx'
-import { recallWhatIf } from '../../features/what-if/state/remember.ts'
-import { useWhatIf } from '../../features/what-if/use-what-if.tsx'
-import { WhatIfButton } from '../../features/what-if/WhatIfButton.tsx'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutAddress } from '../../services/routing/routes.ts'
 import { type ActWithScenes, actIn, comeBack } from '../../services/tour/tour.ts'
-import {
-  endComparison,
-  isPresenting,
-  openDialog,
-  startPresenting,
-  usePage,
-} from '../../services/ui-state/page.ts'
+import { endComparison, openDialog, startPresenting } from '../../services/ui-state/page.ts'
 import { Logs } from '../cluster/logs/Logs.tsx'
 import { Stage } from '../cluster/stage/Stage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { useFocus } from '../components/focus.ts'
-import { JoinButton } from '../components/JoinButton.tsx'
 import { Notice } from '../components/Notice.tsx'
 import { Area } from '../errors/Area.tsx'
+import { restoreFeatureSession, Slot } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
 import { useIsAway, useTour } from '../hooks/use-tour.ts'
+import { OpenDialog } from '../workspace/Dialogs.tsx'
+import { Workspace } from '../workspace/Workspace.tsx'
 import { StopPanel } from './StopPanel.tsx'
 import { useExplore } from './use-explore.ts'
 import { useLessonKeys } from './use-lesson-keys.ts'
@@ -66,20 +56,21 @@ function Open(props: OpenProps) {
   const { onStop, onward } = props
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.legs.length)
-  const presenting = usePage(isPresenting)
-  const whatIf = useWhatIf(props.onExplore)
   useEffect(() => {
     // What was tried elsewhere stays there.
     endComparison()
-    recallWhatIf()
+    restoreFeatureSession()
     return () => endComparison()
   }, [])
   useFocus()
   useEffect(() => {
     if (index >= 0) onStop(index + 1, index === count - 1)
   }, [onStop, index, count])
-  if (whatIf !== null) return whatIf
-  return presenting ? <Hall onward={onward} /> : <Desk {...props} />
+  return (
+    <Workspace onward={onward} onExplore={props.onExplore}>
+      <Desk {...props} />
+    </Workspace>
+  )
 }
 
 function Desk({ home, onward, onExplore }: OpenProps) {
@@ -106,9 +97,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
         <span className="lesson-count">
           {index + 1} / {count}
         </span>
-        <WhatIfButton />
-        <AskButton />
-        <JoinButton />
+        <Slot name="tourToolbar" />
         <Button
           look="quiet"
           className="lesson-picture"

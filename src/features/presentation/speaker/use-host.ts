@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import type { SlotProps } from '../../../ui/extensions/registry.ts'
 import { useRun } from '../../../ui/hooks/run-context.ts'
 import { type Host, hostSpeaker } from './host.ts'
 
@@ -20,4 +21,10 @@ export function useHost(ways: Pick<Host, 'onNext' | 'onBack'>): boolean {
     [run],
   )
   return hasSpeaker
+}
+
+/** Connects another feature's view to the speaker window while it is mounted. */
+export function SpeakerConnection(handlers: SlotProps['remoteControl']): null {
+  useHost(handlers)
+  return null
 }

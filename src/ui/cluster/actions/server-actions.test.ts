@@ -3,7 +3,8 @@ import { fresh } from '../../../core/scenario/fresh.ts'
 import { firstFrame } from '../../../engine/client/run/first-frame.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { type ServerAction, serverActions } from './server-actions.ts'
+import type { ServerAction } from '../../extensions/registry.ts'
+import { serverActions } from './server-actions.ts'
 
 /** What can be done to S1, by kind, with S1 or the whole frame changed. */
 function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (kind: string) => ServerAction {

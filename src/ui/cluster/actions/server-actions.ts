@@ -7,11 +7,9 @@ import {
   Gauge,
   HardDrive,
   Link2,
-  type LucideIcon,
   Power,
   RotateCcw,
   Scissors,
-  Split,
   Terminal,
   Unlink,
   UserMinus,
@@ -21,7 +19,6 @@ import { type Micros, millis, nameOf, type ServerId } from '../../../core/base/i
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { changeMembers, whyNoChange } from '../../../services/actions/members.ts'
 import {
@@ -34,52 +31,15 @@ import {
   whyNoTransfer,
 } from '../../../services/actions/servers.ts'
 import { openCommandBox } from '../../../services/selection/tools.ts'
-import { activeComparison } from '../../../services/ui-state/page.ts'
 import { durationText } from '../../components/format.ts'
+import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
 import { membersOf } from '../stage/members.ts'
-
-/** Something that can be done to one server. The stage and the server's panel both draw these. */
-export interface ServerAction {
-  readonly kind: Kind
-  readonly label: string
-  /** Where nothing around it names the server; the label and the server's name if this is not given. */
-  readonly fullLabel?: string
-  readonly icon: LucideIcon
-  /** The key that does the same to the selected server. */
-  readonly hotkey?: string
-  /** Why it cannot be done now; `null` if it can. */
-  readonly whyNot: string | null
-  /** What it does, or what there is to choose from. */
-  readonly does: (() => void) | readonly Choice[]
-}
-
-export interface Choice {
-  readonly label: string
-  /** Whether this holds now; `null` where choosing is doing. */
-  readonly holds: boolean | null
-  readonly does: () => void
-}
-
-type Kind =
-  | 'crash'
-  | 'pause'
-  | 'time out'
-  | 'isolate'
-  | 'command'
-  | 'transfer'
-  | 'membership'
-  | 'links'
-  | 'disk'
-  | 'clock'
-  | 'forget vote'
-  | 'lose disk'
-  | 'what if'
 
 /** So many, the first ones, are used most: on the stage they have buttons, and the rest are in a menu. */
 export const QUICK = 5
 
 /** These break what Raft assumes of servers. */
-export const OUTSIDE_RAFT: readonly Kind[] = ['forget vote', 'lose disk']
+export const OUTSIDE_RAFT: readonly string[] = ['forget vote', 'lose disk']
 
 export function serverActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
@@ -139,7 +99,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       })),
     },
     membership(run, frame, id),
-    ...whatIfs(run, server),
+    ...registeredFeatures().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
     {
       kind: 'links',
       label: 'Cut links',
@@ -190,24 +150,6 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
     },
   ]
   return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
-}
-
-/** What can be tried in a second cluster beside this one; there, nothing more is split. */
-function whatIfs(run: Run, server: ServerFrame): readonly ServerAction[] {
-  if (activeComparison() !== null) return []
-  return [
-    {
-      kind: 'what if',
-      label: 'What if it …',
-      icon: Split,
-      whyNot: null,
-      does: triesWith(server).map(([label, act]) => ({
-        label,
-        holds: null,
-        does: () => tryWhatIf(run, act),
-      })),
-    },
-  ]
 }
 
 /** What can befall a server now, and how that is said of it. */

@@ -1,4 +1,3 @@
-import { Split } from 'lucide-react'
 import { memo, useEffect, useRef, useState } from 'react'
 import { gistOf, messageTitle } from '../../../content/narration/messages.ts'
 import { type Address, nameOf } from '../../../core/base/ids.ts'
@@ -6,12 +5,12 @@ import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { Flight } from '../../../core/simulation/flight.ts'
 import type { MessageName } from '../../../core/simulation/script.ts'
 import type { Frame, Upcoming } from '../../../engine/protocol/protocol.ts'
-import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
 import { goToEvents, goToTime, pause } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { isSame } from '../../components/is-selected.ts'
+import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { FlightActions } from '../upcoming/FlightActions.tsx'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
@@ -66,7 +65,6 @@ function useLastKnown(frame: Frame | null, name: MessageName | null): Flight | n
 }
 
 const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; frame: Frame }) {
-  const run = useRun()
   const { message } = flight
   const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
@@ -79,10 +77,7 @@ const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; fra
           <MessageProgress flight={flight} />
           <FlightActions message={flight.name} wordy />
           <span className="panel-actions">
-            <Button small onClick={() => tryWhatIf(run, { kind: 'Drop', message: flight.name })}>
-              <Split aria-hidden="true" />
-              What if it is lost?
-            </Button>
+            <Slot name="messageActions" message={flight.name} compact={false} />
           </span>
         </>
       )}

@@ -1,8 +1,9 @@
 import { useId } from 'react'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { Button } from '../../components/Button.tsx'
+import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { OUTSIDE_RAFT, type ServerAction, serverActions } from '../actions/server-actions.ts'
+import { OUTSIDE_RAFT, serverActions } from '../actions/server-actions.ts'
 
 /** The panel has parts of their own for these. */
 const ELSEWHERE: readonly ServerAction['kind'][] = ['command', 'links']

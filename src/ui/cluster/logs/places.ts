@@ -2,9 +2,9 @@ import type { CSSProperties, MouseEvent } from 'react'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { chooseEntry, isAsking } from '../../../features/ask/ask.ts'
 import { goToOrigin } from '../../../services/actions/navigate.ts'
 import { pointAt } from '../../../services/tour/stops.ts'
+import { registeredFeatures } from '../../extensions/registry.ts'
 
 /** One server's entry at one index. */
 export interface Place {
@@ -30,7 +30,8 @@ export function show(run: Run, servers: readonly ServerFrame[], { server, index 
   if (run.state.getState().tool === 'point')
     return pointAt(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((one) => one.index === index)
-  if (entry !== undefined && isAsking()) return chooseEntry(run, entry)
+  if (entry !== undefined && registeredFeatures().some((feature) => feature.onLogEntryClick?.(run, entry)))
+    return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
   const what = isSnapshot ? 'its snapshot' : `entry ${index}`
   void goToOrigin(run, serverId(server), logIndex(index), what)

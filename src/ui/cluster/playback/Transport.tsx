@@ -8,14 +8,11 @@ import {
   Redo2,
   SkipBack,
   SkipForward,
-  Split,
   Undo2,
 } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
-import { AddStop } from '../../../features/tour-editor/AddStop.tsx'
-import { tryWhatIf } from '../../../features/what-if/state/begin.ts'
 import { redo, undo } from '../../../services/actions/edit.ts'
 import {
   goToEnd,
@@ -28,6 +25,7 @@ import {
 import { Button } from '../../components/Button.tsx'
 import { Clock } from '../../components/Clock.tsx'
 import { speedText } from '../../components/format.ts'
+import { Slot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { zoomIn, zoomOut } from '../timeline/camera.ts'
 import { speedIn, stepOf } from './speed.ts'
@@ -47,8 +45,7 @@ export function Transport() {
       <div className="transport-more">
         <Speed />
         <span className="transport-gap" />
-        {!isRecorded && <AddStop />}
-        {!isRecorded && <WhatIf />}
+        {!isRecorded && <Slot name="playbackToolbar" />}
         <Jump what="election" name="Election" />
         <Jump what="commit" name="Commit" />
         <Jump what="act" name={isRecorded ? 'Crash' : 'Intervention'} />
@@ -168,21 +165,6 @@ function Jump({ what, name }: { what: Landmark; name: string }) {
         <ChevronRight />
       </button>
     </fieldset>
-  )
-}
-
-function WhatIf() {
-  const run = useRun()
-  return (
-    <button
-      type="button"
-      className="transport-jump transport-what-if"
-      title="Try something in a second cluster, beside this one"
-      onClick={() => tryWhatIf(run)}
-    >
-      <Split aria-hidden="true" />
-      <span>What if…</span>
-    </button>
   )
 }
 

@@ -4,7 +4,6 @@ import { operationText } from '../../../content/narration/safety/evidence.ts'
 import { PROPERTY_WORDS, tellViolation } from '../../../content/narration/safety/safety.ts'
 import { plain } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { WalkButton } from '../../../features/counterexample/WalkButton.tsx'
 import { undo } from '../../../services/actions/edit.ts'
 import { goToEvents, play } from '../../../services/actions/navigate.ts'
 import { brokenNow } from '../../../services/actions/unsafe.ts'
@@ -12,6 +11,7 @@ import { isPromisedIn, lastBreachBefore } from '../../../services/tour/broken.ts
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { Telling } from '../../components/Telling.tsx'
+import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { Causes } from './Causes.tsx'
 
@@ -43,7 +43,7 @@ export function BrokenHere({ frame, events }: Props) {
       {isHere && <Evidence violation={violation} />}
       {isHere && <p className="safety-why">{whatNow(frame, isPromised)}</p>}
       <span className="panel-actions">
-        <WalkButton key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
+        <Slot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isHere ? (
           <Button small onClick={() => goToEvents(run, events - 1)}>
             Go back before it

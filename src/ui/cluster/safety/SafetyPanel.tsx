@@ -3,12 +3,11 @@ import { type PropertyState, stateOf } from '../../../content/narration/safety/s
 import { PAPER } from '../../../content/narration/sections.ts'
 import type { PropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
-import { FindButton } from '../../../features/counterexample/FindButton.tsx'
-import { HowLikely } from '../../../features/likelihood/HowLikely.tsx'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { brokenOnes } from '../../../services/tour/broken.ts'
 import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
+import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { BrokenHere } from './BrokenHere.tsx'
 import './safety.css'
@@ -29,7 +28,7 @@ export function SafetyPanel() {
       {brokenOnes(run, frame).map((broken) => (
         <BrokenHere key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
       ))}
-      {!run.isRecorded && <FindButton />}
+      {!run.isRecorded && <Slot name="safetyActions" />}
       <Properties ids={PROMISES} safety={safety} name="safety properties" note="checked after every event" />
       {!run.isRecorded && (
         <>
@@ -50,7 +49,7 @@ export function SafetyPanel() {
         by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
         moment on the screen, from what the servers hold and what clients see, never from what servers say.
       </p>
-      {!run.isRecorded && <HowLikely />}
+      {!run.isRecorded && <Slot name="safetyPanelFooter" />}
     </div>
   )
 }

@@ -2,14 +2,9 @@ import { Menu } from '@base-ui/react/menu'
 import { ChevronRight } from 'lucide-react'
 import type { KeyboardEvent } from 'react'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import {
-  type Choice,
-  OUTSIDE_RAFT,
-  QUICK,
-  type ServerAction,
-  serverActions,
-} from '../actions/server-actions.ts'
+import { OUTSIDE_RAFT, QUICK, serverActions } from '../actions/server-actions.ts'
 import './more-actions.css'
 
 interface Props {
@@ -83,7 +78,7 @@ function Item({ action: { kind, label, whyNot, does } }: { action: ServerAction 
 }
 
 /** Choices of which any number hold: the menu stays open for the next. */
-const Ticks = ({ choices }: { choices: readonly Choice[] }) =>
+const Ticks = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
   choices.map(({ label, holds, does }) => (
     <Menu.CheckboxItem key={label} className="more-item" checked={holds === true} onCheckedChange={does}>
       {label}
@@ -91,7 +86,7 @@ const Ticks = ({ choices }: { choices: readonly Choice[] }) =>
     </Menu.CheckboxItem>
   ))
 
-const OneOf = ({ choices }: { choices: readonly Choice[] }) => (
+const OneOf = ({ choices }: { choices: readonly ServerActionChoice[] }) => (
   <Menu.RadioGroup value={choices.find(({ holds }) => holds)?.label}>
     {choices.map(({ label, holds, does }) =>
       holds === null ? (

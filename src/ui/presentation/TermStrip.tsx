@@ -2,11 +2,11 @@ import { useEffect, useMemo, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { goToTime, stepEvent } from '../../services/actions/navigate.ts'
 import type { Tour } from '../../services/tour/tour.ts'
-import { ConditionIndex } from '../../ui/cluster/timeline/condition-index.ts'
-import { tellTime } from '../../ui/cluster/timeline/playhead.ts'
-import { termColor } from '../../ui/components/format.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
-import { useTour } from '../../ui/hooks/use-tour.ts'
+import { ConditionIndex } from '../cluster/timeline/condition-index.ts'
+import { tellTime } from '../cluster/timeline/playhead.ts'
+import { termColor } from '../components/format.ts'
+import { useCalm, useRun } from '../hooks/run-context.ts'
+import { useTour } from '../hooks/use-tour.ts'
 
 /** How much of a run without stops is shown from the start, in µs. */
 const USUAL = 300_000

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { pause, setPlaying } from '../../services/actions/navigate.ts'
 import { toggleBlank } from '../../services/ui-state/page.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { useRun } from '../hooks/run-context.ts'
 
 /** Everybody looks at the lecturer: the screen is black and the clock stands still, until any key or click. */
 export function Blank() {

@@ -2,8 +2,8 @@ import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { togglePlay } from '../../services/actions/navigate.ts'
 import { stopPresenting } from '../../services/ui-state/page.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun, useRunState } from '../hooks/run-context.ts'
 
 interface Props {
   readonly onBack: () => void

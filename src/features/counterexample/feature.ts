@@ -1,0 +1,10 @@
+import type { Feature } from '../../ui/extensions/registry.ts'
+import { FindButton } from './FindButton.tsx'
+import { FindDialog } from './FindDialog.tsx'
+import { WalkButton } from './WalkButton.tsx'
+
+/** Searches for a run that violates a safety property, and explains it. */
+export const counterexampleFeature: Feature = {
+  dialogs: { find: FindDialog },
+  slots: { safetyActions: FindButton, violationActions: WalkButton },
+}

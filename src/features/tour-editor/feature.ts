@@ -1,0 +1,9 @@
+import type { Feature } from '../../ui/extensions/registry.ts'
+import { AddStop } from './AddStop.tsx'
+import { StopsDialog } from './StopsDialog.tsx'
+
+/** Edits the stops and questions of a guided tour. */
+export const tourEditorFeature: Feature = {
+  dialogs: { stops: StopsDialog },
+  slots: { playbackToolbar: AddStop },
+}

@@ -1,0 +1,72 @@
+import { Split } from 'lucide-react'
+import type { Intervention } from '../../core/simulation/script.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { ServerFrame } from '../../engine/protocol/protocol.ts'
+import { pause } from '../../services/actions/navigate.ts'
+import { activeComparison, isPresenting, startComparison, usePage } from '../../services/ui-state/page.ts'
+import { triesWith } from '../../ui/cluster/actions/server-actions.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import type { ServerAction, SlotProps } from '../../ui/extensions/registry.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+/** Starts a comparison and applies `act` to the second run. Without `act`, the user makes the first change. */
+function tryWhatIf(run: Run, act?: Intervention): void {
+  const plays = run.state.getState().playing || isPresenting()
+  // Hold the current time until the second run has started.
+  pause(run)
+  startComparison(act === undefined ? {} : { act, plays })
+}
+
+/** Starts a comparison from a lesson or from present mode. */
+export function WhatIfButton() {
+  const run = useRun()
+  return (
+    <Button look="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
+      <Split aria-hidden="true" />
+    </Button>
+  )
+}
+
+/** Starts a comparison from the playback bar. */
+export function WhatIfPlaybackButton() {
+  const run = useRun()
+  return (
+    <button
+      type="button"
+      className="transport-jump transport-what-if"
+      title="Try something in a second cluster, beside this one"
+      onClick={() => tryWhatIf(run)}
+    >
+      <Split aria-hidden="true" />
+      <span>What if…</span>
+    </button>
+  )
+}
+
+/** Starts a comparison in which `message` is dropped. Hidden during a comparison. */
+export function WhatIfLostButton({ message, compact }: SlotProps['messageActions']) {
+  const run = useRun()
+  if (usePage(activeComparison) !== null) return null
+  const label = 'What if it is lost?'
+  return (
+    <Button
+      small
+      {...(compact && { look: 'quiet', label })}
+      onClick={() => tryWhatIf(run, { kind: 'Drop', message })}
+    >
+      <Split aria-hidden="true" />
+      {!compact && label}
+    </Button>
+  )
+}
+
+/** Returns the submenu of faults to try on `server`, or nothing during a comparison. */
+export function whatIfServerActions(run: Run, server: ServerFrame): readonly ServerAction[] {
+  if (activeComparison() !== null) return []
+  const does = triesWith(server).map(([label, act]) => ({
+    label,
+    holds: null,
+    does: () => tryWhatIf(run, act),
+  }))
+  return [{ kind: 'what if', label: 'What if it …', icon: Split, whyNot: null, does }]
+}

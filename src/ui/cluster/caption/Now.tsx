@@ -1,0 +1,56 @@
+import { standstill } from '../../../content/narration/standstill.ts'
+import { goToEvents } from '../../../services/actions/navigate.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { Section } from '../../components/Section.tsx'
+import { useBrisk, useRun, useRunState } from '../../hooks/run-context.ts'
+import { useCaption } from './use-caption.ts'
+import './now.css'
+
+/** The current sentence. */
+export function Now() {
+  const run = useRun()
+  const { record, text } = useCaption()
+  const presenting = usePage(isPresenting)
+  const playing = useRunState((state) => state.playing)
+  const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame)))
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  if (record === null || text === null) {
+    return (
+      <div className="now-words">
+        <p>
+          <b>{servers === 5 ? 'Five' : 'The'} servers keep the same list, even when some crash.</b>
+        </p>
+        <p className="now-terms">They wait for a leader. The first whose time runs out asks for votes.</p>
+      </div>
+    )
+  }
+  const { headline, detail, event, rule } = text
+  return (
+    <>
+      <div className="now-words">
+        <p>
+          <b>{headline}</b> <span>{halted ?? detail}</span>
+        </p>
+        <p className="now-terms">
+          <span>{event}</span>
+          {rule !== null && (
+            <span>
+              {' · '}
+              <Section rule={rule} />
+            </span>
+          )}
+        </p>
+      </div>
+      {/* Before an audience nothing comes and goes beside a sentence that is being read. */}
+      {record.cause >= 0 && !(presenting && playing) && (
+        <Button
+          title="Go to the event that led to this one"
+          onClick={() => goToEvents(run, record.cause + 1)}
+        >
+          Why?
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,26 @@
+interface SwitchProps {
+  readonly labelId: string
+  readonly value: boolean
+  readonly fixed: boolean
+  readonly onCommit: (on: boolean) => void
+}
+
+/** An on/off radio group, labeled by the element `labelId` and disabled if `fixed`. */
+export function Switch({ labelId, value, fixed, onCommit }: SwitchProps) {
+  return (
+    <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>
+      {[true, false].map((on) => (
+        <label key={String(on)}>
+          <input
+            type="radio"
+            name={labelId}
+            checked={on === value}
+            disabled={fixed}
+            onChange={() => onCommit(on)}
+          />
+          <span>{on ? 'on' : 'off'}</span>
+        </label>
+      ))}
+    </div>
+  )
+}

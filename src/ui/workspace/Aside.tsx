@@ -1,0 +1,82 @@
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { openPanel, type Panel, usePage } from '../../services/ui-state/page.ts'
+import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
+import { Announcer } from '../cluster/events/Announcer.tsx'
+import { WhatHappened } from '../cluster/events/WhatHappened.tsx'
+import { MessagePanel } from '../cluster/inspector/MessagePanel.tsx'
+import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
+import { Logs } from '../cluster/logs/Logs.tsx'
+import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
+import { WhatComesNext } from '../cluster/upcoming/WhatComesNext.tsx'
+import { serverName } from '../components/format.ts'
+import { type Tab, TabList, TabPanel } from '../components/Tabs.tsx'
+import { Area } from '../errors/Area.tsx'
+import { Part } from '../errors/Part.tsx'
+import { type PanelDefinition, registeredFeatures } from '../extensions/registry.ts'
+import { useCalm } from '../hooks/run-context.ts'
+import '../cluster/panels/panels.css'
+
+/** The list of past events. */
+export const EVENTS_PANEL: PanelDefinition = {
+  id: 'happened',
+  label: 'What happened',
+  short: 'Happened',
+  Body: WhatHappened,
+}
+
+/** The status of the safety properties. */
+export const SAFETY_PANEL: PanelDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
+
+/** Tabs in display order. The first is the default. */
+export type PanelList = readonly [PanelDefinition, ...PanelDefinition[]]
+
+const simulationPanels = (): PanelList => [
+  EVENTS_PANEL,
+  { id: 'next', label: 'What comes next', short: 'Next', Body: WhatComesNext },
+  ...registeredFeatures().flatMap(({ panels }) => panels ?? []),
+  { id: 'server', label: 'Server', Body: ServerPanel },
+  { id: 'message', label: 'Message', Body: MessagePanel },
+  { id: 'clients', label: 'Clients', Body: ClientsPanel },
+  SAFETY_PANEL,
+]
+
+/** The column beside the stage: the logs above tabbed `panels`, which default to those of a simulation. */
+export const Aside = ({ panels = simulationPanels() }: { panels?: PanelList }) => (
+  <aside className="app-side" aria-label="Logs and details">
+    <Area name="The log view">
+      <Logs />
+    </Area>
+    <Area name="The panel">
+      <Panels panels={panels} />
+    </Area>
+  </aside>
+)
+
+function Panels({ panels }: { panels: PanelList }) {
+  const wanted = usePage((state) => state.panel)
+  const selected = useCalm((state) => (state.selection?.kind === 'server' ? state.selection.server : null))
+  const hasBegun = useCalm(({ frame }) => frame !== null && frame.events > 0)
+  const alarm = useCalm(({ frame }) => frame && alarmAt(frame))
+  const tabs = panels.map((panel): Tab<Panel> => {
+    if (panel.id === 'server' && selected !== null)
+      return { ...panel, label: `Server ${serverName(selected)}`, short: serverName(selected) }
+    return panel.id === 'safety' ? { ...panel, alarm: alarm ?? undefined } : panel
+  })
+  const { id: open, Body } = panels.find(({ id }) => id === wanted) ?? panels[0]
+  return (
+    <section className="panels" aria-label="Details">
+      <TabList name="Panels" tabs={tabs} open={open} onOpen={openPanel} />
+      <TabPanel key={open} id={open}>
+        <Part>
+          <Body />
+        </Part>
+      </TabPanel>
+      {hasBegun && <Announcer />}
+    </section>
+  )
+}
+
+function alarmAt({ end, safety, events }: Frame): string | null {
+  if (end !== null) return 'The run ends here'
+  return safety.stops.includes(events - 1) ? 'A promise is broken here' : null
+}

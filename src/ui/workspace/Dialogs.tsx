@@ -1,0 +1,27 @@
+import { openFile } from '../../app/open-file.ts'
+import { closeDialog, usePage } from '../../services/ui-state/page.ts'
+import { DropZone } from '../components/DropZone.tsx'
+import { Part } from '../errors/Part.tsx'
+import { registeredFeatures } from '../extensions/registry.ts'
+import { useRun } from '../hooks/run-context.ts'
+
+/** Whichever dialog is open, and the place where files are dropped. */
+export function Dialogs() {
+  const run = useRun()
+  return (
+    <>
+      <OpenDialog />
+      <DropZone text="Drop the file to open it" onFile={(file) => void openFile(run, file)} />
+    </>
+  )
+}
+
+export function OpenDialog() {
+  const dialog = usePage((state) => state.dialog)
+  const Shown = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
+  return (
+    <Part key={dialog} onMissing={closeDialog}>
+      {Shown && <Shown />}
+    </Part>
+  )
+}
