@@ -1,20 +1,12 @@
 import type { View } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
-import { recallWhatIf } from '../features/what-if/state/remember.ts'
 import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
 import { titleOf } from '../services/persistence/names.ts'
 import { takeOver } from '../services/persistence/old-works.ts'
 import { IN_PROGRESS, opensFresh } from '../services/persistence/opens-fresh.ts'
 import { progress, syncProgress } from '../services/persistence/progress.ts'
 import { isBehind, shelf, type Work } from '../services/persistence/shelf.ts'
-import {
-  BESIDE,
-  recall,
-  rememberPresenting,
-  tab,
-  takePlace,
-  wasPresenting,
-} from '../services/persistence/tab.ts'
+import { recall, rememberPresenting, takePlace, wasPresenting } from '../services/persistence/tab.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/timeout.ts'
 import {
   cancelNavigation,
@@ -28,6 +20,7 @@ import { type ScenarioLink, scenarioLinkOf } from '../services/routing/routes.ts
 import { openComparison, openLink } from '../services/sharing/share.ts'
 import { lasting } from '../services/storage/safe-storage.ts'
 import { isPresenting, page, say, setNotice, startPresenting } from '../services/ui-state/page.ts'
+import { restoreFeatureSession } from '../ui/extensions/registry.ts'
 
 /** How long startup waits for a saved scenario before it continues without it. */
 const STARTUP_TIMEOUT_MS = 1000
@@ -82,7 +75,7 @@ function watchProgress(): void {
 async function openOther(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
-  if (tab.get(BESIDE) !== null && recallWhatIf()) return
+  if (restoreFeatureSession()) return
   await openComparison(route.link, signal)
 }
 

@@ -6,6 +6,7 @@ import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { attemptOf, leaveChallenge, showHint } from './state/challenge.ts'
+import './challenge-bar.css'
 
 /** What is to be brought about; hints, one by one; and once it is done, the ways on. */
 export function ChallengeBar() {

@@ -1,5 +1,5 @@
-import { JoinButton } from '../../ui/components/JoinButton.tsx'
 import type { Feature } from '../../ui/extensions/registry.ts'
+import { JoinButton } from './JoinButton.tsx'
 import { JoinDialog } from './JoinDialog.tsx'
 
 /** Shows a QR code that lets an audience open the current page. */

@@ -1,3 +1,5 @@
+import './switch.css'
+
 interface SwitchProps {
   readonly labelId: string
   readonly value: boolean

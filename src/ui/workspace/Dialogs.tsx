@@ -1,17 +1,19 @@
-import { openFile } from '../../app/open-file.ts'
+import { useContext } from 'react'
 import { closeDialog, usePage } from '../../services/ui-state/page.ts'
 import { DropZone } from '../components/DropZone.tsx'
 import { Part } from '../errors/Part.tsx'
 import { registeredFeatures } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
+import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
 /** Whichever dialog is open, and the place where files are dropped. */
 export function Dialogs() {
   const run = useRun()
+  const openFile = useContext(FileOpenerContext)
   return (
     <>
       <OpenDialog />
-      <DropZone text="Drop the file to open it" onFile={(file) => void openFile(run, file)} />
+      <DropZone text="Drop the file to open it" onFile={(file) => void openFile?.(run, file)} />
     </>
   )
 }

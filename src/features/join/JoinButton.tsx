@@ -1,6 +1,6 @@
 import { QrCode } from 'lucide-react'
 import { openDialog } from '../../services/ui-state/page.ts'
-import { Button } from './Button.tsx'
+import { Button } from '../../ui/components/Button.tsx'
 
 /** Shows the code by which a room joins. */
 export const JoinButton = () => (
