@@ -1,0 +1,55 @@
+import 'fake-indexeddb/auto'
+import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { fresh } from '../core/scenario/fresh.ts'
+import { Run } from '../engine/client/run/run.ts'
+import { openAnother } from '../services/persistence/current.ts'
+import { currentFragment, navigate } from '../services/routing/navigation.ts'
+import { stubHistory } from '../services/routing/testing/fake-history.ts'
+import { loadScenario } from '../services/sharing/library-address.ts'
+import { begin } from './begin.ts'
+
+vi.mock('../services/sharing/library-address.ts')
+vi.stubGlobal('document', new EventTarget())
+vi.stubGlobal('requestAnimationFrame', () => undefined)
+
+const run = new Run()
+const shown = () => [run.state.getState().scenario.name, currentFragment()]
+
+/** Navigates to a link, and returns a function that lets it finish loading. */
+function followSlowLink(name: string): () => Promise<void> {
+  let finish = () => {}
+  vi.mocked(loadScenario).mockReturnValueOnce(
+    new Promise((resolve) => {
+      finish = () => resolve({ ok: true, scenario: { ...fresh, name }, stateHash: null })
+    }),
+  )
+  navigate(`#/scenario/${name}`)
+  return () => {
+    finish()
+    return new Promise((resolve) => setTimeout(resolve))
+  }
+}
+
+beforeAll(() => {
+  stubHistory()
+  return begin(run)
+})
+beforeEach(() => followSlowLink('initial')())
+
+test('a slow link does not replace a later one', async () => {
+  const finishFirst = followSlowLink('first')
+  await followSlowLink('second')()
+  await finishFirst()
+  expect(shown()).toEqual(['second', '#/scenario/second'])
+})
+
+test.for([
+  ['going back', () => history.back(), ['initial', '#/scenario/initial']],
+  ['going to another page', () => navigate('#/learn'), ['initial', '#/learn']],
+  ['opening a scenario', () => void openAnother(run, { ...fresh, name: 'other' }), ['other', '']],
+] as const)('%s cancels a link that is still loading', async ([, interrupt, expected]) => {
+  const finish = followSlowLink('slow')
+  interrupt()
+  await finish()
+  expect(shown()).toEqual(expected)
+})
