@@ -19,56 +19,61 @@ import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 
 export type { Landmark, Position }
 
-/** The whole contract between the page and the worker: the page asks, the worker answers each question once. */
-export type Question =
-  /** Begin with this scenario, or go on with it after an edit of its script. */
-  | { readonly kind: 'load'; readonly scenario: Scenario; readonly epoch: number }
-  | { readonly kind: 'frame'; readonly position: Position; readonly window: LogWindow; readonly have: number }
-  | { readonly kind: 'find'; readonly what: Landmark; readonly from: number; readonly direction: 1 | -1 }
-  /** The event in which a server got what it has at an index of its log behind `events` events. */
-  | {
-      readonly kind: 'origin'
-      readonly events: number
-      readonly server: ServerId
-      readonly index: LogIndex
-    }
-  /** The state hash at a position. */
-  | { readonly kind: 'hash'; readonly position: Position }
-  /** Who could win an election at a position: each server starts one in a future of its own. */
-  | { readonly kind: 'winners'; readonly position: Position }
-  /** What futures of a position say to a question. */
-  | { readonly kind: 'futures'; readonly position: Position; readonly asked: Asked }
-  /** How what was broken in an event came about. */
-  | { readonly kind: 'causes'; readonly event: number }
-  /** When this history differs from that of another setup, up to a time. */
-  | { readonly kind: 'differences'; readonly from: Setup; readonly until: Micros }
-  /** Of a recorded run: the lines of the trace around the one that stands for the last of `events` events. */
-  | { readonly kind: 'lines'; readonly events: number; readonly around: number }
-  /** The same faults and commands, for the built-in Raft. Of a simulated run it is what was loaded. */
-  | { readonly kind: 'scenario' }
-
-export interface Answers {
-  load: { readonly epoch: number }
-  frame: Frame
-  /** How many events are over behind the event found; `null` if there is none as far as was looked. */
-  find: { readonly events: number | null; readonly searchedTo: Micros }
-  /** −1 for what its disk had at the start. */
-  origin: { readonly event: number }
-  /** `later` while it is worked out, be the position far or the state large; `null` if it cannot be told at all. */
-  hash: { readonly hash: number | 'later' | null }
-  /** In the order of events; empty if it cannot be told. */
-  causes: { readonly links: readonly Caption[]; readonly stops: readonly Stop[] }
-  winners: { readonly candidacies: readonly Candidacy[] }
-  futures: Answered
-  differences: RunDifferences
-  lines: { readonly lines: readonly TraceLine[] }
-  /** For a trace: with what does not fit in (see `as-scenario.ts`). */
-  scenario: {
-    readonly scenario: Scenario | null
-    readonly isWhole: boolean
-    readonly changesMembers: boolean
+/**
+ * What playback needs from a history, simulated or recorded. It runs in a worker, and each method is one kind of request.
+ * `event` is a zero-based index; `events` is the number of events that have been processed.
+ */
+export interface FrameSource {
+  /** The state at a position. `have` is the `News.number` that the page received last. */
+  frame(request: { position: Position; window: LogWindow; have: number }): Frame
+  /** The position just after the next or previous landmark; `null` if there is none up to `searchedTo`. */
+  find(request: { what: Landmark; from: number; direction: 1 | -1 }): {
+    events: number | null
+    searchedTo: Micros
   }
+  /** The event that gave a server the entry it has at `index` after `events` events; −1 if it had it from the start. */
+  origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
+  /** The causal chain of the violation in an event, oldest first; empty if it is unknown. */
+  causes(request: { event: number }): { links: readonly Caption[]; stops: readonly Stop[] }
 }
+
+/** A history that is computed from a scenario, so it can be edited and forked. `load` must be the first request. */
+export interface SimulationSource extends FrameSource {
+  /** Replaces the scenario, reusing the unchanged part of the history. Later frames carry `epoch`. */
+  load(request: { scenario: Scenario; epoch: number }): { epoch: number }
+  /** The state hash at a position. On `later`, repeat the request to continue the computation. */
+  hash(request: { position: Position }): { hash: number | 'later' }
+  /** Who could win an election at a position: each server starts one in a fork of its own. */
+  winners(request: { position: Position }): { candidacies: readonly Candidacy[] }
+  /** Answers a question by simulating forks of a position. */
+  futures(request: { position: Position; asked: Asked }): Answered
+  /** Where this history differs from that of another setup, up to a time. */
+  differences(request: { from: Setup; until: Micros }): RunDifferences
+}
+
+/** A history that another program wrote to a file. */
+export interface RecordedSource extends FrameSource {
+  /** The line of the last processed event, with `around` lines on either side. */
+  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceLine[] }>
+  /** The same faults and commands as a scenario, or `null` if impossible. `isWhole` is false if it was truncated. */
+  scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
+}
+
+/** The epoch of all frames of a recording, which is never edited. */
+export const RECORDED_EPOCH = 0
+
+type Methods = SimulationSource & RecordedSource
+
+/** The parameters of each kind of request. */
+export type RequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
+
+/** A request: the name of a method of the source, and its parameters. */
+export type Question = {
+  [Kind in keyof Methods]: { readonly kind: Kind } & RequestParams[Kind]
+}[keyof Methods]
+
+/** The result of each kind of request. */
+export type Answers = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
 
 /** A line of a trace, and who wrote it. `events` events are over behind it. Both are `null` if it says nothing about a server. */
 export interface TraceLine {
@@ -84,6 +89,8 @@ export interface Ask {
 }
 export type Reply =
   | { readonly id: number; readonly kind: 'answer'; readonly answer: Answers[keyof Answers] }
+  /** The request is for the other kind of source. The worker remains usable. */
+  | { readonly id: number; readonly kind: 'unsupported' }
   /** The worker met a fault of its own: what it says is for the person, and for a report. */
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
 
@@ -123,7 +130,8 @@ export interface Frame {
   readonly clients: readonly ClientFrame[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
-  readonly happened: Happened | null
+  /** The last event. A recording does not say `what` triggered it. */
+  readonly happened: (Omit<Happened, 'what'> & Partial<Happened>) | null
   readonly upcoming: readonly Upcoming[]
   /** Set if the run ends here for good. */
   readonly end: EndFrame | null

@@ -6,7 +6,7 @@ import { section5Defaults } from '../../core/simulation/settings.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { Mirror } from '../client/run/records.ts'
-import type { Answers, Frame, Question } from '../protocol/protocol.ts'
+import type { Frame } from '../protocol/protocol.ts'
 import { Session } from './session.ts'
 
 /** Nine servers that stand for election every millisecond, with messages that take up to a minute. */
@@ -32,12 +32,10 @@ function hurried(scenario: Scenario) {
     return now
   })
   const mirror = new Mirror()
-  const ask = <Kind extends 'load' | 'frame'>(question: Question & { kind: Kind }) =>
-    session.answer(question) as Answers[Kind]
-  ask({ kind: 'load', scenario, epoch: 1 })
+  session.load({ scenario, epoch: 1 })
   const frame = (): Frame => {
     const window = { first: 'head', columns: 10 } as const
-    const answer = ask({ kind: 'frame', position: FAR, window, have: mirror.have() })
+    const answer = session.frame({ position: FAR, window, have: mirror.have() })
     mirror.take(answer.more)
     return answer
   }
@@ -80,7 +78,7 @@ test('a hash is worked out over as many answers as it takes, whatever is asked m
   while (world.advance());
   let answers = 1
   for (; answers < 10_000; answers++) {
-    const { hash } = session.hash(FAR)
+    const { hash } = session.hash({ position: FAR })
     if (answers % 7 === 0) frame()
     if (hash === 'later') continue
     expect(hash).toBe(stateHash(world))

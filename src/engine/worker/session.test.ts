@@ -14,7 +14,7 @@ import { section5Defaults } from '../../core/simulation/settings.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { Mirror } from '../client/run/records.ts'
-import type { Answers, Frame, Position, Question } from '../protocol/protocol.ts'
+import type { Frame, Position } from '../protocol/protocol.ts'
 import { Session } from './session.ts'
 import { anyAct, Dice } from './testing/test-kit.ts'
 
@@ -46,11 +46,6 @@ class Page {
     this.frame = this.show({ kind: 'time', at: millis(0), skip: null })
   }
 
-  /** An answer goes to the page as a copy, as through a real worker. */
-  ask<Kind extends 'load' | 'frame' | 'find'>(question: Question & { kind: Kind }): Answers[Kind] {
-    return structuredClone(this.session.answer(question)) as Answers[Kind]
-  }
-
   /** Asks for a moment as often as it takes. */
   show(position: Position): Frame {
     for (;;) {
@@ -63,7 +58,9 @@ class Page {
   /** Asks for a moment that is no longer wanted when the answer comes: only the records are taken. */
   pull(position: Position): Frame {
     const have = this.mirror.have()
-    const frame = this.ask({ kind: 'frame', position, window: { first: 'head', columns: 10 }, have })
+    const frame = structuredClone(
+      this.session.frame({ position, window: { first: 'head', columns: 10 }, have }),
+    )
     this.mirror.take(frame.more)
     return frame
   }
@@ -71,14 +68,14 @@ class Page {
   /** Asks for a hash as often as it takes. */
   hash(position: Position): number {
     for (;;) {
-      const { hash } = this.session.hash(position)
+      const { hash } = this.session.hash({ position })
       if (typeof hash === 'number') return hash
     }
   }
 
   load(scenario: Scenario): void {
     this.scenario = scenario
-    this.ask({ kind: 'load', scenario, epoch: ++this.epoch })
+    this.session.load({ scenario, epoch: ++this.epoch })
   }
 
   /** The moment on the screen. */
@@ -206,7 +203,7 @@ const DEEDS: readonly ((page: Page, dice: Dice) => void)[] = [
   (page, dice) => {
     const direction = dice.pick([1, -1] as const)
     const what = direction === 1 ? 'beat' : dice.pick(['beat', 'election', 'commit', 'act'] as const)
-    const { events } = page.ask({ kind: 'find', what, from: page.frame.events, direction })
+    const { events } = page.session.find({ what, from: page.frame.events, direction })
     // What was found may be looked at, or else the next deed comes first; the records are brought up to date.
     if (events !== null && dice.below(2) === 0) page.show({ kind: 'events', events })
     else page.show(page.here())
@@ -270,12 +267,11 @@ test('on a long way the page is told less often, but soon for the first time', (
   let now = 0
   // Each look at the clock takes a millisecond.
   const session = new Session(() => now++)
-  session.answer({ kind: 'load', scenario: fresh, epoch: 1 })
+  session.load({ scenario: fresh, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {
     const before = now
-    const frame = session.answer({
-      kind: 'frame',
+    const frame = session.frame({
       position: far,
       window: { first: 'head', columns: 10 },
       have: 0,

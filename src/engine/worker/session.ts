@@ -1,13 +1,13 @@
-import { unreachable } from '../../core/base/assert.ts'
+import { answerTo, Moment } from '../../analysis/ask/ask.ts'
+import { differencesUntil } from '../../analysis/compare/course.ts'
+import { whoCanWin } from '../../analysis/search/elections.ts'
 import { Judges } from '../../core/check/judges.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type Budget, History } from '../../core/simulation/history.ts'
-import type { Landmark } from '../../core/simulation/past.ts'
 import type { Position } from '../../core/simulation/position.ts'
-import type { Setup } from '../../core/simulation/script.ts'
 import { hashing } from '../../core/simulation/state-hash.ts'
-import type { WorldState } from '../../core/simulation/world-state.ts'
-import type { Answers, Frame, LogWindow, Question } from '../protocol/protocol.ts'
+import type { Answers, Frame, RequestParams, SimulationSource } from '../protocol/protocol.ts'
+import { causesOf } from './causes.ts'
 import { frameOf } from './frame.ts'
 import { originOf } from './origin.ts'
 import type { Judged } from './safety-frame.ts'
@@ -23,7 +23,7 @@ const STAYS = 100
 const LONGEST_SEARCH = 50
 
 /** What the worker knows: one scenario's history, and what the page has been told of it. */
-export class Session {
+export class Session implements SimulationSource {
   private scenario: Scenario | null = null
   private history: Judged | null = null
   private epoch = 0
@@ -43,29 +43,7 @@ export class Session {
     this.clock = clock
   }
 
-  /** Answers a question. Throws only where this program is at fault. */
-  answer(
-    question: Exclude<Question, { kind: 'hash' | 'causes' | 'winners' | 'futures' | 'differences' }>,
-  ): Answers[keyof Answers] {
-    switch (question.kind) {
-      case 'load':
-        return this.load(question.scenario, question.epoch)
-      case 'frame':
-        return this.frame(question.position, question.window, question.have)
-      case 'find':
-        return this.find(question.what, question.from, question.direction)
-      case 'origin':
-        return { event: originOf(this.present(), question.events, question.server, question.index) }
-      case 'lines':
-        return { lines: [] }
-      case 'scenario':
-        return { scenario: this.scenario, isWhole: true, changesMembers: false }
-      default:
-        return unreachable(question)
-    }
-  }
-
-  private load(scenario: Scenario, epoch: number): Answers['load'] {
+  load({ scenario, epoch }: RequestParams['load']): Answers['load'] {
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
       this.history.rebase(scenario)
       this.telling.takeBack(this.history.count)
@@ -83,7 +61,7 @@ export class Session {
     return this.history
   }
 
-  private frame(position: Position, window: LogWindow, have: number): Frame {
+  frame({ position, window, have }: RequestParams['frame']): Frame {
     const history = this.present()
     const isLate = this.timer(this.isOnWay ? LONGEST_ON_WAY : LONGEST)
     const reached = history.goTo(position, isLate)
@@ -108,8 +86,7 @@ export class Session {
     return () => this.clock() >= deadline
   }
 
-  /** The state hash at a position. One of a nearer moment would be of no use. */
-  hash(position: Position): Answers['hash'] {
+  hash({ position }: RequestParams['hash']): Answers['hash'] {
     const moment = JSON.stringify(position)
     const steps = this.hashes.get(moment) ?? this.beginHash(position)
     if (steps === null) return { hash: 'later' }
@@ -124,16 +101,32 @@ export class Session {
     return { hash: 'later' }
   }
 
-  /** Has something worked out from the state at a position. */
-  at<Found>(position: Position, work: (setup: Setup, state: WorldState) => Found): Found {
-    const history = this.present()
-    history.goTo(position)
-    return work(history.world.setup, history.world.snapshot())
+  origin({ events, server, index }: RequestParams['origin']): Answers['origin'] {
+    return { event: originOf(this.present(), events, server, index) }
   }
 
-  /** Has something worked out that looks at the whole history; the cursor may stand anywhere then. */
-  with<Found>(work: (history: Judged) => Found): Found {
-    return work(this.present())
+  causes({ event }: RequestParams['causes']): Answers['causes'] {
+    return causesOf(this.present(), event)
+  }
+
+  winners({ position }: RequestParams['winners']): Answers['winners'] {
+    const { setup, state } = this.snapshotAt(position)
+    return { candidacies: whoCanWin(setup, state) }
+  }
+
+  futures({ position, asked }: RequestParams['futures']): Answers['futures'] {
+    const { setup, state } = this.snapshotAt(position)
+    return answerTo(new Moment(setup, state, position.kind === 'time' ? position.at : state.now), asked)
+  }
+
+  differences({ from, until }: RequestParams['differences']): Answers['differences'] {
+    return differencesUntil(from, this.present().world.setup, until)
+  }
+
+  private snapshotAt(position: Position) {
+    const history = this.present()
+    history.goTo(position)
+    return { setup: history.world.setup, state: history.world.snapshot() }
   }
 
   private beginHash(position: Position): Generator<void, number> | null {
@@ -141,7 +134,7 @@ export class Session {
     return history.goTo(position, this.timer(LONGEST)) ? hashing(history.world.snapshot()) : null
   }
 
-  private find(what: Landmark, from: number, direction: 1 | -1): Answers['find'] {
+  find({ what, from, direction }: RequestParams['find']): Answers['find'] {
     const history = this.present()
     const event =
       direction === -1 ? history.lastBefore(what, from) : history.next(what, from, this.timer(LONGEST_SEARCH))

@@ -8,19 +8,17 @@ import { Session } from './session.ts'
 function longRun() {
   const session = new Session(() => 0, { keyframes: 400_000, records: 300 })
   const records = new Mirror()
-  session.answer({
-    kind: 'load',
+  session.load({
     scenario: { ...fresh, settings: { ...fresh.settings, clientRate: 20 } },
     epoch: 1,
   })
   const show = (events: number, have = records.have()): Frame => {
     const position = { kind: 'events', events } as const
-    const frame = session.answer({
-      kind: 'frame',
+    const frame = session.frame({
       position,
       window: { first: 'head', columns: 10 },
       have,
-    }) as Frame
+    })
     records.take(frame.more)
     return frame
   }

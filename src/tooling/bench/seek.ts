@@ -14,7 +14,7 @@ const SEED = 1
 /** How long the worker takes to go to any moment of a long history and tell what is to be drawn there. */
 export function measureSeek(): Figure[] {
   const session = new Session()
-  session.answer({ kind: 'load', scenario: steady, epoch: 1 })
+  session.load({ scenario: steady, epoch: 1 })
   let have = fetchAll(session)
   const end = ask(session, { kind: 'events', events: EVENTS }, have).at
   const times: number[] = []
@@ -42,7 +42,7 @@ export function measureSeek(): Figure[] {
 
 function ask(session: Session, position: Position, have: number): Frame {
   const window = { first: 'head', columns: 12 } as const
-  return session.answer({ kind: 'frame', position, window, have }) as Frame
+  return session.frame({ position, window, have })
 }
 
 /** Simulates the history, and takes the records as a page does until it has them all. */

@@ -117,3 +117,10 @@ test('a worker that the browser refuses to start rejects the first request', asy
   engine = new Engine(startSimulationWorker(), () => undefined)
   await expect(ask()).rejects.toThrow('a planted fault')
 })
+
+test('an unsupported request is rejected without failing the worker', async () => {
+  const pending = ask()
+  port.onmessage?.({ data: { id: 1, kind: 'unsupported' } })
+  await expect(pending).rejects.toThrow('unsupported request')
+  expect(told).toEqual([])
+})

@@ -26,6 +26,7 @@ export class Engine {
       const settle = this.waiting.get(data.id)
       this.waiting.delete(data.id)
       if (data.kind === 'answer') return settle?.resolve(data.answer as never)
+      if (data.kind === 'unsupported') return settle?.reject(new Error('unsupported request'))
       settle?.reject(new Error(data.message))
       this.fail(data.message)
     }

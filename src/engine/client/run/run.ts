@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { fresh } from '../../../core/scenario/fresh.ts'
 import type { Scenario, View } from '../../../core/scenario/scenario.ts'
 import type { Answers, Frame, LogWindow, Position, Question } from '../../protocol/protocol.ts'
+import { RECORDED_EPOCH } from '../../protocol/protocol.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'
 import { createState } from './create-state.ts'
 import { type Edits, noEdits } from './edits.ts'
@@ -87,7 +88,10 @@ export class Run {
   /** Has the worker go on with a scenario, and shows a moment of it. */
   load(scenario: Scenario, position: Position): Promise<void> {
     const { engine } = this
-    if (engine !== null) {
+    if (engine !== null && this.isRecorded) {
+      this.epoch = RECORDED_EPOCH
+      this.player.connect(engine, this.epoch)
+    } else if (engine !== null) {
       this.epoch++
       this.player.connect(engine, this.epoch)
       // If the worker has failed, it has been said.

@@ -1,9 +1,19 @@
-import { answerTo, Moment } from '../../../analysis/ask/ask.ts'
-import { differencesUntil } from '../../../analysis/compare/course.ts'
-import { whoCanWin } from '../../../analysis/search/elections.ts'
-import type { Answers, Ask, Question, Reply } from '../../protocol/protocol.ts'
-import { causesOf } from '../causes.ts'
+import { freeze } from 'immer'
+import type { Ask, Reply } from '../../protocol/protocol.ts'
+import { Receiver, type SentReply } from '../../protocol/wire.ts'
+import { createRequestDispatcher } from '../dispatcher.ts'
 import { Session } from '../session.ts'
+
+/**
+ * Copies a reply as `postMessage` would, and freezes its interned objects on both sides. They are sent only once, so
+ * a later mutation would silently show stale data; frozen, it throws.
+ */
+export function cloneAndFreezeInterned(reply: SentReply): SentReply {
+  const copy = structuredClone(reply)
+  for (const side of [reply, copy])
+    if (side.kind === 'answer' && 'delivery' in side.answer) freeze(side.answer.delivery.added, true)
+  return copy
+}
 
 /** A worker that answers when it is told to: what is asked waits in line, as it would behind a long answer. */
 export class SlowPort {
@@ -19,6 +29,9 @@ export class SlowPort {
     this.time += this.lookMs
     return this.time
   })
+  private readonly receiver = new Receiver()
+  private readonly replies: SentReply[] = []
+  private readonly dispatch = createRequestDispatcher(this.session, (reply) => this.replies.push(reply))
 
   postMessage(ask: Ask): void {
     this.asked.push(ask)
@@ -30,32 +43,12 @@ export class SlowPort {
 
   /** Answers the first in line, and lets the page take it in. */
   async answer(): Promise<void> {
-    const { id, question } = this.asked.shift() as Ask
-    const answer = structuredClone(this.answerTo(question))
-    this.answered = answer
-    this.onmessage?.({ data: { id, kind: 'answer', answer } })
+    void this.dispatch({ data: this.asked.shift() as Ask })
+    const reply = this.receiver.unpack(cloneAndFreezeInterned(this.replies.shift() as SentReply))
+    if (reply.kind === 'failure') throw new Error(reply.message)
+    if (reply.kind === 'answer') this.answered = reply.answer
+    this.onmessage?.({ data: reply })
     await new Promise((resolve) => setTimeout(resolve, 0))
-  }
-
-  private answerTo(question: Question): Answers[keyof Answers] {
-    switch (question.kind) {
-      case 'hash':
-        return this.session.hash(question.position)
-      case 'causes':
-        return this.session.with((history) => causesOf(history, question.event))
-      case 'winners':
-        return this.session.at(question.position, (setup, state) => ({
-          candidacies: whoCanWin(setup, state),
-        }))
-      case 'futures': {
-        const { position, asked } = question
-        return this.session.at(position, (setup, state) => answerTo(new Moment(setup, state), asked))
-      }
-      case 'differences':
-        return this.session.with(({ world }) => differencesUntil(question.from, world.setup, question.until))
-      default:
-        return this.session.answer(question)
-    }
   }
 
   /** Answers all, and what is asked because of it. */

@@ -103,7 +103,7 @@ function rowOf({ event, at, cause, fact }: FactRecord, i: number, tense: Row['te
 function wholeEvent({ happened }: Pick<Frame, 'happened'>): Row[] {
   if (happened === null) return []
   const { event, at, cause, facts, what } = happened
-  const sentences = facts.length > 0 ? facts.map(sentenceOf) : [tellNothing(what)]
+  const sentences = facts.length > 0 || what === undefined ? facts.map(sentenceOf) : [tellNothing(what)]
   return sentences.map((sentence, i) => {
     return { key: `e${event}.${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense: 'now' }
   })

@@ -1,76 +1,101 @@
-import type { State } from '../../../../analysis/trace/event.ts'
-import { factsOf } from '../../../../analysis/trace/playing/facts.ts'
-import type { Replay } from '../../../../analysis/trace/playing/replay.ts'
-import type { Micros } from '../../../../core/base/ids.ts'
-import { FIGURE_3, type Violation } from '../../../../core/check/properties.ts'
-import { weightOf } from '../../../../core/simulation/notable.ts'
-import type { Position } from '../../../../core/simulation/position.ts'
-import { section5Defaults } from '../../../../core/simulation/settings.ts'
+import type { Problem } from '../../../analysis/trace/checks/problem.ts'
+import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { State } from '../../../analysis/trace/event.ts'
+import { factsOf } from '../../../analysis/trace/playing/facts.ts'
+import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { shownNames } from '../../../analysis/trace/playing/shown-names.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import { FIGURE_3, type Violation } from '../../../core/check/properties.ts'
+import { weightOf } from '../../../core/simulation/notable.ts'
+import type { Position } from '../../../core/simulation/position.ts'
+import { section5Defaults } from '../../../core/simulation/settings.ts'
 import type {
   Answers,
   Frame,
   Landmark,
-  LogWindow,
-  Question,
+  RecordedSource,
+  RequestParams,
   SafetyFrame,
-} from '../../../../engine/protocol/protocol.ts'
-import { Telling } from '../../../../engine/worker/telling.ts'
+  TraceLine,
+} from '../../../engine/protocol/protocol.ts'
+import { RECORDED_EPOCH } from '../../../engine/protocol/protocol.ts'
+import { Telling } from '../../../engine/worker/telling.ts'
 import { asScenario } from './as-scenario.ts'
 import { causesIn } from './causes.ts'
+import type { FileLines } from './file-lines.ts'
 import { Flights } from './flights.ts'
 import { firstIndexOf, recordedServer } from './frame.ts'
+import type { ReadTrace } from './trace-messages.ts'
 import { WrittenReplay } from './written.ts'
 
 /** How long an answer is worked on, in real milliseconds, so that each comes soon. */
 const LONGEST = 15
 const MOST_FLIGHTS = 600
 
-/** Answers the page's questions about a recorded run as `Session` does about a simulated one. */
-export class ReplaySession {
+/** The frame source of a recorded trace. */
+export class ReplaySession implements RecordedSource {
   private readonly replay: Replay
   private readonly flights: Flights
   private readonly telling = new Telling()
   private readonly clock: () => number
   private written: WrittenReplay
-  private epoch = 0
+  private readonly file: FileLines
   /** The promises of Raft that the trace breaks, in the order of events: known once it is judged. */
   private broken: readonly Violation[] = []
 
-  constructor(replay: Replay, clock = () => performance.now()) {
+  constructor(replay: Replay, file: FileLines, clock = () => performance.now()) {
     this.replay = replay
+    this.file = file
     this.flights = new Flights(replay)
     this.written = new WrittenReplay(replay, 0)
     this.clock = clock
   }
 
-  /** What the judges have found. */
-  judged(broken: readonly Violation[]): void {
-    this.broken = broken
+  get about(): ReadTrace {
+    const { recording, course, flight, length } = this.replay
+    return { names: shownNames(recording.names), events: length, flight, hasClock: course.hasClock }
   }
 
-  answer(question: Exclude<Question, { kind: 'lines' }>): Answers[keyof Answers] {
-    switch (question.kind) {
-      case 'load':
-        this.epoch = question.epoch
-        return { epoch: this.epoch }
-      case 'frame':
-        return this.frame(question.position, question.window, question.have)
-      case 'find':
-        return this.find(question.what, question.from, question.direction)
-      case 'origin':
-        return { event: this.originOf(question.events, question.server - 1, question.index) }
-      case 'causes':
-        return { links: causesIn(this.replay, question.event), stops: [] }
-      case 'scenario':
-        return asScenario(this.replay)
-      case 'hash':
-        return { hash: null }
-      default:
-        throw new Error(`a recorded run cannot answer “${question.kind}”`)
-    }
+  placeOf(line: number): { readonly events: number; readonly at: Micros } {
+    const events = this.replay.stepsBehind(line)
+    return { events, at: this.replay.timeOf(events - 1) }
   }
 
-  private frame(position: Position, window: LogWindow, have: number): Frame {
+  /** Adds the checker's safety violations to later frames. */
+  setProblems(problems: readonly Problem[]): void {
+    this.broken = problems.flatMap(({ line, what }) => {
+      if (what.kind !== 'PromiseBroken') return []
+      const { events, at } = this.placeOf(line)
+      return [{ ...what.violation, event: events - 1, at }]
+    })
+  }
+
+  causes({ event }: RequestParams['causes']): Answers['causes'] {
+    return { links: causesIn(this.replay, event), stops: [] }
+  }
+
+  scenario(): Answers['scenario'] {
+    return asScenario(this.replay)
+  }
+
+  async lines({ events, around }: RequestParams['lines']): Promise<Answers['lines']> {
+    const { replay } = this
+    const { line } = replay.course.events[Math.max(0, events - 1)] ?? { line: 1 }
+    const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
+    const texts = await this.file.texts(near)
+    const lines = near.flatMap((one): TraceLine[] => {
+      const text = texts.get(one)
+      if (text === undefined) return []
+      const over = replay.stepsBehind(one)
+      const event = replay.course.events[over - 1]
+      return event === undefined
+        ? [{ line: one, text, server: null, events: null }]
+        : [{ line: one, text, server: idOf(event.node), events: over }]
+    })
+    return { lines }
+  }
+
+  frame({ position, window, have }: RequestParams['frame']): Frame {
     const { replay } = this
     const { times } = replay.course
     const events = this.stepsAt(position)
@@ -86,7 +111,7 @@ export class ReplaySession {
     const next = events < times.length ? replay.timeOf(events) : Number.POSITIVE_INFINITY
     const facts = events === 0 ? [] : factsOf(replay, events - 1)
     return {
-      epoch: this.epoch,
+      epoch: RECORDED_EPOCH,
       events,
       time,
       reached: true,
@@ -110,7 +135,6 @@ export class ReplaySession {
               event: events - 1,
               at,
               cause: replay.course.senders[events - 1] ?? -1,
-              what: { kind: 'Timer', server: replay.ids[0] ?? (1 as never) },
               facts,
             },
       upcoming: [],
@@ -135,7 +159,7 @@ export class ReplaySession {
     return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
   }
 
-  private find(what: Landmark, from: number, direction: 1 | -1): Answers['find'] {
+  find({ what, from, direction }: RequestParams['find']): Answers['find'] {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
     for (let step = direction === 1 ? from : from - 2; step >= 0 && step < replay.length; step += direction)
@@ -157,15 +181,15 @@ export class ReplaySession {
     }
   }
 
-  /** The step in which a server got what it has at an index of its log; −1 if it had that before its first line. */
-  private originOf(events: number, node: number, index: number): number {
+  origin({ events, server, index }: RequestParams['origin']): Answers['origin'] {
+    const node = server - 1
     const entryIn = ({ log }: State) => (index > log.length ? undefined : log.buffer[index - 1 - log.base])
     let { event } = this.replay.lastOf(node, events)
     const mine = event === undefined ? undefined : entryIn(event.after)
     for (let step = events - 1; step >= 0; step--) {
       event = this.replay.course.events[step]
-      if (event?.node === node && entryIn(event.before) !== mine) return step
+      if (event?.node === node && entryIn(event.before) !== mine) return { event: step }
     }
-    return -1
+    return { event: -1 }
   }
 }

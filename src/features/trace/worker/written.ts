@@ -1,10 +1,10 @@
-import { factsOf } from '../../../../analysis/trace/playing/facts.ts'
-import type { Replay } from '../../../../analysis/trace/playing/replay.ts'
-import { countWhile } from '../../../../core/base/count-while.ts'
-import type { FactRecord } from '../../../../core/simulation/columns.ts'
-import { weightOf } from '../../../../core/simulation/notable.ts'
-import { RECORDS, Records } from '../../../../core/simulation/records.ts'
-import type { Written } from '../../../../engine/worker/telling.ts'
+import { factsOf } from '../../../analysis/trace/playing/facts.ts'
+import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { countWhile } from '../../../core/base/count-while.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import { weightOf } from '../../../core/simulation/notable.ts'
+import { RECORDS, Records } from '../../../core/simulation/records.ts'
+import type { Written } from '../../../engine/worker/telling.ts'
 import { recordIn } from './flights.ts'
 
 /** How many steps before a place are written down with it, and how many after it. */

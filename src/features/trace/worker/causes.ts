@@ -1,8 +1,8 @@
-import type { TraceEvent } from '../../../../analysis/trace/event.ts'
-import { factsOf } from '../../../../analysis/trace/playing/facts.ts'
-import type { Replay } from '../../../../analysis/trace/playing/replay.ts'
-import { isAnswer } from '../../../../analysis/trace/recorded.ts'
-import { type Caption, captionOf } from '../../../../content/counterexample/chain.ts'
+import type { TraceEvent } from '../../../analysis/trace/event.ts'
+import { factsOf } from '../../../analysis/trace/playing/facts.ts'
+import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { isAnswer } from '../../../analysis/trace/recorded.ts'
+import { type Caption, captionOf } from '../../../content/counterexample/chain.ts'
 
 /** How many crashes and restarts are told with what led to an event. */
 const MOST_CRASHES = 6

@@ -1,11 +1,11 @@
-import { idOf } from '../../../../analysis/trace/checks/recorded-cluster.ts'
-import type { Carried } from '../../../../analysis/trace/playing/carried.ts'
-import { messageOf } from '../../../../analysis/trace/playing/message.ts'
-import type { Replay } from '../../../../analysis/trace/playing/replay.ts'
-import { countWhile } from '../../../../core/base/count-while.ts'
-import type { Micros } from '../../../../core/base/ids.ts'
-import { type MessageRecord, recordOf } from '../../../../core/simulation/columns.ts'
-import { type Flight, WHOLE_WAY } from '../../../../core/simulation/flight.ts'
+import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { Carried } from '../../../analysis/trace/playing/carried.ts'
+import { messageOf } from '../../../analysis/trace/playing/message.ts'
+import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { countWhile } from '../../../core/base/count-while.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import { type MessageRecord, recordOf } from '../../../core/simulation/columns.ts'
+import { type Flight, WHOLE_WAY } from '../../../core/simulation/flight.ts'
 
 const BLOCK = 64
 

@@ -1,5 +1,5 @@
-import { idOf } from '../../../../analysis/trace/checks/recorded-cluster.ts'
-import type { Replay } from '../../../../analysis/trace/playing/replay.ts'
+import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { Replay } from '../../../analysis/trace/playing/replay.ts'
 import {
   type LogIndex,
   logIndex,
@@ -8,10 +8,10 @@ import {
   type ServerId,
   type Term,
   term,
-} from '../../../../core/base/ids.ts'
-import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../../core/raft/log.ts'
-import type { LogWindow, ServerFrame } from '../../../../engine/protocol/protocol.ts'
-import { tailOf } from '../../../../engine/worker/server-frame.ts'
+} from '../../../core/base/ids.ts'
+import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/log.ts'
+import type { LogWindow, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { tailOf } from '../../../engine/worker/server-frame.ts'
 
 const NONE: readonly never[] = []
 const ZERO = 0 as Micros

@@ -2,23 +2,23 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import { at } from '../../core/simulation/testing/test-kit.ts'
-import { Session } from '../worker/session.ts'
-import type { Frame, Reply } from './protocol.ts'
-import type { Delivery } from './sent-once.ts'
-import { Receiver, Sender } from './wire.ts'
+import type { Frame, Reply } from '../protocol/protocol.ts'
+import type { Delivery } from '../protocol/sent-once.ts'
+import { Receiver, Sender } from '../protocol/wire.ts'
+import { Session } from './session.ts'
+import { cloneAndFreezeInterned } from './testing/test-port.ts'
 
 describe('frames that cross to the page', () => {
   const session = new Session()
-  beforeEach(() => void session.answer({ kind: 'load', scenario: fresh, epoch: 1 }))
+  beforeEach(() => void session.load({ scenario: fresh, epoch: 1 }))
   const frameAt = (ms: number): Reply => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
-    const answer = session.answer({
-      kind: 'frame',
+    const answer = session.frame({
       position,
       window: { first: 'head', columns: 10 },
       have: 0,
     })
-    return (answer as Frame).reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
+    return answer.reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
   }
 
   test('arrive as they were, forwards and backwards', () => {
@@ -27,7 +27,7 @@ describe('frames that cross to the page', () => {
     let flights = 0
     for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
       const reply = frameAt(ms)
-      expect(receiver.unpack(structuredClone(sender.pack(reply)))).toEqual(reply)
+      expect(receiver.unpack(cloneAndFreezeInterned(sender.pack(reply)))).toEqual(reply)
       flights += ((reply as { answer: Frame }).answer.flights ?? []).length
     }
     expect(flights).toBeGreaterThan(8)
@@ -35,11 +35,11 @@ describe('frames that cross to the page', () => {
 
   test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
     const settings = { ...fresh.settings, clientRate: 200 }
-    session.answer({ kind: 'load', scenario: { ...fresh, settings }, epoch: 2 })
+    session.load({ scenario: { ...fresh, settings }, epoch: 2 })
     const [sender, receiver] = [new Sender(), new Receiver()]
     let kept = 0
     const crossed = (ms: number) => {
-      const sent = structuredClone(sender.pack(frameAt(ms)))
+      const sent = cloneAndFreezeInterned(sender.pack(frameAt(ms)))
       const { added, dropped } = (sent as { answer: { delivery: Delivery } }).answer.delivery
       kept += added.length - dropped.length
       const { flights, servers, clients } = (receiver.unpack(sent) as { answer: Frame }).answer
@@ -57,7 +57,7 @@ describe('frames that cross to the page', () => {
   test('keep what has not changed as the same object', () => {
     const [sender, receiver] = [new Sender(), new Receiver()]
     const [before, after] = [1000, 2000].map(
-      (ms) => (receiver.unpack(structuredClone(sender.pack(frameAt(ms)))) as { answer: Frame }).answer,
+      (ms) => (receiver.unpack(cloneAndFreezeInterned(sender.pack(frameAt(ms)))) as { answer: Frame }).answer,
     )
     expect(after?.servers[0]).not.toEqual(before?.servers[0])
     expect(after?.servers[0]?.entries).toHaveLength(1)
@@ -70,11 +70,19 @@ describe('frames that cross to the page', () => {
     const settings = { ...fresh.settings, clientRate: 50, snapshotAt: 5, diskLatency: micros(3000) }
     const script = [at(400, { kind: 'Pause', server: 2 }), at(600, { kind: 'Resume', server: 2 })]
     for (const servers of [5, 3, 7]) {
-      session.answer({ kind: 'load', scenario: { ...fresh, servers, settings, script }, epoch: servers })
+      session.load({ scenario: { ...fresh, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {
         const reply = frameAt(ms % 800)
-        expect(receiver.unpack(structuredClone(sender.pack(reply)))).toEqual(reply)
+        expect(receiver.unpack(cloneAndFreezeInterned(sender.pack(reply)))).toEqual(reply)
       }
+    }
+  })
+
+  test('have their interned objects frozen on both sides in tests', () => {
+    const reply = frameAt(1000)
+    for (const side of [reply, new Receiver().unpack(cloneAndFreezeInterned(new Sender().pack(reply)))]) {
+      const entry = (side as { answer: Frame }).answer.servers[0]?.entries[0] ?? {}
+      expect(() => Object.assign(entry, { term: 9 })).toThrow(TypeError)
     }
   })
 

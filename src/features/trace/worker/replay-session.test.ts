@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../../../analysis/trace/checks/judge.ts'
-import { Replay } from '../../../../analysis/trace/playing/replay.ts'
-import { Reading } from '../../../../analysis/trace/reading/reading.ts'
-import { plain } from '../../../../content/narration/sentence.ts'
-import { logIndex, NEVER, serverId } from '../../../../core/base/ids.ts'
-import type { Answers, Frame } from '../../../../engine/protocol/protocol.ts'
-import { exampleTrace } from '../example-trace.ts'
-import { ReplaySession } from './session.ts'
+import { judge } from '../../../analysis/trace/checks/judge.ts'
+import { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { Reading } from '../../../analysis/trace/reading/reading.ts'
+import { plain } from '../../../content/narration/sentence.ts'
+import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
+import { exampleTrace } from './example-trace.ts'
+import { FileLines } from './file-lines.ts'
+import { ReplaySession } from './replay-session.ts'
 
 const reading = new Reading()
 reading.write(exampleTrace())
 const recording = reading.end()
 const replay = new Replay(recording)
-const session = new ReplaySession(replay, () => 0)
+const session = new ReplaySession(replay, new FileLines(new Blob([exampleTrace()])), () => 0)
 
 test('how a mistake came about is told from what the trace shows', () => {
   const event = replay.stepsBehind(judge(recording)[0]?.line ?? 0) - 1
-  const { links } = session.answer({ kind: 'causes', event }) as Answers['causes']
+  const { links } = session.causes({ event })
   expect(links.map(({ isStep, sentences }) => [isStep, ...sentences.map(plain)])).toMatchInlineSnapshot(`
     [
       [
@@ -38,11 +38,11 @@ test('how a mistake came about is told from what the trace shows', () => {
 
 const window = { first: logIndex(1), columns: 5 }
 const frameBehind = (events: number) =>
-  session.answer({ kind: 'frame', position: { kind: 'events', events }, window, have: 0 }) as Frame
+  session.frame({ position: { kind: 'events', events }, window, have: 0 })
 
 test('jumps lead to elections and commits, and back', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
-    (session.answer({ kind: 'find', what, from, direction }) as Answers['find']).events
+    session.find({ what, from, direction }).events
   const first = find('election', 0, 1) ?? 0
   expect(frameBehind(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
   const second = find('election', first, 1) ?? 0
@@ -68,12 +68,10 @@ test('of a message without a line for its arrival, half of the way is on record,
 })
 
 test('an entry leads to the event that brought it', () => {
-  const answer = session.answer({
-    kind: 'origin',
+  const { event } = session.origin({
     events: replay.length,
     server: serverId(1),
     index: logIndex(2),
   })
-  const { event } = answer as Answers['origin']
   expect(replay.course.events[event]).toMatchObject({ kind: 'propose', node: 0, index: 2 })
 })

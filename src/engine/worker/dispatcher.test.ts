@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { fresh } from '../../core/scenario/fresh.ts'
+import type { FrameSource, Question } from '../protocol/protocol.ts'
+import type { SentReply } from '../protocol/wire.ts'
+import { createRequestDispatcher } from './dispatcher.ts'
+import { Session } from './session.ts'
+
+async function repliesTo(source: FrameSource, ...questions: Question[]): Promise<SentReply[]> {
+  const replies: SentReply[] = []
+  const dispatch = createRequestDispatcher(source, (reply) => replies.push(reply))
+  await Promise.all(questions.map((question, id) => dispatch({ data: { id, question } })))
+  return replies
+}
+
+const load = { kind: 'load', scenario: fresh, epoch: 7 } as const
+const lines = { kind: 'lines', events: 1, around: 0 } as const
+
+test('every request gets one reply, even if its method throws or is missing', async () => {
+  expect(await repliesTo(new Session(), { kind: 'causes', event: 0 }, lines, load)).toEqual([
+    { id: 0, kind: 'failure', message: 'no scenario has been loaded' },
+    { id: 1, kind: 'unsupported' },
+    { id: 2, kind: 'answer', answer: { epoch: 7 } },
+  ])
+})
+
+test('an asynchronous method does not delay later requests', async () => {
+  const source = Object.assign(new Session(), { lines: () => Promise.resolve({ lines: [] }) })
+  expect(await repliesTo(source, lines, load)).toEqual([
+    { id: 1, kind: 'answer', answer: { epoch: 7 } },
+    { id: 0, kind: 'answer', answer: { lines: [] } },
+  ])
+})
