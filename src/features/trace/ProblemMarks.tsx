@@ -1,8 +1,9 @@
-import { useLayoutEffect, useRef, useState } from 'react'
+import { useRef } from 'react'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
 import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import '../../ui/cluster/timeline/broken-marks.css'
 import { useProblems } from './trace-context.ts'
 
@@ -12,14 +13,7 @@ export function ProblemMarks() {
   const problems = useProblems()
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
-  const [height, setHeight] = useState(190)
-  useLayoutEffect(() => {
-    const element = box.current
-    if (element === null) return
-    const observer = new ResizeObserver(() => setHeight(element.clientHeight))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [])
+  const { height } = useElementSize(box, { height: 190 })
   useMarks(box)
   const layout = layoutOf(height, servers, false)
   return (

@@ -1,10 +1,11 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import type { Stretch } from '../../analysis/compare/lanes.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { hallWords } from '../../ui/cluster/stage/geometry.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import { lanesApart } from './state/lanes.ts'
 import { useBoth, usePair } from './use-pair.ts'
 
@@ -38,13 +39,7 @@ export function LaneMarks() {
       }),
     [run.player.onTick, room],
   )
-  const [height, setHeight] = useState(190)
-  useLayoutEffect(() => {
-    if (box.current === null) return
-    const observer = new ResizeObserver(([entry]) => setHeight(entry?.contentRect.height ?? 190))
-    observer.observe(box.current)
-    return () => observer.disconnect()
-  }, [])
+  const { height } = useElementSize(box, { height: 190 })
   const layout = layoutOf(height, servers, presenting)
   // A server that only the other run has, has no lane here.
   const stretches = (JSON.parse(text) as readonly Stretch[]).filter(({ server }) => server <= servers)

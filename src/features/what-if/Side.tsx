@@ -6,13 +6,13 @@ import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import type { SlotProps } from '../../ui/extensions/registry.ts'
+import { useMediaQuery } from '../../ui/hooks/media-query.ts'
 import { ChangeHandles } from './ChangeHandles.tsx'
 import { DifferenceMarks } from './DifferenceMarks.tsx'
 import { LaneMarks } from './LaneMarks.tsx'
 import { keepOther, keepOwn } from './state/keep.ts'
 import { Tries } from './Tries.tsx'
 import { useChange } from './use-change.ts'
-import { useIsNarrow } from './use-is-narrow.ts'
 import { useOutcome } from './use-outcome.ts'
 import { usePair } from './use-pair.ts'
 
@@ -22,7 +22,8 @@ export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comp
   const isOther = side === 1
   const name = isOther ? 'What if' : 'As it is'
   const { text, were } = useChange()
-  const isNarrow = useIsNarrow()
+  // The breakpoint at which what-if.css stacks the two runs.
+  const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
   const marks = useCallback((layout: Layout) => <DifferenceMarks layout={layout} side={side} />, [side])
   const beside = useMemo(
     () => ({

@@ -1,4 +1,5 @@
-import { type KeyboardEvent, memo, type ReactNode, useLayoutEffect, useRef } from 'react'
+import { Tabs as BaseTabs } from '@base-ui/react/tabs'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 
 export interface Tab<Id extends string> {
   readonly id: Id
@@ -9,54 +10,39 @@ export interface Tab<Id extends string> {
   readonly alarm?: string | undefined
 }
 
-export interface TabsProps<Id extends string> {
+interface TabsProps<Id extends string> {
   readonly name: string
   readonly tabs: readonly Tab<Id>[]
   readonly open: Id
   readonly onOpen: (id: Id) => void
+  /** The content of the open tab. */
+  readonly children: ReactNode
 }
 
-/** A row of tabs: one stop of the Tab key, arrow keys between them (WAI-ARIA, tabs with automatic activation). */
-export function TabList<Id extends string>({ name, tabs, open, onOpen }: TabsProps<Id>) {
+/** A tab list and the open panel, laid out as two children of the parent element. Arrow keys switch tabs. */
+export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: TabsProps<Id>) {
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => reveal(list.current, tabId(open)), [open])
-  const onKeyDown = (event: KeyboardEvent) => {
-    const to = target(
-      event.key,
-      tabs.findIndex(({ id }) => id === open),
-      tabs.length,
-    )
-    const tab = to === null ? undefined : tabs[to]
-    if (tab === undefined) return
-    event.preventDefault()
-    event.stopPropagation()
-    onOpen(tab.id)
-    document.getElementById(tabId(tab.id))?.focus()
-  }
   return (
-    <div ref={list} className="tabs" role="tablist" aria-label={name} onKeyDown={onKeyDown}>
-      {tabs.map(({ id, label, short, alarm }) => (
-        <button
-          key={id}
-          id={tabId(id)}
-          type="button"
-          role="tab"
-          className="tabs-tab"
-          aria-selected={id === open}
-          aria-controls={panelId(id)}
-          tabIndex={id === open ? 0 : -1}
-          onClick={() => onOpen(id)}
-        >
-          {short === undefined ? label : <Label label={label} short={short} />}
-          {alarm !== undefined && (
-            <span className="tabs-alarm" title={alarm}>
-              <span aria-hidden="true">!</span>
-              <span className="unseen">{alarm}</span>
-            </span>
-          )}
-        </button>
-      ))}
-    </div>
+    <BaseTabs.Root className="tabs-root" value={open} onValueChange={(id: Id) => onOpen(id)}>
+      <BaseTabs.List ref={list} className="tabs" aria-label={name} activateOnFocus>
+        {tabs.map(({ id, label, short, alarm }) => (
+          <BaseTabs.Tab key={id} id={tabId(id)} value={id} className="tabs-tab">
+            {short === undefined ? label : <Label label={label} short={short} />}
+            {alarm !== undefined && (
+              <span className="tabs-alarm" title={alarm}>
+                <span aria-hidden="true">!</span>
+                <span className="unseen">{alarm}</span>
+              </span>
+            )}
+          </BaseTabs.Tab>
+        ))}
+      </BaseTabs.List>
+      {/* Tab goes straight to the controls inside the panel. */}
+      <BaseTabs.Panel key={open} value={open} className="tabs-panel" tabIndex={undefined}>
+        {children}
+      </BaseTabs.Panel>
+    </BaseTabs.Root>
   )
 }
 
@@ -71,32 +57,7 @@ function Label({ label, short }: { label: string; short: string }) {
   )
 }
 
-/** What an open tab shows. */
-export const TabPanel = memo(function TabPanel({ id, children }: { id: string; children: ReactNode }) {
-  return (
-    <div id={panelId(id)} className="tabs-panel" role="tabpanel" aria-labelledby={tabId(id)}>
-      {children}
-    </div>
-  )
-})
-
 const tabId = (id: string): string => `tab-${id}`
-const panelId = (id: string): string => `panel-${id}`
-
-function target(key: string, at: number, count: number): number | null {
-  switch (key) {
-    case 'ArrowRight':
-      return (at + 1) % count
-    case 'ArrowLeft':
-      return (at + count - 1) % count
-    case 'Home':
-      return 0
-    case 'End':
-      return count - 1
-    default:
-      return null
-  }
-}
 
 /** On a phone the row scrolls: the open tab is brought into it without moving the page. */
 function reveal(list: HTMLElement | null, id: string): void {

@@ -1,4 +1,5 @@
-import { Component, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
+import { ErrorBoundary } from 'react-error-boundary'
 import { useRunState } from '../hooks/run-context.ts'
 
 interface Props {
@@ -9,28 +10,15 @@ interface Props {
 }
 
 /** Keeps what goes wrong in one part of the page from the rest of it, until the run is started again. */
-export function Guard(props: Props) {
+export function Guard({ children, broken, onBroken }: Props) {
   const restarts = useRunState((state) => state.restarts)
-  return <Boundary key={restarts} {...props} />
-}
-
-interface Fault {
-  readonly error: unknown
-}
-
-class Boundary extends Component<Props, { readonly fault: Fault | null }> {
-  override state: { readonly fault: Fault | null } = { fault: null }
-
-  static getDerivedStateFromError(error: unknown) {
-    return { fault: { error } }
-  }
-
-  override componentDidCatch(error: unknown) {
-    this.props.onBroken?.(error)
-  }
-
-  override render() {
-    const { fault } = this.state
-    return fault === null ? this.props.children : this.props.broken(fault.error)
-  }
+  return (
+    <ErrorBoundary
+      key={restarts}
+      fallbackRender={({ error }) => broken(error)}
+      onError={(error) => onBroken?.(error)}
+    >
+      {children}
+    </ErrorBoundary>
+  )
 }

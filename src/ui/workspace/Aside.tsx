@@ -9,7 +9,7 @@ import { Logs } from '../cluster/logs/Logs.tsx'
 import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
 import { WhatComesNext } from '../cluster/upcoming/WhatComesNext.tsx'
 import { serverName } from '../components/format.ts'
-import { type Tab, TabList, TabPanel } from '../components/Tabs.tsx'
+import { type Tab, Tabs } from '../components/Tabs.tsx'
 import { Area } from '../errors/Area.tsx'
 import { Part } from '../errors/Part.tsx'
 import { type PanelDefinition, registeredFeatures } from '../extensions/registry.ts'
@@ -65,12 +65,11 @@ function Panels({ panels }: { panels: PanelList }) {
   const { id: open, Body } = panels.find(({ id }) => id === wanted) ?? panels[0]
   return (
     <section className="panels" aria-label="Details">
-      <TabList name="Panels" tabs={tabs} open={open} onOpen={openPanel} />
-      <TabPanel key={open} id={open}>
+      <Tabs name="Panels" tabs={tabs} open={open} onOpen={openPanel}>
         <Part>
           <Body />
         </Part>
-      </TabPanel>
+      </Tabs>
       {hasBegun && <Announcer />}
     </section>
   )

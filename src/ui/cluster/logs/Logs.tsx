@@ -3,7 +3,9 @@ import { logIndex } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
 import { litEntries, useSpotlight } from '../../components/spotlight.ts'
 import { useDrawnServers } from '../../components/use-drawn-servers.ts'
+import { useMediaQuery } from '../../hooks/media-query.ts'
 import { useBrisk, useRun, useRunState } from '../../hooks/run-context.ts'
+import { useElementSize } from '../../hooks/use-element-size.ts'
 import { standingOf } from '../stage/members.ts'
 import { Indexes } from './Indexes.tsx'
 import { Overview } from './Overview.tsx'
@@ -12,7 +14,7 @@ import { Row } from './Row.tsx'
 import { leaderOf, peerOf, RowName } from './RowName.tsx'
 import { columnsIn, columnsOf, fitted, isOneLine, LARGE_COLUMNS, SPARE, sizesFor, styleOf } from './sizes.ts'
 import { useKeys } from './use-keys.ts'
-import { useIsLow, useScroll, useWidthAround } from './use-scroll.ts'
+import { useScroll } from './use-scroll.ts'
 import './Logs.css'
 import './large.css'
 import './low.css'
@@ -83,9 +85,9 @@ function Matrix({ large, plain }: Required<Props>) {
   const hasEnded = useBrisk(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLTableElement>(null)
-  const width = useWidthAround(view)
+  const { width } = useElementSize(view, { width: 560 }, 'parent')
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
-  const isLow = useIsLow()
+  const isLow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
   const isWritten = useRunState(({ scenario }) => scenario.initial !== null)
   const longest = Math.max(...servers.map((server) => server.lastIndex))
   // Of long logs that were written down to begin with, an audience is shown the terms.

@@ -92,13 +92,6 @@ export const columnsIn = (width: number, { column, names }: Sizes): number =>
 export const columnsOf = (longest: number, width: number, { column, names }: Sizes): number =>
   Math.max(longest + 1, Math.floor((width - names) / column))
 
-/** Whether the screen is low, and does not scroll. */
-export function lowScreen(): MediaQueryList {
-  lowQuery ??= matchMedia('(max-height: 760px) and (min-width: 901px)')
-  return lowQuery
-}
-let lowQuery: MediaQueryList | undefined
-
 /** The sizes as the style sheets read them. */
 export const styleOf = ({ names, column, cell, pitch, scale }: Sizes) => ({
   '--logs-names': `${names}px`,

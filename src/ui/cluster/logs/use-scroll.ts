@@ -1,6 +1,5 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { type Scroll, ScrollGestures } from './scroll.ts'
-import { lowScreen } from './sizes.ts'
 
 /** How far the view may be from the head, in columns, to glide there rather than jump. */
 const GLIDE_COLUMNS = 3
@@ -45,26 +44,3 @@ export function useScroll(
   }, [view])
   return scroll
 }
-
-/** How wide the element is that an element stands in, in CSS pixels. */
-export function useWidthAround(element: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(560)
-  useEffect(() => {
-    const around = element.current?.parentElement ?? null
-    if (around === null) return
-    const observer = new ResizeObserver(() => setWidth(around.clientWidth))
-    observer.observe(around)
-    return () => observer.disconnect()
-  }, [element])
-  return width
-}
-
-export const useIsLow = (): boolean =>
-  useSyncExternalStore(
-    (changed) => {
-      lowScreen().addEventListener('change', changed)
-      return () => lowScreen().removeEventListener('change', changed)
-    },
-    () => lowScreen().matches,
-    () => false,
-  )

@@ -1,5 +1,6 @@
 import type { Target } from '../../../core/scenario/stops.ts'
 import { isSame } from '../../components/is-selected.ts'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { progress, stepped } from './flights.ts'
 import { type Layout, pointOnWay } from './geometry.ts'
@@ -10,7 +11,7 @@ export function LitMessages({ layout, targets }: { layout: Layout; targets: read
   const names = targets.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
   const frame = useRunState((state) => (names.length === 0 ? null : state.frame))
   if (frame === null) return null
-  const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches
+  const isCalm = reducedMotionQuery().matches
   return frame.flights
     .filter((flight) => names.some((name) => isSame(name, flight.name)))
     .map((flight) => {

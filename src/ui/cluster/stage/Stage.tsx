@@ -10,7 +10,9 @@ import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Failure } from '../../errors/Failure.tsx'
 import { Guard } from '../../errors/Guard.tsx'
 import { Part } from '../../errors/Part.tsx'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useElementSize } from '../../hooks/use-element-size.ts'
 import { FlightLayer } from './FlightLayer.tsx'
 import { flightAt } from './flights.ts'
 import { between, hallInsets, hallWords, insetsOf, type Layout, layOut, NARROW } from './geometry.ts'
@@ -59,7 +61,8 @@ export function Stage({ isLesson = false, beside = null }: Props) {
 function Ring({ isLesson, beside }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const [initialSize] = useState(sizeAtFirst)
+  const size = useElementSize(box, initialSize)
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const presenting = usePage(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
@@ -159,7 +162,7 @@ function useGlide(goal: Layout, initial: number): Layout {
       last.current = layout
       setShown(layout)
     }
-    const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches
+    const isCalm = reducedMotionQuery().matches
     const isSame = from.width === goal.width && from.height === goal.height && lastInitial.current === initial
     lastInitial.current = initial
     if (isAlike(from, goal)) return
@@ -186,23 +189,6 @@ function sizeAtFirst() {
   return { width, height }
 }
 
-function useSize(box: React.RefObject<HTMLDivElement | null>): { width: number; height: number } {
-  const [size, setSize] = useState(sizeAtFirst)
-  useLayoutEffect(() => {
-    const element = box.current
-    if (element === null) return
-    const measure = () => {
-      const { clientWidth: width, clientHeight: height } = element
-      setSize((old) => (old.width === width && old.height === height ? old : { width, height }))
-    }
-    const observer = new ResizeObserver(measure)
-    observer.observe(element)
-    measure()
-    return () => observer.disconnect()
-  }, [box])
-  return size
-}
-
 /** Whether the pointer is over the bare stage or its picture, where messages can be: a button's icon is no part of it. */
 const isOnPicture = ({ target, currentTarget }: PointerEvent) =>
   target === currentTarget || (target instanceof Element && target.closest('.stage-picture') !== null)
@@ -213,7 +199,7 @@ function flightUnder(run: Run, event: PointerEvent, layout: Layout) {
   const area = event.currentTarget.getBoundingClientRect()
   const reach = event.pointerType === 'mouse' ? 16 : 26
   const [x, y] = [event.clientX - area.left, event.clientY - area.top]
-  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
+  const reducedMotion = reducedMotionQuery().matches
   return flightAt(
     frame.flights,
     layout,

@@ -2,6 +2,7 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { type Opened, openPainting } from '../../canvas/painter.ts'
 import { isSelected } from '../../components/is-selected.ts'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { lostWithin } from './flights.ts'
 import type { Layout } from './geometry.ts'
 import { type Moment, packFlights, packLosses, packTimers } from './moment.ts'
@@ -17,7 +18,7 @@ export class FlightCanvas {
   private readonly run: Run
   private readonly canvas = document.createElement('canvas')
   private readonly painting: Opened<StageOrder>
-  private readonly calm = matchMedia('(prefers-reduced-motion: reduce)')
+  private readonly calm = reducedMotionQuery()
   private readonly stops: (() => void)[]
   private layout: Layout | null = null
   /** What the painter was last told of, and the time it was told. */

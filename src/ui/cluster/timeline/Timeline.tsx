@@ -7,6 +7,7 @@ import { Button } from '../../components/Button.tsx'
 import { serverName } from '../../components/format.ts'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useElementSize } from '../../hooks/use-element-size.ts'
 import { BrokenMarks } from './BrokenMarks.tsx'
 import { camera } from './camera.ts'
 import { laneY, layoutOf } from './layout.ts'
@@ -74,6 +75,8 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
   const run = useRun()
   const playhead = useRef<HTMLDivElement>(null)
   const tip = useRef<HTMLDivElement>(null)
+  const { height } = useElementSize(plot, { height: 190 })
+  useEffect(() => onHeight(height), [height, onHeight])
 
   useEffect(() => {
     const parts = {
@@ -84,14 +87,9 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
       tip: present(tip.current),
       onServers,
     }
-    const observer = new ResizeObserver(() => onHeight(parts.plot.clientHeight))
-    observer.observe(parts.plot)
     const scene = new Scene(run, parts)
-    return () => {
-      observer.disconnect()
-      scene.stop()
-    }
-  }, [run, onHeight, onServers])
+    return () => scene.stop()
+  }, [run, onServers])
 
   return (
     <div className="timeline-plot" ref={plot}>

@@ -4,6 +4,7 @@ import { goToEvents, goToTime, pause, play } from '../../../services/actions/nav
 import { inspect } from '../../../services/selection/selection.ts'
 import { isPresenting } from '../../../services/ui-state/page.ts'
 import { isSelected } from '../../components/is-selected.ts'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { TermName } from './band-name.ts'
 import { camera } from './camera.ts'
 import { listen } from './gestures.ts'
@@ -45,7 +46,7 @@ export class Scene {
   private readonly givingWay = new GivingWay()
   /** Measures texts. */
   private readonly measuring = present(document.createElement('canvas').getContext('2d'))
-  private readonly calm = matchMedia('(prefers-reduced-motion: reduce)')
+  private readonly calm = reducedMotionQuery()
   private readonly stops: (() => void)[]
   private palette: Palette = readPalette()
   private layout: Layout = layoutOf(190, 0)
