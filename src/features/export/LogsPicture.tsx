@@ -3,7 +3,7 @@ import { leadersOf } from '../../analysis/queries/cluster.ts'
 import { commandText } from '../../core/raft/format-command.ts'
 import type { Entry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { cellText } from '../../ui/cluster/stage/members.ts'
+import { cellText } from '../../ui/cluster/selectors/members.ts'
 import { CROWN } from '../../ui/cluster/stage/ServerGlyph.tsx'
 import { serverName, termColor } from '../../ui/components/format.ts'
 

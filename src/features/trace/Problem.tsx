@@ -1,8 +1,8 @@
 import type { ReportedProblem, ToldLine } from '../../content/narration/trace/report.ts'
 import { grouped } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
-import { Excerpt } from './Excerpt.tsx'
-import { someLines } from './lines.ts'
+import { Excerpt } from './report/Excerpt.tsx'
+import { someLines } from './report/lines.ts'
 
 interface Props {
   readonly problem: ReportedProblem

@@ -2,7 +2,7 @@ import { goToEvents } from '../../services/actions/navigate.ts'
 import { Causes } from '../../ui/cluster/safety/Causes.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { someLines } from './lines.ts'
+import { someLines } from './report/lines.ts'
 import type { ShownLine, ShownProblem } from './worker/trace-messages.ts'
 import '../../ui/cluster/safety/safety.css'
 

@@ -1,10 +1,10 @@
 import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
 import { aspectsText } from '../../content/narration/what-if.ts'
+import { isSame } from '../../ui/cluster/selectors/is-selected.ts'
 import { progress } from '../../ui/cluster/stage/flights.ts'
 import { type Layout, placeText, pointOnWay } from '../../ui/cluster/stage/geometry.ts'
 import { DISC } from '../../ui/cluster/stage/glyph-size.ts'
 import { wallOn } from '../../ui/cluster/stage/walls.ts'
-import { isSame } from '../../ui/components/is-selected.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useCompared } from './use-pair.ts'
 

@@ -4,9 +4,9 @@ import { commandText } from '../../../core/raft/format-command.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
 import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
-import { Excerpt } from '../Excerpt.tsx'
 import type { JudgedTrace, ShownProblem } from '../worker/trace-messages.ts'
 import { Diagram } from './Diagram.tsx'
+import { Excerpt } from './Excerpt.tsx'
 
 /** All that a report tells. */
 export interface Found {

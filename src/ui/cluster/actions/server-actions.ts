@@ -33,7 +33,7 @@ import {
 import { openCommandBox } from '../../../services/selection/tools.ts'
 import { durationText } from '../../components/format.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
-import { membersOf } from '../stage/members.ts'
+import { membersOf } from '../selectors/members.ts'
 
 /** So many, the first ones, are used most: on the stage they have buttons, and the rest are in a menu. */
 export const QUICK = 5

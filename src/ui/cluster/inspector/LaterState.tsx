@@ -4,7 +4,7 @@ import { isVoter, majorityOf } from '../../../core/raft/configuration.ts'
 import type { Frame, OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
 import { Countdown, Elapsed } from '../panels/Countdown.tsx'
-import { setText } from '../stage/members.ts'
+import { setText } from '../selectors/members.ts'
 import { Field } from './Field.tsx'
 import { teacherOf } from './teacher.ts'
 

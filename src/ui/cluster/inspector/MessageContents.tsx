@@ -3,7 +3,7 @@ import { commandText } from '../../../core/raft/format-command.ts'
 import type { Entry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import { termColor } from '../../components/format.ts'
-import { cellText } from '../stage/members.ts'
+import { cellText } from '../selectors/members.ts'
 import { fieldsOf } from './message-fields.ts'
 
 /** What a message carries, by the paper's names. */

@@ -3,7 +3,7 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { commandWords, whyNoChange } from '../../../core/raft/format-command.ts'
 import type { ClientReply, Message } from '../../../core/raft/messages.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
-import { cellText } from '../stage/members.ts'
+import { cellText } from '../selectors/members.ts'
 
 /** One field of a message. Those that are not the paper's say what they are for. */
 export interface Field {

@@ -5,7 +5,7 @@ import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/pro
 import { inspect } from '../../../services/selection/selection.ts'
 import { serverName, termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import type { Standing } from '../stage/members.ts'
+import type { Standing } from '../selectors/members.ts'
 
 interface Props {
   readonly id: ServerFrame['id']

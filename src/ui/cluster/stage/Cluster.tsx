@@ -3,9 +3,9 @@ import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { Selection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { standingOf } from '../selectors/members.ts'
 import type { Layout } from './geometry.ts'
 import { Links } from './Links.tsx'
-import { standingOf } from './members.ts'
 import { ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {

@@ -1,7 +1,7 @@
 import type { Target } from '../../../core/scenario/stops.ts'
-import { isSame } from '../../components/is-selected.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { isSame } from '../selectors/is-selected.ts'
 import { progress, stepped } from './flights.ts'
 import { type Layout, pointOnWay } from './geometry.ts'
 

@@ -7,7 +7,7 @@ import { openDialog } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import './members-box.css'
-import { membersOf } from './members.ts'
+import { membersOf } from '../selectors/members.ts'
 
 /** Adds a server in one step, or changes members: of several at once, where the rules allow it. */
 export function MembersBox() {

@@ -1,8 +1,8 @@
 import { messageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
-import { isSelected } from '../../components/is-selected.ts'
 import { Slot } from '../../extensions/registry.ts'
-import { FlightActions } from '../upcoming/FlightActions.tsx'
+import { FlightActions } from '../actions/FlightActions.tsx'
+import { isSelected } from '../selectors/is-selected.ts'
 import '../upcoming/next.css'
 import { useCalm } from '../../hooks/run-context.ts'
 

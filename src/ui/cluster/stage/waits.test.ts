@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../core/base/ids.ts'
 import type { OfficeFrame } from '../../../engine/protocol/protocol.ts'
-import { office } from './testing/test-kit.ts'
+import { office } from '../testing/test-kit.ts'
 import { waitsAt } from './waits.ts'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null }

@@ -18,9 +18,9 @@ import { act } from '../../../services/actions/edit.ts'
 import { inspect } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
+import { FlightActions } from '../actions/FlightActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
 import { aheadOf, isSameAhead } from './ahead.ts'
-import { FlightActions } from './FlightActions.tsx'
 import { MessageIcon } from './MessageIcon.tsx'
 
 interface Props {

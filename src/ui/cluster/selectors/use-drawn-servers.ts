@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import type { RunState } from '../../engine/client/run/state.ts'
-import type { PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { RunState } from '../../../engine/client/run/state.ts'
+import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /**
  * Makes a selector of the servers, for views that show none of their timers. Each heartbeat sets timers and changes nothing

@@ -1,5 +1,5 @@
-import type { Selection } from '../../core/scenario/scenario.ts'
-import type { MessageName } from '../../core/simulation/script.ts'
+import type { Selection } from '../../../core/scenario/scenario.ts'
+import type { MessageName } from '../../../core/simulation/script.ts'
 
 export function isSelected(selection: Selection | null, name: MessageName): boolean {
   return selection?.kind === 'message' && isSame(selection.message, name)

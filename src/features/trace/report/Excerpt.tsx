@@ -1,4 +1,4 @@
-import { grouped } from '../../ui/components/format.ts'
+import { grouped } from '../../../ui/components/format.ts'
 import { linesAround, partsAt } from './lines.ts'
 
 interface Props {

@@ -1,4 +1,4 @@
-import { grouped } from '../../ui/components/format.ts'
+import { grouped } from '../../../ui/components/format.ts'
 
 export interface TraceLine {
   readonly line: number

@@ -4,8 +4,8 @@ import { millis } from '../../../core/base/ids.ts'
 import type { MessageName } from '../../../core/simulation/script.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
-import { isSame } from '../../components/is-selected.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import { isSame } from '../selectors/is-selected.ts'
 
 /** How much later a delayed message arrives. */
 const DELAY = millis(50)

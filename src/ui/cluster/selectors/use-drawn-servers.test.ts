@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { lookAlike } from './use-drawn-servers.ts'
 
 const peer = { id: 2, matchIndex: 3, heartbeatDue: 10 }

@@ -1,5 +1,5 @@
-import { logIndex, NEVER } from '../../../../core/base/ids.ts'
-import type { OfficeFrame } from '../../../../engine/protocol/protocol.ts'
+import { logIndex, NEVER } from '../../../core/base/ids.ts'
+import type { OfficeFrame } from '../../../engine/protocol/protocol.ts'
 
 /** A leader that has nothing to do but to lead. */
 export const office: OfficeFrame = {

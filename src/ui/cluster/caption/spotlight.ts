@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import { targetsOf } from '../../content/narration/targets.ts'
-import type { Target } from '../../core/scenario/stops.ts'
-import { captionAt } from '../cluster/caption/caption-at.ts'
-import { useRun, useRunState } from '../hooks/run-context.ts'
-import { useIsAtStop, useTour } from '../hooks/use-tour.ts'
+import { targetsOf } from '../../../content/narration/targets.ts'
+import type { Target } from '../../../core/scenario/stops.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useIsAtStop, useTour } from '../../hooks/use-tour.ts'
+import { captionAt } from './caption-at.ts'
 
 const NOTHING: readonly Target[] = []
 

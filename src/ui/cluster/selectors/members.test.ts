@@ -3,8 +3,8 @@ import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { office } from '../testing/test-kit.ts'
 import { cellText, majorityText, setText, standingOf } from './members.ts'
-import { office } from './testing/test-kit.ts'
 
 type Part = Pick<
   ServerFrame,
