@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from '@playwright/test'
 import { draw, Purpose } from '../src/core/base/random.ts'
-import { KEYS } from '../src/services/commands/keys.ts'
+import { CORE_COMMANDS } from '../src/services/commands/core-commands.ts'
 
 interface Point {
   readonly x: number
@@ -99,10 +99,10 @@ export class Monkey {
   }
 
   private async pressKey(): Promise<void> {
-    const { key, ...held } = this.one(this.one(KEYS).keys) as { key: string; ctrl?: true; shift?: true }
-    const name = [held.ctrl && 'Control', held.shift && 'Shift', key === ' ' ? 'Space' : key]
-      .filter(Boolean)
-      .join('+')
+    // Features import style sheets, so their commands cannot be loaded here.
+    const featureKeys = [...'rfpqs?'].map((key) => [key])
+    const coreKeys = CORE_COMMANDS.flatMap(({ keys, run }) => (keys && run ? [keys] : []))
+    const name = this.one(this.one([...coreKeys, ...featureKeys]))
     const times = this.one([1, 1, 1, 2, 8])
     this.note(`press ${name} ${times} times`)
     for (let i = 0; i < times; i++) await this.page.keyboard.press(name)

@@ -8,7 +8,7 @@ import { Part } from '../ui/errors/Part.tsx'
 import { Slot } from '../ui/extensions/registry.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 import { useTour } from '../ui/hooks/use-tour.ts'
-import { useKeys } from '../ui/keyboard/use-keys.ts'
+import { useCommands } from '../ui/keyboard/use-commands.ts'
 import { Aside } from '../ui/workspace/Aside.tsx'
 import { Dialogs } from '../ui/workspace/Dialogs.tsx'
 import { Workspace } from '../ui/workspace/Workspace.tsx'
@@ -37,7 +37,7 @@ function Desk() {
   const hasStory = useTour((tour) => tour.legs.length > 0)
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
   const curve = useRunState((state) => state.curve)
-  useKeys()
+  useCommands()
   return (
     <div className="app">
       <Area name="The title bar">

@@ -1,11 +1,11 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { actIn, leaveTour } from '../../services/tour/tour.ts'
-import { openDialog } from '../../services/ui-state/page.ts'
 import { Now } from '../../ui/cluster/caption/Now.tsx'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
 import { StopWords } from '../../ui/tour/StopWords.tsx'
@@ -54,9 +54,9 @@ export function StoryBar() {
             <CornerUpLeft aria-hidden="true" />
           </Button>
         )}
-        <Button look="quiet" label="Write the story" onClick={() => openDialog('stops')}>
+        <CommandButton command="dialog.stops" look="quiet" iconOnly>
           <Pencil aria-hidden="true" />
-        </Button>
+        </CommandButton>
         <Button look="quiet" label="Close the story" onClick={() => leaveTour(run)}>
           <X aria-hidden="true" />
         </Button>

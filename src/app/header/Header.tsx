@@ -3,15 +3,13 @@ import { unsafeCount } from '../../services/actions/unsafe.ts'
 import { titleOf } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
-import { type Dialog, openDialog, startPresenting } from '../../services/ui-state/page.ts'
-import { toggleTheme } from '../../services/ui-state/preferences.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 import { UnsafeNotice } from './UnsafeNotice.tsx'
 import '../../ui/workspace/header.css'
-
-const open = (dialog: Dialog) => () => openDialog(dialog)
 
 /** What this is, which scenario, and the ways to others. */
 export function Header() {
@@ -30,7 +28,7 @@ export function Header() {
       <button
         type="button"
         className="header-name"
-        onClick={open('scenarios')}
+        onClick={() => openDialog('scenarios')}
         title="Rename, or open another scenario"
       >
         {titleOf(name)}
@@ -42,33 +40,39 @@ export function Header() {
         <Button look="quiet" onClick={() => navigate(COURSE_ADDRESS)}>
           Learn
         </Button>
-        <Button look="quiet" aria-label="Scenarios" onClick={open('scenarios')}>
+        <CommandButton command="dialog.scenarios" look="quiet" aria-label="Scenarios">
           <LibraryBig className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Scenarios</span>
-        </Button>
-        <Button look="quiet" className="header-spare" aria-label="Rules" onClick={open('rules')}>
+        </CommandButton>
+        <CommandButton
+          command="dialog.rules"
+          hideShortcut
+          look="quiet"
+          className="header-spare"
+          aria-label="Rules"
+        >
           <Scale className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Rules</span>
-        </Button>
-        <Button look="quiet" className="header-wide" onClick={open('settings')}>
+        </CommandButton>
+        <CommandButton command="dialog.settings" look="quiet" className="header-wide">
           Settings
-        </Button>
-        <Button look="quiet" className="header-spare" label="Light or dark" onClick={toggleTheme}>
+        </CommandButton>
+        <CommandButton command="page.theme" look="quiet" className="header-spare" iconOnly>
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
-        </Button>
-        <Button look="quiet" className="header-wide" label="Keys" hotkey="?" onClick={open('keys')}>
+        </CommandButton>
+        <CommandButton command="dialog.keys" look="quiet" className="header-wide" label="Keys">
           <Keyboard aria-hidden="true" />
-        </Button>
-        <Button className="header-present" hotkey="P" aria-label="Present" onClick={startPresenting}>
+        </CommandButton>
+        <CommandButton command="presentation.toggle" className="header-present" aria-label="Present">
           <Presentation className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Present</span>
-        </Button>
-        <Button look="primary" onClick={open('share')}>
+        </CommandButton>
+        <CommandButton command="dialog.share" look="primary">
           <span>
             Share<span className="header-wide"> link</span>
           </span>
-        </Button>
+        </CommandButton>
       </nav>
     </header>
   )

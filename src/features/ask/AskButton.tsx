@@ -1,10 +1,9 @@
 import { MessageCircleQuestion } from 'lucide-react'
-import { openDialog } from '../../services/ui-state/page.ts'
-import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 
 /** Before an audience there are no panels: the questions open over the stage. */
 export const AskButton = () => (
-  <Button look="quiet" label="Ask about this moment" onClick={() => openDialog('ask')}>
+  <CommandButton command="dialog.ask" look="quiet" iconOnly>
     <MessageCircleQuestion aria-hidden="true" />
-  </Button>
+  </CommandButton>
 )

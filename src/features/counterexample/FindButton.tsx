@@ -1,12 +1,11 @@
 import { Radar } from 'lucide-react'
-import { openDialog } from '../../services/ui-state/page.ts'
-import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 
 /** The way to the search. */
 export function FindButton() {
   return (
-    <Button small hotkey="F" onClick={() => openDialog('find')}>
+    <CommandButton command="dialog.find" small>
       <Radar aria-hidden="true" /> Find a violation
-    </Button>
+    </CommandButton>
   )
 }

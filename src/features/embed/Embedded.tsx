@@ -1,13 +1,12 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { stepEvent, togglePlay } from '../../services/actions/navigate.ts'
 import { Now } from '../../ui/cluster/caption/Now.tsx'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
-import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { isSlotFilled, Slot } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
 import { StopWords } from '../../ui/tour/StopWords.tsx'
 import { Ways } from '../../ui/tour/Ways.tsx'
@@ -75,21 +74,20 @@ function Words(): ReactNode {
 }
 
 function Steps() {
-  const run = useRun()
   const playing = useRunState((state) => state.playing)
   const isFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
     <div className="embed-steps">
-      <Button look="quiet" label="Previous event" disabled={isFirst} onClick={() => stepEvent(run, -1)}>
+      <CommandButton command="time.previousEvent" hideShortcut look="quiet" iconOnly disabled={isFirst}>
         <ChevronLeft />
-      </Button>
-      <Button look="primary" disabled={isLast && !playing} onClick={() => togglePlay(run)}>
+      </CommandButton>
+      <CommandButton command="time.play" hideShortcut look="primary" disabled={isLast && !playing}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />} {playing ? 'Pause' : 'Play'}
-      </Button>
-      <Button look="quiet" label="Next event" disabled={isLast} onClick={() => stepEvent(run, 1)}>
+      </CommandButton>
+      <CommandButton command="time.nextEvent" hideShortcut look="quiet" iconOnly disabled={isLast}>
         <ChevronRight />
-      </Button>
+      </CommandButton>
     </div>
   )
 }

@@ -1,14 +1,14 @@
 import { Fragment, useId } from 'react'
 import { useStore } from 'zustand'
-import { caps, HALL_HELP, KEY_HELP, type KeyGroup } from '../../services/commands/key-help.ts'
-import { KEYS } from '../../services/commands/keys.ts'
+import { keyCaps } from '../../services/commands/keys.ts'
 import { preferences, setSingleKeys } from '../../services/ui-state/preferences.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { Switch } from '../../ui/components/Switch.tsx'
+import { commandTable } from '../../ui/extensions/command-table.ts'
 import './keys-dialog.css'
 
 interface Row {
-  readonly group: KeyGroup
+  readonly group: string
   readonly does: string
   /** Every way to press it, key by key. */
   readonly ways: readonly (readonly string[])[]
@@ -16,10 +16,11 @@ interface Row {
 
 function allRows(): readonly Row[] {
   const mac = /Mac|iP(hone|ad)/.test(navigator.platform)
-  return [
-    ...KEYS.map(({ name, keys }) => ({ ...KEY_HELP[name], ways: keys.map((one) => caps(one, mac)) })),
-    ...HALL_HELP.map((row) => ({ ...row, group: 'Present mode' as const })),
-  ]
+  return commandTable()
+    .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
+    .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
+      group === undefined ? [] : [{ group, does: label, ways: helpKeys.map((key) => keyCaps(key, mac)) }],
+    )
 }
 
 /** What each key does, and the switch for those that act alone. */

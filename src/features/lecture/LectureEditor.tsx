@@ -3,7 +3,6 @@ import { useEffect, useId } from 'react'
 import { useStore } from 'zustand'
 import { type Lecture, LONGEST_ABOUT } from '../../core/scenario/lecture.ts'
 import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
-import { keyPressed } from '../../services/commands/keys.ts'
 import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
 import { changeLecture, lectures, stepHistory, watchLectures } from '../../services/lectures/lectures.ts'
 import { sizeOf } from '../../services/lectures/programme.ts'
@@ -13,6 +12,7 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { handoutAddress, LECTURES_ADDRESS, talkAddress } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import { AddParts } from './AddParts.tsx'
 import { GiveButton } from './GiveButton.tsx'
 import { PartRow } from './PartRow.tsx'
@@ -88,18 +88,18 @@ export function LectureEditor({ id }: { id: string }) {
   )
 }
 
+const never = () => false
+
 /** The shortcuts also apply in text fields, whose edits are part of the same history. */
 function HistoryButtons({ kept: { id, undo, redo } }: { kept: KeptLecture }) {
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const name = keyPressed(event)
-      if (name !== 'undo' && name !== 'redo') return
-      event.preventDefault()
-      stepHistory(id, name)
-    }
-    addEventListener('keydown', onKeyDown)
-    return () => removeEventListener('keydown', onKeyDown)
-  }, [id])
+  useCommands({
+    only: [],
+    bindings: [
+      { id: 'page.undo', run: () => stepHistory(id, 'undo') },
+      { id: 'page.redo', run: () => stepHistory(id, 'redo') },
+    ],
+    focusOwnsKey: never,
+  })
   return (
     <>
       <Button look="quiet" label="Undo" disabled={undo.length === 0} onClick={() => stepHistory(id, 'undo')}>

@@ -6,11 +6,20 @@ import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { fullAddress } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS, type RouteOf } from '../../services/routing/routes.ts'
 import { copyText } from '../../services/sharing/share.ts'
-import { openDialog, say, togglePresenting } from '../../services/ui-state/page.ts'
+import {
+  isPresenting,
+  openDialog,
+  say,
+  stopPresenting,
+  togglePresenting,
+  usePage,
+} from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
 import { useTitle } from '../../ui/components/use-title.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { shortcutHint } from '../../ui/extensions/command-table.ts'
+import { isKeyWithin, useCommands } from '../../ui/keyboard/use-commands.ts'
 import { Answers } from './Answers.tsx'
 import { AsText } from './AsText.tsx'
 import { withSize } from './change.ts'
@@ -26,7 +35,6 @@ import { TermsAndVotes } from './TermsAndVotes.tsx'
 import { useAnswers } from './use-answers.ts'
 import { useBoard, usePaste } from './use-board.ts'
 import { useOpen } from './use-open.ts'
-import { usePresent } from './use-present.ts'
 import '../../ui/components/field.css'
 import './log-board.css'
 
@@ -47,7 +55,12 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
   // Before an entry is selected, the board asks about the most telling one.
   const asked =
     selected ?? (answered === null || answered.answer.kind === 'impossible' ? null : entryToAsk(answered))
-  const presenting = usePresent()
+  const presenting = usePage(isPresenting)
+  useCommands({
+    only: ['presentation.toggle'],
+    bindings: [{ id: 'page.cancel', run: stopPresenting }],
+    focusOwnsKey: isInField,
+  })
   useFocus()
   usePaste(change)
   useTitle('Log board')
@@ -81,7 +94,11 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
             <Button look="quiet" disabled={undo === null} onClick={() => undo?.()}>
               <Undo2 aria-hidden="true" /> Undo
             </Button>
-            <Button className="board-present" hotkey={presenting ? 'Esc' : 'P'} onClick={togglePresenting}>
+            <Button
+              className="board-present"
+              hotkey={shortcutHint(presenting ? 'page.cancel' : 'presentation.toggle')}
+              onClick={togglePresenting}
+            >
               {presenting ? 'Leave' : 'Present'}
             </Button>
             <Button onClick={() => void share()}>Share link</Button>
@@ -131,3 +148,5 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
     </CourseFrame>
   )
 }
+
+const isInField = (event: KeyboardEvent): boolean => isKeyWithin(event, 'input, textarea, select')

@@ -4,23 +4,20 @@ import { actIn } from '../../services/tour/tour.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Slot } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
 import { usePlace, useTour } from '../../ui/hooks/use-tour.ts'
 import { HallWays } from '../../ui/presentation/HallWays.tsx'
 import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
-import { type Onward, useWayOn } from '../../ui/tour/Ways.tsx'
+import { useWayOn } from '../../ui/tour/Ways.tsx'
 import { openSpeaker } from './speaker/host.ts'
-import { back, next } from './use-hall-keys.ts'
 
 interface Props {
   /** A number on its way to a stop. */
   readonly typed: string
-  readonly onward: Onward | null
 }
 
 /** How far the run has come, and where in the lecture that is. The buttons are for the lecturer alone. */
-export function Foot({ typed, onward }: Props) {
-  const run = useRun()
+export function Foot({ typed }: Props) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => actIn(tour).title) || titleOf(name)
   const count = useTour((tour) => tour.legs.length)
@@ -29,7 +26,7 @@ export function Foot({ typed, onward }: Props) {
   return (
     <footer className="hall-foot">
       <TermStrip />
-      <HallWays onBack={() => back(run)} onNext={() => next(run, onward)} wayOn={wayOn}>
+      <HallWays wayOn={wayOn}>
         <Slot name="tourToolbar" />
         <Button look="quiet" label="Open the speaker’s window" onClick={openNotes}>
           <NotebookText aria-hidden="true" />

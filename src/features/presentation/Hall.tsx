@@ -7,25 +7,24 @@ import { Notice } from '../../ui/components/Notice.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
 import { Slot } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
 import { Blank } from '../../ui/presentation/Blank.tsx'
 import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 import { Dialogs } from '../../ui/workspace/Dialogs.tsx'
+import { usePresentationCommands } from './commands.ts'
 import { Foot } from './Foot.tsx'
 import { HallWords } from './HallWords.tsx'
 import { useHost } from './speaker/use-host.ts'
-import { back, next, useHallKeys } from './use-hall-keys.ts'
 import '../../ui/presentation/hall.css'
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 
 /** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
 export function Hall({ onward }: { onward: Onward | null }) {
-  const typed = useHallKeys(onward)
-  const run = useRun()
-  const hasSpeaker = useHost({ onNext: () => next(run, onward), onBack: () => back(run) })
+  const typed = usePresentationCommands(onward)
+  const hasSpeaker = useHost()
   const isIdle = useIsIdle()
   const isBlank = usePage(isScreenBlank)
   const curve = useRunState((state) => state.curve)
@@ -63,7 +62,7 @@ export function Hall({ onward }: { onward: Onward | null }) {
         )}
       </main>
       <HallWords onward={onward} />
-      <Foot typed={typed} onward={onward} />
+      <Foot typed={typed} />
       <Notice />
       <Dialogs />
       {isBlank && <Blank />}

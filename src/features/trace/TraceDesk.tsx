@@ -10,10 +10,9 @@ import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
-import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import { Aside, EVENTS_PANEL, type PanelList, SAFETY_PANEL } from '../../ui/workspace/Aside.tsx'
 import { Beside } from './Beside.tsx'
-import { isOfEdits } from './is-of-edits.ts'
 import { ProblemBar } from './ProblemBar.tsx'
 import { ProblemMarks } from './ProblemMarks.tsx'
 import { RecordedServers } from './RecordedServers.tsx'
@@ -72,7 +71,7 @@ function Shown({ own }: { own: Run }) {
 function Desk({ own }: { own: Run }) {
   const correct = useStore(correctRaft, ({ run }) => run)
   const isJudging = useTrace().judged === null
-  useKeys(isOfEdits)
+  useCommands()
   return (
     <div className="app trace-desk" data-judging={isJudging || undefined}>
       <TraceHeader />

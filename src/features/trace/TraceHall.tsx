@@ -1,6 +1,7 @@
 import { useRef } from 'react'
 import { jump } from '../../services/actions/navigate.ts'
-import { isScreenBlank, toggleBlank, usePage } from '../../services/ui-state/page.ts'
+import { presenterBindings } from '../../services/commands/command.ts'
+import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
 import { Now } from '../../ui/cluster/caption/Now.tsx'
 import { Logs } from '../../ui/cluster/logs/Logs.tsx'
 import { Stage } from '../../ui/cluster/stage/Stage.tsx'
@@ -8,13 +9,12 @@ import { grouped } from '../../ui/components/format.ts'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import { Blank } from '../../ui/presentation/Blank.tsx'
 import { HallWays } from '../../ui/presentation/HallWays.tsx'
 import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
 import { useFit } from '../../ui/presentation/use-fit.ts'
 import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
-import { isOfEdits } from './is-of-edits.ts'
 import { ProblemWords } from './ProblemWords.tsx'
 import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
 import '../../ui/presentation/hall.css'
@@ -32,13 +32,11 @@ export function TraceHall() {
   const box = useRef<HTMLDivElement>(null)
   useFit(box)
   const go = (direction: 1 | -1) => void jump(run, 'beat', direction, stops)
-  useKeys((event) => {
-    if (isScreenBlank()) return true
-    if (event.key === 'PageDown') go(1)
-    else if (event.key === 'PageUp') go(-1)
-    else if (/^[bB.]$/.test(event.key)) toggleBlank()
-    else return isOfEdits(event)
-    return true
+  useCommands({
+    bindings: presenterBindings(
+      () => go(1),
+      () => go(-1),
+    ),
   })
   return (
     <div className="hall" data-idle={isIdle} data-logs data-broken={problem !== null || undefined}>
@@ -59,7 +57,7 @@ export function TraceHall() {
       </section>
       <footer className="hall-foot">
         <TermStrip />
-        <HallWays onBack={() => go(-1)} onNext={() => go(1)} />
+        <HallWays />
         <h1 className="hall-place">
           {name}
           {problem !== null && <span>line {grouped(problem.line)}</span>}

@@ -1,7 +1,7 @@
 import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
-import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { count } from '../../ui/components/format.ts'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -58,9 +58,9 @@ export function TraceHeader() {
           <span className="header-wide">Open as scenario</span>
           <span className="header-narrow">Compare</span>
         </Button>
-        <Button className="header-wide" hotkey="P" onClick={startPresenting}>
+        <CommandButton command="presentation.toggle" className="header-wide">
           Present
-        </Button>
+        </CommandButton>
         <Button onClick={stopCheck}>Close</Button>
         {first !== undefined && (
           <Button look="primary" onClick={() => void save(here ?? first)}>

@@ -1,15 +1,13 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
 import { useStore } from 'zustand'
-import { togglePlay } from '../../services/actions/navigate.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Clock } from '../../ui/components/Clock.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { msText } from '../../ui/components/format.ts'
 import { useBrisk, useRunState } from '../../ui/hooks/run-context.ts'
 import { toDifference } from './state/differences.ts'
-import { leave } from './state/keep.ts'
 import { hasEnded } from './state/pair.ts'
-import { stepBoth } from './state/step.ts'
 import '../../ui/cluster/playback/Transport.css'
 import { useCompared, usePair } from './use-pair.ts'
 
@@ -23,26 +21,25 @@ export function Foot() {
   return (
     <section className="what-if-foot transport" aria-label="Playback">
       {presenting && (
-        <Button look="quiet" label="Back" hotkey="PageUp" onClick={() => leave(pair)}>
+        <CommandButton command="presentation.back" look="quiet" label="Back">
           <Undo2 aria-hidden="true" />
-        </Button>
+        </CommandButton>
       )}
       <div className="transport-main">
-        <Button look="quiet" label="Previous event" hotkey="←" onClick={() => stepBoth(pair, -1)}>
+        <CommandButton command="time.previousEvent" look="quiet" iconOnly>
           <ChevronLeft />
-        </Button>
-        <Button
+        </CommandButton>
+        <CommandButton
+          command="time.play"
           className="transport-play"
           label={playing ? 'Pause' : 'Play'}
-          hotkey="Space"
           whyNot={isOver && !playing ? 'Both runs end here: Raft rules out what happened.' : null}
-          onClick={() => togglePlay(own)}
         >
           {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
-        </Button>
-        <Button look="quiet" label="Next event" hotkey="→" onClick={() => stepBoth(pair, 1)}>
+        </CommandButton>
+        <CommandButton command="time.nextEvent" look="quiet" iconOnly>
           <ChevronRight />
-        </Button>
+        </CommandButton>
         <Clock run={pair.own} />
       </div>
       <p className="what-if-note">

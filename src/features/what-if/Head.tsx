@@ -1,7 +1,9 @@
 import { X } from 'lucide-react'
-import { togglePresenting, usePage } from '../../services/ui-state/page.ts'
+import { usePage } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
+import { shortcutHint } from '../../ui/extensions/command-table.ts'
 import { leave } from './state/keep.ts'
 import { shareBoth } from './state/share.ts'
 import { useChange } from './use-change.ts'
@@ -15,15 +17,15 @@ export function Head() {
   const title = usePage(({ mode }) => mode.comparison?.title)
   return (
     <header className="header">
-      <Button look="quiet" label="Leave" hotkey="Esc" onClick={() => leave(pair)}>
+      <Button look="quiet" label="Leave" hotkey={shortcutHint('page.cancel')} onClick={() => leave(pair)}>
         <X aria-hidden="true" />
       </Button>
       <h1 className="what-if-title">{title ?? question}</h1>
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button className="what-if-present" hotkey="P" onClick={togglePresenting}>
+        <CommandButton command="presentation.toggle" className="what-if-present">
           Present
-        </Button>
+        </CommandButton>
         <Button look="primary" onClick={() => void shareBoth(pair)}>
           <span>
             Share<span className="header-wide"> link</span>

@@ -1,14 +1,14 @@
 import { isPresenting, isScreenBlank, usePage } from '../../services/ui-state/page.ts'
 import { Slot, type SlotProps } from '../../ui/extensions/registry.ts'
 import { RunContext } from '../../ui/hooks/run-context.ts'
+import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import { Blank } from '../../ui/presentation/Blank.tsx'
 import { OpenDialog } from '../../ui/workspace/Dialogs.tsx'
+import { comparisonBindings } from './bindings.ts'
 import { Foot } from './Foot.tsx'
 import { Head } from './Head.tsx'
 import { Side } from './Side.tsx'
-import { leave } from './state/keep.ts'
 import { PairContext, useNewPair, usePair } from './use-pair.ts'
-import { onward, useWhatIfKeys } from './use-what-if-keys.ts'
 // Before an audience, words are as large here as in the hall.
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
@@ -32,7 +32,7 @@ function Both({ onExplore }: Pick<Props, 'onExplore'>) {
   const pair = usePair()
   const presenting = usePage(isPresenting)
   const isBlank = usePage(isScreenBlank)
-  useWhatIfKeys(pair)
+  useCommands({ target: pair.other, bindings: comparisonBindings(pair) })
   return (
     <div className={presenting ? 'what-if presenting hall' : 'what-if'}>
       <Head />
@@ -46,7 +46,7 @@ function Both({ onExplore }: Pick<Props, 'onExplore'>) {
       <RunContext value={pair.other}>
         <OpenDialog />
       </RunContext>
-      {presenting && <Slot name="remoteControl" onNext={() => onward(pair)} onBack={() => leave(pair)} />}
+      {presenting && <Slot name="remoteControl" />}
       {presenting && isBlank && <Blank />}
     </div>
   )

@@ -274,3 +274,15 @@ describe('undo and redo', () => {
     expectTrueRecords()
   })
 })
+
+test('a recorded run ignores edits', async () => {
+  run.close()
+  run = new Run(fresh, true)
+  port = new SlowPort()
+  run.start(() => port)
+  await show(250)
+  expect(run.isPresent(frame())).toBe(true)
+  await perform(crash(1))
+  rename(run, 'Renamed')
+  expect(run.state.getState().scenario).toBe(fresh)
+})

@@ -36,8 +36,7 @@ export function Button({
 }: ButtonProps) {
   const classes = ['button', look, small ? 'small' : '', label === undefined ? '' : 'icon', className ?? '']
   const singleKeys = useStore(preferences, (state) => state.singleKeys)
-  const isOff =
-    !singleKeys && isSingleKey({ key: hotkey ?? '', ctrlKey: false, metaKey: false, altKey: false })
+  const isOff = !singleKeys && isSingleKey(hotkey ?? '')
   const hint = isOff ? undefined : hotkey
   const title = label === undefined ? rest.title : hint === undefined ? label : `${label} (${hint})`
   const tell = whyNot === null ? undefined : () => say(whyNot)

@@ -2,16 +2,20 @@
  * How features extend the shared UI without being imported by it. Each feature describes what it adds in its
  * `feature.ts`, `app/features.ts` lists them, and the UI reads that list from here.
  */
+
 import type { LucideIcon } from 'lucide-react'
 import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
 import type { EntryName } from '../../analysis/queries/entry.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { UiCommand } from '../../services/commands/command.ts'
 import type { Comparison, Dialog, Panel } from '../../services/ui-state/page.ts'
 
 /** What one feature adds to the shared UI. */
 export interface Feature {
+  /** Rows for the command table. Their buttons, shortcuts and help exist only while the feature is registered. */
+  readonly commands?: readonly UiCommand[]
   readonly dialogs?: { readonly [Id in NonNullable<Dialog>]?: ComponentType }
   /** Extra tabs in the side panel of a simulation. */
   readonly panels?: readonly PanelDefinition[]
@@ -31,7 +35,7 @@ export interface SlotProps {
   /** Replaces the workspace in present mode. `onward` is offered after the last stop. */
   presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */
-  remoteControl: { onNext: () => void; onBack: () => void }
+  remoteControl: object
   /** Icon buttons in the header of a lesson and the footer of present mode. */
   tourToolbar: object
   /** Buttons in the playback bar of a simulation. */
@@ -66,7 +70,7 @@ export interface ServerAction {
   readonly fullLabel?: string
   readonly icon: LucideIcon
   /** The key that applies the action to the selected server. */
-  readonly hotkey?: string
+  readonly hotkey?: string | undefined
   /** Why the action is disabled, or `null` if it is enabled. */
   readonly whyNot: string | null
   /** The handler, or the items of a submenu. */

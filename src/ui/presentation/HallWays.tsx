@@ -1,13 +1,9 @@
 import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { togglePlay } from '../../services/actions/navigate.ts'
-import { stopPresenting } from '../../services/ui-state/page.ts'
-import { Button } from '../components/Button.tsx'
-import { useRun, useRunState } from '../hooks/run-context.ts'
+import { CommandButton } from '../components/CommandButton.tsx'
+import { useRunState } from '../hooks/run-context.ts'
 
 interface Props {
-  readonly onBack: () => void
-  readonly onNext: () => void
   /** What the way on is called. */
   readonly wayOn?: string
   /** What else the lecturer can do. */
@@ -15,24 +11,23 @@ interface Props {
 }
 
 /** The buttons of present mode, which are for the lecturer alone. */
-export function HallWays({ onBack, onNext, wayOn = 'Next', children }: Props) {
-  const run = useRun()
+export function HallWays({ wayOn = 'Next', children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
     <div className="hall-ways">
-      <Button look="quiet" label="Back" hotkey="PageUp" onClick={onBack}>
+      <CommandButton command="presentation.back" look="quiet" label="Back">
         <ChevronLeft aria-hidden="true" />
-      </Button>
-      <Button look="quiet" label={playing ? 'Pause' : 'Play'} onClick={() => togglePlay(run)}>
+      </CommandButton>
+      <CommandButton command="time.play" hideShortcut look="quiet" label={playing ? 'Pause' : 'Play'}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
-      </Button>
-      <Button look="quiet" label={wayOn} hotkey="PageDown" onClick={onNext}>
+      </CommandButton>
+      <CommandButton command="presentation.next" look="quiet" label={wayOn}>
         <ChevronRight aria-hidden="true" />
-      </Button>
+      </CommandButton>
       {children}
-      <Button look="quiet" label="Leave present mode" hotkey="P" onClick={stopPresenting}>
+      <CommandButton command="presentation.toggle" look="quiet" label="Leave present mode">
         <X aria-hidden="true" />
-      </Button>
+      </CommandButton>
     </div>
   )
 }

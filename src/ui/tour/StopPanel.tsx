@@ -1,4 +1,5 @@
 import { Button } from '../components/Button.tsx'
+import { shortcutHint } from '../extensions/command-table.ts'
 import { useTour } from '../hooks/use-tour.ts'
 import { StopWords } from './StopWords.tsx'
 import { type Onward, Ways } from './Ways.tsx'
@@ -21,7 +22,7 @@ export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () 
           </>
         )}
       </div>
-      <Ways onward={onward} hotkey="Space" />
+      <Ways onward={onward} hotkey={shortcutHint('tour.next')} />
     </section>
   )
 }

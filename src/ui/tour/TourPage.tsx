@@ -4,23 +4,25 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { presentScenario } from '../../engine/client/run/current-view.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutAddress } from '../../services/routing/routes.ts'
-import { type ActWithScenes, actIn, comeBack } from '../../services/tour/tour.ts'
-import { endComparison, openDialog, startPresenting } from '../../services/ui-state/page.ts'
+import { forward } from '../../services/tour/questions.ts'
+import { type ActWithScenes, actIn, comeBack, go, jumpTo } from '../../services/tour/tour.ts'
+import { endComparison } from '../../services/ui-state/page.ts'
 import { Logs } from '../cluster/logs/Logs.tsx'
 import { Stage } from '../cluster/stage/Stage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
+import { CommandButton } from '../components/CommandButton.tsx'
 import { useFocus } from '../components/focus.ts'
 import { Notice } from '../components/Notice.tsx'
 import { Area } from '../errors/Area.tsx'
 import { restoreFeatureSession, Slot } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
 import { useIsAway, useTour } from '../hooks/use-tour.ts'
+import { isKeyWithin, pressesButton, useCommands } from '../keyboard/use-commands.ts'
 import { OpenDialog } from '../workspace/Dialogs.tsx'
 import { Workspace } from '../workspace/Workspace.tsx'
 import { StopPanel } from './StopPanel.tsx'
 import { useExplore } from './use-explore.ts'
-import { useLessonKeys } from './use-lesson-keys.ts'
 import { useTourRun } from './use-tour-run.ts'
 import type { Onward } from './Ways.tsx'
 import './lesson.css'
@@ -73,13 +75,23 @@ function Open(props: OpenProps) {
   )
 }
 
+const LESSON_COMMANDS = {
+  only: ['presentation.toggle', 'dialog.join', 'dialog.picture'],
+  bindings: [
+    { id: 'tour.next', run: forward },
+    { id: 'tour.back', run: (run) => go(run, -1) },
+    { id: 'tour.goToStop', run: (run, digit) => void jumpTo(run, Number(digit) - 1) },
+  ],
+  focusOwnsKey: (event) => pressesButton(event) || isKeyWithin(event, 'input, [role=slider]'),
+} satisfies Parameters<typeof useCommands>[0]
+
 function Desk({ home, onward, onExplore }: OpenProps) {
   const title = useTour((tour) => actIn(tour).title)
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.legs.length)
   const shows = useTour((tour) => tour.legs[tour.index]?.stop.shows ?? NOTHING)
   const run = useRun()
-  useLessonKeys()
+  useCommands(LESSON_COMMANDS)
   // Nothing that was tried before an audience changes what is told.
   const isAway = useIsAway()
   useEffect(() => {
@@ -98,15 +110,9 @@ function Desk({ home, onward, onExplore }: OpenProps) {
           {index + 1} / {count}
         </span>
         <Slot name="tourToolbar" />
-        <Button
-          look="quiet"
-          className="lesson-picture"
-          label="Save a picture or film"
-          hotkey="S"
-          onClick={() => openDialog('picture')}
-        >
+        <CommandButton command="dialog.picture" look="quiet" className="lesson-picture" iconOnly>
           <Image aria-hidden="true" />
-        </Button>
+        </CommandButton>
         <Button
           look="quiet"
           className="lesson-print"
@@ -118,9 +124,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
         <Button look="quiet" onClick={takeOver}>
           Try it yourself
         </Button>
-        <Button hotkey="P" onClick={startPresenting}>
-          Present
-        </Button>
+        <CommandButton command="presentation.toggle">Present</CommandButton>
       </header>
       <main className="lesson-main">
         <div className="lesson-stage">

@@ -13,7 +13,7 @@ export interface Onward {
 }
 
 /** The ways from stop to stop: back, on, and to any of them. */
-export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: string }) {
+export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: string | undefined }) {
   const run = useRun()
   const place = usePlace()
   const isAtStop = useIsAtStop()

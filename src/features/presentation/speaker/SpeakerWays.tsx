@@ -1,23 +1,32 @@
 import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
-import { Button } from '../../../ui/components/Button.tsx'
+import type { CommandId } from '../../../services/commands/command.ts'
+import { CommandButton } from '../../../ui/components/CommandButton.tsx'
+import { useCommands } from '../../../ui/keyboard/use-commands.ts'
 import type { Shown, Wish } from './channel.ts'
-import { useSpeakerKeys } from './use-speaker-keys.ts'
 
 /** The hall's controls, and the way to any stop. */
 export function SpeakerWays({ shown, tell }: { shown: Shown; tell: (wish: Wish) => void }) {
-  useSpeakerKeys(tell)
+  // These run in the audience's window. All other commands act on the cluster in this one.
+  const remote = (id: CommandId) => ({ id, run: () => tell({ kind: 'command', id }) })
+  useCommands({
+    bindings: [
+      { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
+      { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
+      remote('presentation.blank'),
+    ],
+  })
   const { stop, stops, isBlank, isAway, isAnswered, question } = shown
   return (
     <footer className="speaker-ways">
-      <Button onClick={() => tell({ kind: 'back' })} hotkey="PageUp">
+      <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {isAway ? 'Back to the lecture' : 'Back'}
-      </Button>
-      <Button look="primary" onClick={() => tell({ kind: 'next' })} hotkey="PageDown">
+      </CommandButton>
+      <CommandButton command="presentation.next" look="primary">
         {question !== '' && !isAnswered && !isAway ? 'Answer' : 'Next'} <ChevronRight aria-hidden="true" />
-      </Button>
-      <Button aria-pressed={isBlank} onClick={() => tell({ kind: 'blank' })} hotkey="B">
+      </CommandButton>
+      <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> Blank the screen
-      </Button>
+      </CommandButton>
       <label>
         Stop{' '}
         <select

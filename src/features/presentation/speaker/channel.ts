@@ -1,6 +1,7 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { Step } from '../../../engine/client/run/edits.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
+import type { CommandId } from '../../../services/commands/command.ts'
 
 /** What the speaker's window needs to know of the hall's. */
 export interface Shown {
@@ -30,10 +31,8 @@ export type Call = 'who is there?'
 /** What the speaker wants the hall to do. */
 export type Wish =
   | { readonly kind: 'hello' }
-  | { readonly kind: 'next' }
-  | { readonly kind: 'back' }
+  | { readonly kind: 'command'; readonly id: CommandId }
   | { readonly kind: 'stop'; readonly stop: number }
-  | { readonly kind: 'blank' }
   /** What the speaker did to the cluster in their own window. */
   | { readonly kind: 'edit'; readonly step: Step }
 

@@ -4,8 +4,9 @@ import { newId } from '../../../services/persistence/chance.ts'
 import { speakerAddress } from '../../../services/routing/routes.ts'
 import { lastingStore } from '../../../services/storage/safe-storage.ts'
 import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
-import { activeComparison, isScreenBlank, toggleBlank } from '../../../services/ui-state/page.ts'
-import { lineTo, type Shown, type Wish } from './channel.ts'
+import { activeComparison, isScreenBlank } from '../../../services/ui-state/page.ts'
+import { executeCommand } from '../../../ui/extensions/command-table.ts'
+import { lineTo, type Shown } from './channel.ts'
 
 /** Outlives a reload of the hall, so that the speaker's window finds it again. */
 const tab = lastingStore(() => sessionStorage)
@@ -25,15 +26,8 @@ export const openSpeaker = (): boolean =>
 const OFTEN_MS = 100
 const AT_LEAST_MS = 1000
 
-export interface Host {
-  /** The speaker's window is there. */
-  readonly onSpeaker: () => void
-  readonly onNext: () => void
-  readonly onBack: () => void
-}
-
 /** Keeps the speaker's window up with a hall, and does there what the speaker wants. Returns how to end that. */
-export function hostSpeaker(run: Run, { onSpeaker, onNext, onBack }: Host): () => void {
+export function hostSpeaker(run: Run, onSpeaker: () => void): () => void {
   let isThere = false
   let told: { key: string; at: number; scenario: Shown['scenario'] } = { key: '', at: 0, scenario: null }
   const tell = () => {
@@ -51,9 +45,9 @@ export function hostSpeaker(run: Run, { onSpeaker, onNext, onBack }: Host): () =
     if (wish.kind === 'hello') {
       told = { key: '', at: 0, scenario: null }
       onSpeaker()
-    } else if (wish.kind === 'next') onNext()
-    else if (wish.kind === 'back') onBack()
-    else follow(run, wish)
+    } else if (wish.kind === 'command') executeCommand(run, wish.id)
+    else if (wish.kind === 'stop') void jumpTo(run, wish.stop - 1)
+    else takeStep(run, wish.step)
     tell()
   })
   // A speaker's window that was there before a reload of this one says hello again.
@@ -63,12 +57,6 @@ export function hostSpeaker(run: Run, { onSpeaker, onNext, onBack }: Host): () =
     clearInterval(timer)
     line.close()
   }
-}
-
-function follow(run: Run, wish: Extract<Wish, { kind: 'stop' | 'blank' | 'edit' }>): void {
-  if (wish.kind === 'stop') void jumpTo(run, wish.stop - 1)
-  else if (wish.kind === 'blank') toggleBlank()
-  else takeStep(run, wish.step)
 }
 
 function shownBy(run: Run, position: Shown['position']): Omit<Shown, 'scenario'> {

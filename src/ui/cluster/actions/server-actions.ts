@@ -32,6 +32,7 @@ import {
 } from '../../../services/actions/servers.ts'
 import { openCommandBox } from '../../../services/selection/tools.ts'
 import { durationText } from '../../components/format.ts'
+import { shortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
 import { membersOf } from '../selectors/members.ts'
 
@@ -50,7 +51,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       kind: 'crash',
       label: isDown ? 'Restart' : 'Crash',
       icon: isDown ? RotateCcw : Power,
-      hotkey: 'X',
+      hotkey: shortcutHint('tool.crash'),
       whyNot: null,
       does: () => crashOrRestart(run, id),
     },
@@ -65,7 +66,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       kind: 'time out',
       label: 'Time out',
       icon: AlarmClock,
-      hotkey: 'T',
+      hotkey: shortcutHint('tool.timeout'),
       whyNot: whyNoTimeout(server),
       does: () => timeOut(run, id),
     },
@@ -74,7 +75,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       label: isCutOff ? 'Heal all links' : 'Isolate',
       ...(isCutOff && { fullLabel: 'Heal all links' }),
       icon: isCutOff ? Link2 : Unlink,
-      hotkey: 'I',
+      hotkey: shortcutHint('cluster.isolate'),
       whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
       does: () => isolateOrHeal(run, id),
     },
@@ -83,7 +84,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       label: 'Send a command',
       fullLabel: `Send a command to ${nameOf(id)}`,
       icon: Terminal,
-      hotkey: '↵',
+      hotkey: shortcutHint('tool.command'),
       whyNot: null,
       does: () => openCommandBox(run),
     },

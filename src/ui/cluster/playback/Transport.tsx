@@ -13,17 +13,9 @@ import {
 import type { CSSProperties } from 'react'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
-import { redo, undo } from '../../../services/actions/edit.ts'
-import {
-  goToEnd,
-  goToStart,
-  jump,
-  setSlowdown,
-  stepEvent,
-  togglePlay,
-} from '../../../services/actions/navigate.ts'
-import { Button } from '../../components/Button.tsx'
+import { jump, setSlowdown } from '../../../services/actions/navigate.ts'
 import { Clock } from '../../components/Clock.tsx'
+import { CommandButton } from '../../components/CommandButton.tsx'
 import { speedText } from '../../components/format.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -57,7 +49,6 @@ export function Transport() {
 }
 
 function Steps() {
-  const run = useRun()
   const atStart = useRunState(({ frame }) => frame === null || (frame.events === 0 && frame.time === 0))
   const beforeFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const nothingNext = useRunState(
@@ -66,54 +57,35 @@ function Steps() {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <>
-      <Button look="quiet" label="Go to the start" disabled={atStart} onClick={() => goToStart(run)}>
+      <CommandButton command="time.start" hideShortcut look="quiet" iconOnly disabled={atStart}>
         <SkipBack />
-      </Button>
-      <Button
-        look="quiet"
-        label="Previous event"
-        hotkey="←"
-        disabled={beforeFirst}
-        onClick={() => stepEvent(run, -1)}
-      >
+      </CommandButton>
+      <CommandButton command="time.previousEvent" look="quiet" iconOnly disabled={beforeFirst}>
         <ChevronLeft />
-      </Button>
+      </CommandButton>
       <PlayButton />
-      <Button
-        look="quiet"
-        label="Next event"
-        hotkey="→"
-        disabled={nothingNext}
-        onClick={() => stepEvent(run, 1)}
-      >
+      <CommandButton command="time.nextEvent" look="quiet" iconOnly disabled={nothingNext}>
         <ChevronRight />
-      </Button>
-      <Button
-        look="quiet"
-        label="Go to the latest moment"
-        disabled={isWaiting}
-        onClick={() => goToEnd(run, run.records.knownTo)}
-      >
+      </CommandButton>
+      <CommandButton command="time.end" hideShortcut look="quiet" iconOnly disabled={isWaiting}>
         <SkipForward />
-      </Button>
+      </CommandButton>
     </>
   )
 }
 
 function PlayButton() {
-  const run = useRun()
   const playing = useRunState((state) => state.playing)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
-    <Button
+    <CommandButton
+      command="time.play"
       className="transport-play"
       label={playing ? 'Pause' : 'Play'}
-      hotkey="Space"
       disabled={hasEnded && !playing}
-      onClick={() => togglePlay(run)}
     >
       {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
-    </Button>
+    </CommandButton>
   )
 }
 
@@ -169,17 +141,14 @@ function Jump({ what, name }: { what: Landmark; name: string }) {
 }
 
 function Edits() {
-  const run = useRun()
-  const canUndo = useRunState((state) => state.undoable.length > 0)
-  const canRedo = useRunState((state) => state.redoable.length > 0)
   return (
     <div className="transport-pair">
-      <Button look="quiet" label="Undo" hotkey="Ctrl+Z" disabled={!canUndo} onClick={() => undo(run)}>
+      <CommandButton command="page.undo" look="quiet" iconOnly>
         <Undo2 />
-      </Button>
-      <Button look="quiet" label="Redo" hotkey="Ctrl+Shift+Z" disabled={!canRedo} onClick={() => redo(run)}>
+      </CommandButton>
+      <CommandButton command="page.redo" look="quiet" iconOnly>
         <Redo2 />
-      </Button>
+      </CommandButton>
     </div>
   )
 }

@@ -2,9 +2,10 @@ import { MousePointer2, Network, Power, Scissors, Terminal, TimerOff, Users, X }
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Tool } from '../../../engine/client/run/state.ts'
-import { putToolAway, takeTool } from '../../../services/selection/tools.ts'
-import { isPresenting, openDialog, usePage } from '../../../services/ui-state/page.ts'
+import { putToolAway } from '../../../services/selection/tools.ts'
+import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
+import { CommandButton } from '../../components/CommandButton.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
@@ -13,13 +14,13 @@ import { PartitionBox } from './PartitionBox.tsx'
 import { SelectedMessage } from './SelectedMessage.tsx'
 import './tools.css'
 
-const TOOLS: readonly { tool: Tool; name: string; hotkey: string; icon: typeof Power }[] = [
-  { tool: 'select', name: 'Select', hotkey: 'V', icon: MousePointer2 },
-  { tool: 'crash', name: 'Crash', hotkey: 'X', icon: Power },
-  { tool: 'timeout', name: 'Time out', hotkey: 'T', icon: TimerOff },
-  { tool: 'partition', name: 'Partition', hotkey: 'C', icon: Scissors },
-  { tool: 'command', name: 'Client command', hotkey: '↵', icon: Terminal },
-  { tool: 'members', name: 'Members', hotkey: 'M', icon: Users },
+const TOOLS: readonly { tool: Exclude<Tool, 'point'>; name: string; icon: typeof Power }[] = [
+  { tool: 'select', name: 'Select', icon: MousePointer2 },
+  { tool: 'crash', name: 'Crash', icon: Power },
+  { tool: 'timeout', name: 'Time out', icon: TimerOff },
+  { tool: 'partition', name: 'Partition', icon: Scissors },
+  { tool: 'command', name: 'Client command', icon: Terminal },
+  { tool: 'members', name: 'Members', icon: Users },
 ]
 
 interface Props {
@@ -30,30 +31,28 @@ interface Props {
 
 /** The bar of tools, and with it what the tool in hand needs. It tells how much of the stage they take. */
 export function Tools({ onHeight, isBare = false }: Props) {
-  const run = useRun()
   const tool = useRunState((state) => state.tool)
   const presenting = usePage(isPresenting)
   const place = useRef<HTMLDivElement>(null)
   useHeight(place, onHeight)
   const bar = (
     <div className="tools" role="toolbar" aria-label="Tools">
-      {TOOLS.map(({ tool: each, name, hotkey, icon: Icon }) => (
-        <Button
+      {TOOLS.map(({ tool: each, name, icon: Icon }) => (
+        <CommandButton
+          command={`tool.${each}`}
           key={each}
           look="quiet"
           title={name}
           aria-pressed={tool === each}
-          hotkey={hotkey}
-          onClick={() => takeTool(run, each)}
         >
           <Icon aria-hidden="true" className="tools-icon" />
           <span className="tools-name">{name}</span>
-        </Button>
+        </CommandButton>
       ))}
-      <Button look="quiet" title="Network" onClick={() => openDialog('settings')}>
+      <CommandButton command="dialog.settings" look="quiet" title="Network">
         <Network aria-hidden="true" className="tools-icon" />
         <span className="tools-name">Network</span>
-      </Button>
+      </CommandButton>
     </div>
   )
   return (

@@ -1,0 +1,82 @@
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { fresh } from '../core/scenario/fresh.ts'
+import { Run } from '../engine/client/run/run.ts'
+import { resolveCommands } from '../services/commands/command.ts'
+import { shortcutOf } from '../services/commands/keys.ts'
+import { closeDialog, page } from '../services/ui-state/page.ts'
+import { preferences } from '../services/ui-state/preferences.ts'
+import {
+  activateCommandScope,
+  commandTable,
+  executeCommand,
+  executeShortcut,
+} from '../ui/extensions/command-table.ts'
+import { registerFeatures } from '../ui/extensions/registry.ts'
+import { FEATURES } from './features.ts'
+
+let run: Run
+
+beforeEach(() => {
+  run = new Run()
+  registerFeatures(FEATURES)
+  preferences.setState({ singleKeys: true })
+  closeDialog()
+})
+
+test('ids and default shortcuts are unique', () => {
+  const ids = commandTable().map(({ id }) => id)
+  const shortcuts = resolveCommands(commandTable(), {}).flatMap(({ keys = [] }) => keys)
+  expect(ids).toEqual([...new Set(ids)])
+  expect(shortcuts).toEqual([...new Set(shortcuts)])
+})
+
+test('every shortcut can be typed', () => {
+  for (const shortcut of commandTable().flatMap(({ keys = [] }) => keys)) {
+    const key = shortcut.replace(/.*\+/, '').replace('Space', ' ')
+    const held = { ctrlKey: shortcut.includes('Control'), shiftKey: shortcut.includes('Shift') }
+    expect(shortcutOf({ key, ...held, metaKey: false, altKey: false })).toBe(shortcut)
+  }
+})
+
+test.for(['Control+t', '0', 'b'])('%s is left to the browser', (shortcut) => {
+  expect(executeShortcut(run, shortcut)).toBe(false)
+})
+
+test('a shortcut disappears with its feature, even if a view binds it', () => {
+  executeShortcut(run, 'r')
+  expect(page.getState().dialog).toBe('rules')
+  registerFeatures([])
+  onTestFinished(activateCommandScope({ bindings: [{ id: 'dialog.rules', keys: ['r'], run: vi.fn() }] }))
+  expect(executeShortcut(run, 'r')).toBe(false)
+})
+
+test('a binding replaces a command for keys and buttons while it is enabled', () => {
+  const binding = { id: 'tool.crash', enabled: vi.fn(() => true), run: vi.fn() } as const
+  onTestFinished(activateCommandScope({ bindings: [binding] }))
+  executeShortcut(run, 'x')
+  executeCommand(run, 'tool.crash')
+  expect(binding.run).toHaveBeenCalledTimes(2)
+  expect(run.state.getState().tool).toBe('select')
+  binding.enabled.mockReturnValue(false)
+  executeShortcut(run, 'x')
+  expect(run.state.getState().tool).toBe('crash')
+})
+
+test.for([
+  ['a view', () => onTestFinished(activateCommandScope({ only: ['page.cancel'] }))],
+  ['the user', () => preferences.setState({ singleKeys: false })],
+] as const)('a button still works after %s turns its shortcut off', ([, turnOff]) => {
+  turnOff()
+  expect(executeShortcut(run, 'x')).toBe(false)
+  executeCommand(run, 'tool.crash')
+  expect(run.state.getState().tool).toBe('crash')
+  executeShortcut(run, 'Escape')
+  expect(run.state.getState().tool).toBe('select')
+})
+
+test('a recorded run has playback commands, but no tools or dialogs', () => {
+  const recorded = new Run(fresh, true)
+  for (const shortcut of [...'xtcmrfqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
+  expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
+  expect(page.getState().dialog).toBeNull()
+})

@@ -1,0 +1,108 @@
+import { useEffect, useState } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import { jump } from '../../services/actions/navigate.ts'
+import { presenterBindings, type UiCommand } from '../../services/commands/command.ts'
+import { hasToolOrSelection, stepMainEvent } from '../../services/commands/core-commands.ts'
+import { forward } from '../../services/tour/questions.ts'
+import { comeBack, finish, isAtStop, isAway, jumpTo, tourOf } from '../../services/tour/tour.ts'
+import { say, togglePresenting } from '../../services/ui-state/page.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useCommands } from '../../ui/keyboard/use-commands.ts'
+import type { Onward } from '../../ui/tour/Ways.tsx'
+
+const group = 'Present mode'
+
+/** Present mode's rows of the command table. Each view that can be presented binds those without `run`. */
+export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
+  {
+    id: 'presentation.toggle',
+    label: 'Enter or leave present mode',
+    keys: ['p'],
+    group: 'Page',
+    order: 30,
+    run: togglePresenting,
+  },
+  {
+    id: 'presentation.next',
+    label: 'Show the answer, or go on to the next stop',
+    keys: ['PageDown'],
+    helpKeys: ['PageDown', 'Space'],
+    group,
+  },
+  { id: 'presentation.back', label: 'Back, also from what you tried', keys: ['PageUp'], group },
+  {
+    id: 'presentation.goToStop',
+    label: 'Go to stop 12',
+    keys: [...'0123456789'],
+    helpKeys: ['12+Enter'],
+    group,
+  },
+  { id: 'presentation.blank', label: 'Black screen, until any key', keys: ['b', '.'], group },
+]
+
+const STOP_NUMBER_TIMEOUT_MS = 4000
+
+/** Binds the commands for presenting a simulation. Returns the digits of the stop number typed so far. */
+export function usePresentationCommands(onward: Onward | null): string {
+  const run = useRun()
+  const [typed, setTyped] = useState('')
+  useEffect(() => {
+    if (typed === '') return
+    const timer = setTimeout(() => setTyped(''), STOP_NUMBER_TIMEOUT_MS)
+    // Any key but a digit ends the number. Enter and Escape belong to it, whatever has the focus.
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (/^\d$/.test(event.key)) return
+      setTyped('')
+      if (event.defaultPrevented || (event.key !== 'Enter' && event.key !== 'Escape')) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (event.key === 'Enter') goToStop(run, Number(typed))
+    }
+    addEventListener('keydown', onKeyDown, true)
+    return () => {
+      clearTimeout(timer)
+      removeEventListener('keydown', onKeyDown, true)
+    }
+  }, [typed, run])
+  const next = () => advance(run, onward)
+  const back = () => stepMainEvent(run, -1)
+  const hasStops = () => tourOf(run).getState().legs.length > 0
+  const hasLeftTour = () => isAway(run, tourOf(run).getState())
+  useCommands({
+    bindings: [
+      ...presenterBindings(next, back),
+      { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasStops, run: next },
+      { id: 'presentation.next', keys: ['Space'], enabled: () => hasStops() && !hasLeftTour(), run: next },
+      { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasStops, run: back },
+      {
+        id: 'presentation.goToStop',
+        enabled: hasStops,
+        run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-2)),
+      },
+      // On a clicked button, Enter reaches the table before the listener above.
+      {
+        id: 'presentation.goToStop',
+        keys: ['Enter'],
+        enabled: () => typed !== '',
+        run: () => goToStop(run, Number(typed)),
+      },
+      { id: 'page.cancel', enabled: () => hasLeftTour() && !hasToolOrSelection(run), run: comeBack },
+    ],
+  })
+  return typed
+}
+
+function goToStop(run: Run, stop: number): void {
+  const { length } = tourOf(run).getState().legs
+  if (stop > length) say(`There are ${length} stops.`)
+  else void jumpTo(run, stop - 1)
+}
+
+/** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `onward`. */
+function advance(run: Run, onward: Onward | null): void {
+  const tour = tourOf(run).getState()
+  if (forward(run)) return
+  if (!tour.isOver && isAtStop(run, tour)) finish(run)
+  else if (tour.isOver && onward !== null) onward.go()
+  else void jump(run, 'beat', 1)
+}

@@ -1,0 +1,159 @@
+import type { Run } from '../../engine/client/run/run.ts'
+import { canEdit, redo, undo } from '../actions/edit.ts'
+import { changeSpeed, goToEnd, goToStart, jump, stepEvent, togglePlay } from '../actions/navigate.ts'
+import { heal, isolateOrHeal } from '../actions/servers.ts'
+import { selectedServer, setSelection } from '../selection/selection.ts'
+import { openCommandBox, pickServer, putToolAway, takeTool } from '../selection/tools.ts'
+import { forward } from '../tour/questions.ts'
+import { go } from '../tour/tour.ts'
+import { say, stopPresenting } from '../ui-state/page.ts'
+import { toggleTheme } from '../ui-state/preferences.ts'
+import type { UiCommand } from './command.ts'
+
+const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCommand[]): UiCommand[] =>
+  commands.map((command) => ({ ...command, group }))
+
+/** The rows of the command table that belong to no feature. */
+export const CORE_COMMANDS: readonly UiCommand[] = [
+  ...inGroup('Time', [
+    { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlay },
+    { id: 'time.nextEvent', label: 'Next event', keys: ['ArrowRight'], run: (run) => stepEvent(run, 1) },
+    {
+      id: 'time.previousEvent',
+      label: 'Previous event',
+      keys: ['ArrowLeft'],
+      run: (run) => stepEvent(run, -1),
+    },
+    {
+      id: 'time.nextMainEvent',
+      label: 'Next main event',
+      keys: ['Shift+ArrowRight', 'PageDown'],
+      run: (run) => stepMainEvent(run, 1),
+    },
+    {
+      id: 'time.previousMainEvent',
+      label: 'Previous main event',
+      keys: ['Shift+ArrowLeft', 'PageUp'],
+      run: (run) => stepMainEvent(run, -1),
+    },
+    { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => changeSpeed(run, 1) },
+    { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => changeSpeed(run, -1) },
+    { id: 'time.start', label: 'Go to the start', keys: ['Home'], run: goToStart },
+    {
+      id: 'time.end',
+      label: 'Go to the latest moment',
+      keys: ['End'],
+      run: (run) => goToEnd(run, run.records.knownTo),
+    },
+  ]),
+  ...inGroup('Servers', [
+    { id: 'cluster.selectServer', label: 'Select a server', keys: [...'123456789'], run: selectByDigit },
+    {
+      id: 'tool.crash',
+      label: 'Crash or restart it',
+      keys: ['x'],
+      enabled: canEdit,
+      run: (run) => takeTool(run, 'crash'),
+    },
+    {
+      id: 'tool.timeout',
+      label: 'Make it start an election',
+      keys: ['t'],
+      enabled: canEdit,
+      run: (run) => takeTool(run, 'timeout'),
+    },
+    {
+      id: 'cluster.isolate',
+      label: 'Isolate it, or heal all links',
+      keys: ['i'],
+      enabled: canEdit,
+      run: isolateSelected,
+    },
+  ]),
+  ...inGroup('Stage', [
+    { id: 'tool.select', label: 'Put the tool away', keys: ['v'], run: putToolAway },
+    {
+      id: 'tool.partition',
+      label: 'Draw a partition',
+      keys: ['c'],
+      enabled: canEdit,
+      run: (run) => takeTool(run, 'partition'),
+    },
+    {
+      id: 'tool.members',
+      label: 'Change the members',
+      keys: ['m'],
+      enabled: canEdit,
+      run: (run) => takeTool(run, 'members'),
+    },
+    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEdit, run: heal },
+    // The button toggles the input, but Enter never closes it.
+    {
+      id: 'tool.command',
+      label: 'Send a client command',
+      keys: ['Enter'],
+      enabled: canEdit,
+      run: (run, shortcut) => (shortcut === undefined ? takeTool(run, 'command') : openCommandBox(run)),
+    },
+  ]),
+  ...inGroup('Page', [
+    {
+      id: 'page.undo',
+      label: 'Undo',
+      keys: ['Control+z'],
+      enabled: (run) => run.state.getState().undoable.length > 0,
+      run: undo,
+    },
+    {
+      id: 'page.redo',
+      label: 'Redo',
+      keys: ['Control+Shift+z', 'Control+y'],
+      enabled: (run) => run.state.getState().redoable.length > 0,
+      run: redo,
+    },
+    {
+      id: 'page.cancel',
+      label: 'Close a tool, a selection or a dialog',
+      keys: ['Escape'],
+      order: 100,
+      run: cancel,
+    },
+  ]),
+  { id: 'page.theme', label: 'Light or dark', run: toggleTheme },
+  {
+    id: 'tour.next',
+    label: 'Next stop',
+    keys: ['Space', 'Enter', 'ArrowRight', 'Shift+ArrowRight', 'PageDown'],
+  },
+  { id: 'tour.back', label: 'Previous stop', keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
+  { id: 'tour.goToStop', label: 'Go to a stop', keys: [...'123456789'] },
+]
+
+/** Moves to the next (1) or previous (−1) tour stop or, if there is none, main event. */
+export function stepMainEvent(run: Run, direction: 1 | -1): void {
+  const moved = direction === 1 ? forward(run) : go(run, -1)
+  if (!moved) void jump(run, 'beat', direction)
+}
+
+/** Whether Escape has a tool or a selection to close before it may leave the view. */
+export function hasToolOrSelection(run: Run): boolean {
+  const { tool, selection } = run.state.getState()
+  return tool !== 'select' || selection !== null
+}
+
+function cancel(run: Run): void {
+  const { tool, selection } = run.state.getState()
+  if (tool !== 'select') putToolAway(run)
+  else if (selection !== null) setSelection(run, null)
+  else stopPresenting()
+}
+
+function selectByDigit(run: Run, digit?: string): void {
+  if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0)) pickServer(run, Number(digit))
+}
+
+function isolateSelected(run: Run): void {
+  const server = selectedServer(run)
+  if (server === null) say('Select a server first.')
+  else isolateOrHeal(run, server)
+}

@@ -1,0 +1,54 @@
+import type { Run } from '../../engine/client/run/run.ts'
+import {
+  type CommandId,
+  type CommandScope,
+  resolveCommands,
+  type UiCommand,
+} from '../../services/commands/command.ts'
+import { CORE_COMMANDS } from '../../services/commands/core-commands.ts'
+import { formatShortcut, isSingleKey, type Shortcut } from '../../services/commands/keys.ts'
+import { preferences } from '../../services/ui-state/preferences.ts'
+import { registeredFeatures } from './registry.ts'
+
+/** Returns the core commands, followed by those of the registered features. */
+export const commandTable = (): readonly UiCommand[] => [
+  ...CORE_COMMANDS,
+  ...registeredFeatures().flatMap(({ commands = [] }) => commands),
+]
+
+/** Returns undefined if the feature that supplies the command is not registered. */
+export const findCommand = (id: CommandId): UiCommand | undefined =>
+  commandTable().find((command) => command.id === id)
+
+/** Returns a command's first shortcut, formatted for a button or menu item, or undefined if it has none. */
+export function shortcutHint(id: CommandId): string | undefined {
+  const shortcut = findCommand(id)?.keys?.[0]
+  return shortcut && formatShortcut(shortcut)
+}
+
+let activeScope: CommandScope = {}
+
+/** Applies a view's scope until the returned function is called or another view applies its own. */
+export function activateCommandScope(scope: CommandScope): () => void {
+  activeScope = scope
+  return () => {
+    if (activeScope === scope) activeScope = {}
+  }
+}
+
+/** Runs a command as the current view implements it. Does nothing if it is disabled or unavailable there. */
+export function executeCommand(run: Run, id: CommandId): void {
+  runFirstEnabled(run, (command) => command.id === id)
+}
+
+/** Runs a shortcut's command. Returns whether the current view has one, even if it is disabled right now. */
+export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
+  if (isSingleKey(shortcut) && !preferences.getState().singleKeys) return false
+  return runFirstEnabled(run, ({ keys = [] }) => keys.includes(shortcut), shortcut)
+}
+
+function runFirstEnabled(run: Run, matches: (command: UiCommand) => boolean, shortcut?: Shortcut): boolean {
+  const candidates = resolveCommands(commandTable(), activeScope).filter(matches)
+  candidates.find(({ enabled }) => enabled?.(run) ?? true)?.run?.(run, shortcut)
+  return candidates.length > 0
+}
