@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
-import { dialog, open, pause } from './screen.ts'
+import { dialog, expectStable, open, pause } from './screen.ts'
 import { serve } from './serve.mjs'
 import { test as base, expect } from './visit.ts'
 
@@ -90,8 +90,9 @@ test.describe('a page that the address of a frame does not name', () => {
     await page.evaluate(() =>
       document.querySelector('iframe')?.contentWindow?.postMessage({ whitewater: 'seek', ms: 0 }, '*'),
     )
-    await page.waitForTimeout(500)
-    await expect(words).toContainText('Three of five servers')
+    await expectStable(page, 500, async () =>
+      expect(await words.textContent()).toContain('Three of five servers'),
+    )
   })
 })
 
@@ -117,8 +118,9 @@ test('of twenty clusters only those work that are seen, and time stands when the
   await page.evaluate(() => scrollTo(0, 9 * 600))
   await expect.poll(() => toldIn(page)).toContain('paused')
   const then = await order(page, 'state()')
-  await page.waitForTimeout(300)
-  expect(await order(page, 'state()')).toEqual({ ...(then as object), id: expect.any(Number) })
+  await expectStable(page, 300, async () =>
+    expect(await order(page, 'state()')).toEqual({ ...(then as object), id: expect.any(Number) }),
+  )
 })
 
 test('in a reveal.js deck the cluster plays while its slide is shown', async ({
@@ -133,8 +135,7 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
     <script src="/reveal.js"></script><script>Reveal.initialize({ transition: 'none' })</script>`,
   )
   await page.waitForFunction('Reveal.isReady()')
-  await page.waitForTimeout(500)
-  expect(await toldIn(page)).not.toContain('playing')
+  await expectStable(page, 500, async () => expect(await toldIn(page)).not.toContain('playing'))
   await page.evaluate('Reveal.next()')
   await expect.poll(() => toldIn(page)).toContain('playing')
   await page.evaluate('Reveal.next()')

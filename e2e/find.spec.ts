@@ -3,6 +3,7 @@ import {
   cluster,
   clusterOf,
   dialog,
+  expectStable,
   isPaused,
   linkOf,
   linkTo,
@@ -112,8 +113,7 @@ test('of a correct cluster it says what was tried, and stops when told to', asyn
     /^No violation in [\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)\. That is no proof: /,
   )
   const stopped = await count()
-  await page.waitForTimeout(400)
-  expect(await count()).toBe(stopped)
+  await expectStable(page, 400, async () => expect(await count()).toBe(stopped))
   await finder(page).getByRole('button', { name: 'Search on' }).click()
   await expect(outcome(page)).toContainText('Searching with')
   await expect.poll(count).toBeGreaterThan(stopped)

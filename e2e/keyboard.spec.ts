@@ -134,10 +134,10 @@ test('the whole story by keyboard alone', async ({ page }) => {
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText('became a candidate')
     // An election is told as one, not as the no-op that follows it.
-    await expect(async () => {
+    for (const sentence of ['voted for', 'was elected leader']) {
       await press(page, 'PageDown')
-      await expect(caption).toContainText('was elected leader', { timeout: 500 })
-    }).toPass({ timeout: 10_000 })
+      await expect(caption).toContainText(sentence)
+    }
     await press(page, 'p')
     await expect(playback(page)).toBeVisible()
   })

@@ -1,46 +1,89 @@
-import { findBrowser } from './browser.mjs'
+// Finds or downloads a Chromium for the browser tests and benchmarks.
+import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { delimiter, join } from 'node:path'
+import { chromium } from '@playwright/test'
 
-/** With each visit, the browser would load pages for its address bar, which takes it as long as to load ours. */
-const ADDRESS_BAR = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup']
-/** Only the last list of features counts, so Playwright's own has to be repeated. */
-const SWITCHED_OFF = [
-  'AvoidUnnecessaryBeforeUnloadCheckSync',
-  'DestroyProfileOnBrowserClose',
-  'HttpsUpgrades',
-  'HttpsFirstBalancedModeAutoEnable',
-  'LensOverlay',
-  'MediaRouter',
-  'PaintHolding',
-  'SuppressFullscreenFromUnfocusedView',
-  'ThirdPartyStoragePartitioning',
-  'AvoidCorsURLLoaderRestartOnRedirect',
-  'OptimizationHints',
-  'NetworkTimeServiceQuerying',
-  'AimEnabled',
-  'PreconnectToSearch',
-]
-// Nothing the page does needs these, and each could reach for a network or a graphics card.
-const QUIET = [
-  '--disable-gpu',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--disable-quic',
-]
+/** The script behind `npx playwright`. Running it with Node needs no shell. */
+export const PLAYWRIGHT_CLI = createRequire(import.meta.url).resolve('@playwright/test/cli')
 
-/** A process that is started ahead serves only its own profile, and each test has a new one. */
-const SPARE_PROCESS = 'SpareRendererForSitePerProcess'
-/** Under a debugger, the first `Error()` would have its whole script parsed again to find its line. */
-const KEEP_LINES = '--js-flags=--no-enable-lazy-source-positions'
+const INSTALL_TIMEOUT_MS = 5 * 60_000
+const IS_ROOT = process.getuid?.() === 0
 
-const FEWER_PROCESSES = ['--in-process-gpu', '--enable-features=NetworkServiceInProcess2']
-
-/** How the browser is started. Tests save work that benchmarks must not: a visitor's browser does it too. */
-export function launchOptions({ isForTests = false } = {}) {
-  const features = [...SWITCHED_OFF, ...ADDRESS_BAR, ...(isForTests ? [SPARE_PROCESS] : [])]
-  const args = [...QUIET, `--disable-features=${features.join()}`]
-  if (isForTests) args.push(KEEP_LINES, ...FEWER_PROCESSES)
-  // Chromium refuses to sandbox itself under root.
-  if (process.getuid?.() === 0) args.push('--no-sandbox')
+/** Returns Playwright launch options: its defaults, without the GPU and background network traffic. */
+export function launchOptions() {
+  const args = [
+    '--disable-gpu',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+    '--disable-quic',
+  ]
   return { executablePath: findBrowser(), args }
+}
+
+/**
+ * Returns the path of a working browser: `WHITEWATER_CHROMIUM`, an installed one, or Playwright's download.
+ * Debian's package is the last resort, and only if this process already runs as root.
+ * @throws with instructions if there is none.
+ */
+export function findBrowser() {
+  const chosen = process.env['WHITEWATER_CHROMIUM']
+  if (chosen && !canStart(chosen))
+    throw new Error(`WHITEWATER_CHROMIUM is set, but ${chosen} does not start.`)
+  const found = chosen || findInstalled() || download() || installDebianPackage()
+  if (found) return found
+  throw new Error(
+    'No working Chromium could be found or downloaded. Install Chromium or Chrome, or set WHITEWATER_CHROMIUM to its path.',
+  )
+}
+
+function findInstalled() {
+  /** @type {(variable: string, file: string) => string[]} */
+  const within = (variable, file) =>
+    process.env[variable]?.split(delimiter).map((folder) => join(folder, file)) ?? []
+  return [
+    ...['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'].flatMap((name) =>
+      within('PATH', name),
+    ),
+    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+    '/Applications/Chromium.app/Contents/MacOS/Chromium',
+    ...['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap((variable) =>
+      within(variable, 'Google/Chrome/Application/chrome.exe'),
+    ),
+    chromium.executablePath(),
+  ].find(canStart)
+}
+
+function download() {
+  run(process.execPath, PLAYWRIGHT_CLI, 'install', '--no-shell', 'chromium')
+  return findInstalled()
+}
+
+function installDebianPackage() {
+  if (!IS_ROOT || !existsSync('/etc/debian_version')) return undefined
+  if (run('apt-get', 'update')) run('apt-get', 'install', '-y', 'chromium')
+  return findInstalled()
+}
+
+/**
+ * An existing file may still be a stub for a snap, or lack its shared libraries.
+ * @param {string} path
+ */
+function canStart(path) {
+  // On Windows, `--version` opens a browser window.
+  if (process.platform === 'win32') return existsSync(path)
+  return existsSync(path) && spawnSync(path, ['--version'], { stdio: 'ignore', timeout: 30_000 }).status === 0
+}
+
+/**
+ * Runs a command with its output on stderr, and returns whether it succeeded.
+ * @param {string} command
+ * @param {string[]} args
+ */
+function run(command, ...args) {
+  console.error(`> ${command} ${args.join(' ')}`)
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+  return spawnSync(command, args, { env, stdio: ['ignore', 2, 2], timeout: INSTALL_TIMEOUT_MS }).status === 0
 }

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { isPaused, libraryScenario, linkTo, open, openTab, timeOf } from './screen.ts'
+import { expectStable, isPaused, libraryScenario, linkTo, open, openTab, timeOf } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const section = (page: Page) => page.getByRole('region', { name: 'How likely?' })
@@ -69,8 +69,7 @@ test('it stops when told to, and an edit drops what was found', async ({ page })
   await button(page, 'Stop').click()
   const figures = section(page).locator('.likely-figures')
   const stopped = await figures.textContent()
-  await page.waitForTimeout(500)
-  await expect(figures).toHaveText(stopped ?? '')
+  await expectStable(page, 500, async () => expect(await figures.textContent()).toBe(stopped))
   await page.keyboard.press('2')
   await page.keyboard.press('x')
   await openTab(page, 'Safety')

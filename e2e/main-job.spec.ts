@@ -213,8 +213,9 @@ test('a copied link shows somebody else the very same moment', async ({ page, co
   await expect.poll(() => moment(other)).toEqual(mine)
   await expect(server(other, 2)).toHaveAttribute('aria-pressed', 'true')
   await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
-  await expect(other.getByText('replays differently')).toBeHidden()
   expect(await linkOf(other)).toBe(link)
+  // The link needed the same hash from the worker as the earlier comparison, so that has finished too.
+  expect(await other.getByText('replays differently').count()).toBe(0)
   expect(await hashOf(link)).not.toBeNull()
 
   // It goes on in the same way as well.

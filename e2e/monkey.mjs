@@ -12,5 +12,5 @@ const env = {
   WHITEWATER_MONKEY_SEED: values.seed,
 }
 const run = fileURLToPath(new URL('run.mjs', import.meta.url))
-const { status } = spawnSync(process.execPath, [run, 'monkey', '--retries', '0'], { stdio: 'inherit', env })
+const { status } = spawnSync(process.execPath, [run, 'monkey'], { stdio: 'inherit', env })
 process.exit(status ?? 1)

@@ -10,6 +10,8 @@ const VISITS = Math.max(3, Math.round(SECONDS / 15))
 
 /** A page that takes longer than that to react is felt to be slow. */
 const REACTS_MS = 200
+/** Per action. A page load takes a few: evaluating scripts, the first render, and the route. */
+const MAX_SLOW_FRAMES = 3
 /** A busy machine may stop a browser for a while; a page that is slow for so long is slow itself. */
 const PATIENCE_MS = 6000
 
@@ -97,14 +99,15 @@ async function ask<T>(page: Page, question: () => T | Promise<T>): Promise<T> {
   }
 }
 
-/** The next picture comes soon; on a busy machine, after little work. */
+/** Waits for consecutive quick frames. A frame is slow only by the page's own CPU time, not by the machine's load. */
 async function reacts(page: Page, browser: CDPSession): Promise<void> {
-  const begun = Date.now()
-  for (;;) {
+  let [quickInARow, slow] = [0, 0]
+  while (quickInARow < 2) {
     const [asked, worked] = [Date.now(), await workOf(browser)]
     await ask(page, () => new Promise((resolve) => requestAnimationFrame(() => resolve(null))))
-    if (Date.now() - asked < REACTS_MS || (await workOf(browser)) - worked < REACTS_MS) return
-    if (Date.now() > begun + PATIENCE_MS) throw new Error('the page is slow to react')
+    const isQuick = Date.now() - asked < REACTS_MS || (await workOf(browser)) - worked < REACTS_MS
+    quickInARow = isQuick ? quickInARow + 1 : 0
+    if (!isQuick && ++slow > MAX_SLOW_FRAMES) throw new Error(`one action caused ${slow} slow frames`)
   }
 }
 

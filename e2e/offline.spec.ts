@@ -43,9 +43,23 @@ const test = base.extend<{ host: keyof typeof HOSTS; site: Site }>({
 test.use({ serviceWorkers: 'allow' })
 test.describe.configure({ timeout: 300_000 })
 
+// Skips the app's four-second delay before a first installation. Update checks keep their real timing.
+test.beforeEach(({ context }) =>
+  context.addInitScript(() => {
+    if (location.protocol !== 'http:') return
+    if (navigator.serviceWorker.controller?.scriptURL === new URL('service-worker.js', location.href).href)
+      return
+    window.setTimeout = new Proxy(setTimeout, {
+      apply: (original, _, [callback, ms, ...args]) => original(callback, ms === 4000 ? 0 : ms, ...args),
+    })
+  }),
+)
+
 /** Lists the files of a build, relative to its folder. */
 const filesIn = async (folder: string) =>
-  (await readdir(folder, { recursive: true })).filter((name) => name.includes('.'))
+  (await readdir(folder, { recursive: true }))
+    .filter((name) => name.includes('.'))
+    .map((name) => name.replaceAll('\\', '/'))
 
 /** Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision. */
 async function deploy(folder: string, version: string): Promise<void> {
@@ -79,7 +93,7 @@ async function deployLegacyWorker(folder: string): Promise<void> {
 async function install(page: Page, url: string): Promise<void> {
   await page.goto(`${url}#/board`)
   await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL))
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL), { intervals: [100] })
     .toBe(`${url}service-worker.js`)
 }
 

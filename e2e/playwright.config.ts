@@ -19,14 +19,15 @@ export default defineConfig({
   workers: 2,
   // Otherwise the last file runs alone.
   fullyParallel: true,
-  // A busy machine may stop a browser for seconds. What passes only when tried again is listed as flaky.
   timeout: 60_000,
-  retries: 1,
+  // There are no retries, and a flaky test fails the run even with `--retries`.
+  failOnFlakyTests: true,
+  forbidOnly: Boolean(process.env['CI']),
   use: {
     baseURL: URL_BASE,
     // Each test is a first visit: to keep the whole page for the next one would only take time.
     serviceWorkers: 'block',
-    launchOptions: launchOptions({ isForTests: true }),
+    launchOptions: launchOptions(),
   },
   webServer: {
     command: `node e2e/serve.mjs "${DIST}" ${PORT}`,

@@ -180,3 +180,15 @@ export const DIALOGS = [
   ['Keys', 'Keys'],
   ['Share link', 'Share'],
 ] as const
+
+/**
+ * Checks that something does not happen, by repeating `assertion` for at least `durationMs` and ten frames.
+ * Unlike a sleep, this notices passing changes and cannot elapse while the page is stalled.
+ */
+export async function expectStable(page: Page, durationMs: number, assertion: () => unknown): Promise<void> {
+  const end = Date.now() + durationMs
+  for (let frame = 0; frame < 10 || Date.now() < end; frame++) {
+    await page.evaluate(() => new Promise(requestAnimationFrame))
+    await assertion()
+  }
+}

@@ -4,6 +4,7 @@ import { decodeLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
   dialog,
+  expectStable,
   isPaused,
   leader,
   libraryScenario,
@@ -76,8 +77,8 @@ test('a far moment does not come back to whoever has left it', async ({ page }) 
   })
   await open(page, await linkTo(busy, 600_000))
   await page.keyboard.press('Home')
-  await page.waitForTimeout(1500)
-  expect(await timeOf(page)).toBe(0)
+  await expect.poll(() => timeOf(page)).toBe(0)
+  await expectStable(page, 1500, async () => expect(await timeOf(page)).toBe(0))
 })
 
 test('a link never costs the viewer their own work', async ({ page }) => {

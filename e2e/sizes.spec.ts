@@ -4,6 +4,7 @@ import {
   cluster,
   clusterOf,
   dialog,
+  expectStable,
   isPaused,
   libraryScenario,
   linkTo,
@@ -265,8 +266,7 @@ test('a notice moves no server', async ({ page }) => {
   await page.keyboard.press('i')
   await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
   // Long enough for servers to glide.
-  await page.waitForTimeout(600)
-  expect(await server(page, 1).boundingBox()).toEqual(before)
+  await expectStable(page, 600, async () => expect(await server(page, 1).boundingBox()).toEqual(before))
 })
 
 test('on large screens nothing scrolls, and nothing lies beside the page', async ({ page }) => {

@@ -1,4 +1,4 @@
-import { drawn, open } from './screen.ts'
+import { drawn, expectStable, open } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
@@ -21,8 +21,7 @@ for (const [where, key] of [
       await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: 400 }] })
     await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     // Going back takes the browser a moment.
-    await page.waitForTimeout(500)
-    expect(page.url()).toBe(href)
+    await expectStable(page, 500, () => expect(page.url()).toBe(href))
     await drawn(page)
   })
 }

@@ -245,6 +245,7 @@ test('an edit outlives the browser that is killed half a second after it', async
   const session = await context.browser()?.newBrowserCDPSession()
   const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? []
   await crash(page, 4)
+  // This delay is the requirement under test: an edit must be on disk within it.
   await page.waitForTimeout(500)
   for (const { id } of processes) process.kill(id, 'SIGKILL')
   await context.close()
