@@ -2,15 +2,15 @@ import type { LogIndex, ServerId } from '../base/ids.ts'
 import type { RaftFact } from '../raft/facts.ts'
 import { termAt } from '../raft/log.ts'
 import { peerOf, type Server } from '../raft/server.ts'
+import type { EventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
 import type { Host } from './host.ts'
-import type { World } from './world.ts'
 
 /**
  * Adds what only the simulator knows to a fact that a server has just reported, so that the narration does not present
  * a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes the world.
  */
-export function annotateFact(fact: RaftFact, world: World): Fact {
+export function annotateFact(fact: RaftFact, world: EventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)
@@ -22,7 +22,11 @@ export function annotateFact(fact: RaftFact, world: World): Fact {
 const NOBODY: readonly ServerId[] = []
 
 /** The recipients of those messages of a fact that `holdForDisk` keeps back. */
-function heldRecipients(fact: RaftFact, { writing, server }: Host, { settings }: World): readonly ServerId[] {
+function heldRecipients(
+  fact: RaftFact,
+  { writing, server }: Host,
+  { settings }: EventContext,
+): readonly ServerId[] {
   if (writing.content === null) return NOBODY
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -50,7 +54,11 @@ function heldRecipients(fact: RaftFact, { writing, server }: Host, { settings }:
   }
 }
 
-function correctBelief(fact: RaftFact, { server, losses }: Host, world: World): FactAnnotations | null {
+function correctBelief(
+  fact: RaftFact,
+  { server, losses }: Host,
+  world: EventContext,
+): FactAnnotations | null {
   switch (fact.kind) {
     case 'VoteGranted':
       return losses > 0 || world.settings.forgetVote || world.settings.forgetTerm
@@ -92,7 +100,7 @@ function lostCopies(
   leader: Server,
   counted: readonly ServerId[],
   index: LogIndex,
-  world: World,
+  world: EventContext,
 ): FactAnnotations | null {
   const lostBy = counted.filter((id) => lacksEntry((world.hostOf(id) as Host).server, leader, index))
   return lostBy.length === 0 ? null : { lostBy }

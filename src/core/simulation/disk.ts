@@ -6,33 +6,6 @@ import type { Persistent, Server } from '../raft/server.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
 
-/** A disk at work: one write at a time. What is saved during a write goes into the next one. */
-export interface Writing {
-  /** What the disk holds once the write is done, with the version of the log in it; `null` when idle. */
-  content: { readonly disk: Persistent; readonly logVersion: number } | null
-  /** When the write is done; NEVER when idle. */
-  doneAt: Micros
-  /** How many times the server has saved its state, and which of these the present write includes. */
-  asked: number
-  covers: number
-  /** Messages that wait until what they promise is on disk. Replaced, never changed. */
-  held: readonly { readonly message: Message; readonly needs: number }[]
-  /** This disk's own latency; `null` for the cluster's. */
-  latency: Micros | null
-  /** The event that began the write. */
-  cause: number
-}
-
-export const idleDisk = (latency: Micros | null = null): Writing => ({
-  content: null,
-  doneAt: NEVER,
-  asked: 0,
-  covers: 0,
-  held: [],
-  latency,
-  cause: -1,
-})
-
 /** Saves a server's persistent state. Once written, it survives a crash; a disk without latency writes at once. */
 export function persist(host: Host, server: Server, settings: Settings, now: Micros, cause: number): void {
   const { writing } = host

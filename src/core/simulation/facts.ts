@@ -2,7 +2,6 @@ import type { Address, ClientId, LogIndex, Micros, ServerId } from '../base/ids.
 import type { Request, Result } from '../raft/commands.ts'
 import type { RaftFact } from '../raft/facts.ts'
 import type { MessageKind } from '../raft/messages.ts'
-import type { Length } from './longest.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
 /** What happened to servers, messages and clients from outside the protocol. */
@@ -35,7 +34,11 @@ export type WorldFact =
   /** The run stops: more than `most` messages are on their way. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
   /** The run stops: it has come to so many of something. */
-  | { readonly kind: 'TooLong'; readonly what: keyof Length; readonly most: number }
+  | {
+      readonly kind: 'TooLong'
+      readonly what: 'events' | 'entries' | 'commands' | 'terms'
+      readonly most: number
+    }
 
 /** What was changed about the whole cluster, or about what one server has and is. */
 export type SettingsFact =

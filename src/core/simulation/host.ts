@@ -1,6 +1,7 @@
 import { logIndex, type Micros, NEVER, type ServerId } from '../base/ids.ts'
 import type { ConfigurationAt } from '../raft/configuration.ts'
 import { append, emptyLog, sliceOf } from '../raft/log.ts'
+import type { Message } from '../raft/messages.ts'
 import {
   copyServer,
   emptyPersistent,
@@ -10,9 +11,35 @@ import {
   startServer,
 } from '../raft/server.ts'
 import { type Clock, toGlobal, toLocal, trueClock } from './clock.ts'
-import { idleDisk, type Writing } from './disk.ts'
 import type { Flight } from './flight.ts'
 import type { InitialServer } from './script.ts'
+
+/** A disk at work: one write at a time. What is saved during a write goes into the next one. */
+export interface Writing {
+  /** What the disk holds once the write is done, with the version of the log in it; `null` when idle. */
+  content: { readonly disk: Persistent; readonly logVersion: number } | null
+  /** When the write is done; NEVER when idle. */
+  doneAt: Micros
+  /** How many times the server has saved its state, and which of these the present write includes. */
+  asked: number
+  covers: number
+  /** Messages that wait until what they promise is on disk. Replaced, never changed. */
+  held: readonly { readonly message: Message; readonly needs: number }[]
+  /** This disk's own latency; `null` for the cluster's. */
+  latency: Micros | null
+  /** The event that began the write. */
+  cause: number
+}
+
+export const idleDisk = (latency: Micros | null = null): Writing => ({
+  content: null,
+  doneAt: NEVER,
+  asked: 0,
+  covers: 0,
+  held: [],
+  latency,
+  cause: -1,
+})
 
 /** The machine that a server runs on: its process, its disk, its clock. */
 export interface Host {

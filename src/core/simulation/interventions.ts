@@ -3,15 +3,15 @@ import { type Address, isServer, MOST_COPIES, type ServerId } from '../base/ids.
 import { lastIndex } from '../raft/log.ts'
 import { issue, MANUAL_CLIENT, retryOrGiveUp, STEADY_CLIENT, setRate } from './clients.ts'
 import { withRate } from './clock.ts'
+import type { EventContext } from './event-context.ts'
 import type { WhyNothing } from './facts.ts'
 import { type Flight, knowingOf } from './flight.ts'
 import { crash, type Host, loseStorage, setWake } from './host.ts'
 import type { Intervention, MessageName } from './script.ts'
 import type { Settings } from './settings.ts'
-import type { World } from './world.ts'
 
 /** Carries out an intervention. If there is nothing to act on, a fact says so. */
-export function carryOut(world: World, act: Intervention): void {
+export function carryOut(world: EventContext, act: Intervention): void {
   switch (act.kind) {
     case 'Crash':
     case 'Restart':
@@ -71,7 +71,7 @@ export function carryOut(world: World, act: Intervention): void {
 }
 
 /** Running servers learn of the change at once, paused ones too. */
-function change(world: World, settings: Partial<Settings>): void {
+function change(world: EventContext, settings: Partial<Settings>): void {
   const was = world.settings
   world.settings = { ...was, ...settings }
   if (settings.clientRate !== undefined) setRate(world.client(STEADY_CLIENT), world.forClient())
@@ -81,7 +81,7 @@ function change(world: World, settings: Partial<Settings>): void {
 
 type OnServer = Exclude<Extract<Intervention, { readonly server: ServerId }>, { kind: 'Isolate' | 'Command' }>
 
-function onServer(world: World, host: Host, act: OnServer): void {
+function onServer(world: EventContext, host: Host, act: OnServer): void {
   const { id: server } = host
   const obstacle = obstacleTo(act, host)
   if (obstacle !== null) return nothing(world, obstacle)
@@ -140,7 +140,7 @@ function obstacleTo(act: OnServer, host: Host): WhyNothing | null {
 }
 
 /** Outside Raft's assumptions (§5.1: persistent state is on stable storage): the server starts without some of it. */
-function restartWithout(world: World, host: Host, loses: 'vote' | 'disk'): void {
+function restartWithout(world: EventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
   if (host.up) crashServer(world, host, true)
   loseStorage(host, loses)
@@ -150,7 +150,7 @@ function restartWithout(world: World, host: Host, loses: 'vote' | 'disk'): void 
   world.run(host, { kind: 'Restarted' })
 }
 
-function crashServer(world: World, host: Host, diskFails = false): void {
+function crashServer(world: EventContext, host: Host, diskFails = false): void {
   const diskIncomplete = diskFails || host.writing.content !== null
   const waiting = host.inbox
   const had = lastIndex(host.server.log)
@@ -169,7 +169,7 @@ function crashServer(world: World, host: Host, diskFails = false): void {
 }
 
 /** The server first handles the messages that waited, in order, and then the timers that have run out. */
-function resume(world: World, host: Host): void {
+function resume(world: EventContext, host: Host): void {
   const waiting = host.inbox
   host.inbox = []
   host.paused = false
@@ -180,7 +180,7 @@ function resume(world: World, host: Host): void {
 
 type OnLinks = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>
 
-function onLinks(world: World, act: OnLinks): void {
+function onLinks(world: EventContext, act: OnLinks): void {
   const { network } = world
   const isCutNow = (from: Address, to: Address) => network.isCut(from, to)
   const setCuts = (isCut: (from: Address, to: Address) => boolean) => {
@@ -216,7 +216,7 @@ const groupOf = (groups: readonly (readonly ServerId[])[], server: Address): num
 
 type OnMessage = Extract<Intervention, { kind: 'Drop' | 'Delay' | 'Duplicate' | 'Deliver' }>
 
-function onMessage(world: World, act: OnMessage): void {
+function onMessage(world: EventContext, act: OnMessage): void {
   const { network } = world
   const flight = network.find(act.message)
   if (flight === undefined) return nothing(world, noSuchMessage(act.message))
@@ -244,7 +244,7 @@ function onMessage(world: World, act: OnMessage): void {
   }
 }
 
-function deliverNow(world: World, flight: Flight): void {
+function deliverNow(world: EventContext, flight: Flight): void {
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
   world.fact({ kind: 'MessageHurried', from, to, message })
@@ -259,6 +259,6 @@ const noSuchMessage = ({ from, to }: MessageName): WhyNothing => ({
   to: to as Address,
 })
 
-function nothing(world: World, why: WhyNothing): void {
+function nothing(world: EventContext, why: WhyNothing): void {
   world.fact({ kind: 'NothingToDo', why })
 }

@@ -1,5 +1,5 @@
 import type { Fact } from './facts.ts'
-import type { World } from './world.ts'
+import type { WorldState } from './world-state.ts'
 
 /** What a run leaves behind that has to be remembered as long as it goes on, and how many events it takes. */
 export interface Length {
@@ -15,7 +15,10 @@ export interface Length {
 export const LONGEST: Length = { events: 250_000_000, entries: 300_000, commands: 300_000, terms: 300_000 }
 
 /** In what a run has become longer than `most`; `null` if in nothing. */
-export function excessOf({ events, entries, terms, clients }: World, most: Length): Fact | null {
+export function excessOf(
+  { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
+  most: Length,
+): Fact | null {
   let commands = 0
   for (const { lastSerial } of clients) commands += lastSerial
   if (events >= most.events) return tooLong('events', most)

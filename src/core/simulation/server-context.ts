@@ -4,19 +4,19 @@ import type { Context, Effects } from '../raft/effects.ts'
 import { annotateFact } from './annotate-fact.ts'
 import { toLocal } from './clock.ts'
 import { persist } from './disk.ts'
+import type { EventContext } from './event-context.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
-import type { World } from './world.ts'
 
 /** The world as the server that runs just now may see it: by its own clock. One object serves them all. */
 export class ServerContext implements Context {
   now = 0 as Micros
   settings: Settings
   readonly out: Effects
-  private readonly world: World
+  private readonly world: EventContext
   private host: Host | null = null
 
-  constructor(world: World) {
+  constructor(world: EventContext) {
     this.world = world
     this.settings = world.settings
     this.out = {

@@ -6,16 +6,9 @@ import { Button } from '../../ui/components/Button.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { findTold } from './find-told.ts'
-import { Sheets } from './Sheets.tsx'
+import { type Handout, Sheets } from './Sheets.tsx'
 import { type Pictured, takePictures } from './take-pictures.ts'
 import './handout.css'
-
-/** What goes on paper. */
-export interface Handout {
-  readonly parts: readonly { readonly title: string; readonly pictures: readonly Pictured[] }[]
-  /** Where it can be seen on a screen. */
-  readonly address: string
-}
 
 /** What is told at an address, as sheets to print. */
 export function HandoutPage({ of }: { of: string }) {

@@ -1,11 +1,17 @@
 import { invitationAddress } from '../../services/sharing/join.ts'
 import { isForHalls, qrCode } from '../../services/sharing/qr.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
-import type { Handout } from './HandoutPage.tsx'
 import { QuestionOnPaper } from './Question.tsx'
 import { Solution } from './Solution.tsx'
 import { Still } from './Still.tsx'
 import type { Pictured } from './take-pictures.ts'
+
+/** What goes on paper. */
+export interface Handout {
+  readonly parts: readonly { readonly title: string; readonly pictures: readonly Pictured[] }[]
+  /** Where it can be seen on a screen. */
+  readonly address: string
+}
 
 /** The stops with their questions, and the solutions on a page of their own. */
 export function Sheets({ parts, address }: Handout) {

@@ -17,11 +17,10 @@ import { ProblemBar } from './ProblemBar.tsx'
 import { ProblemMarks } from './ProblemMarks.tsx'
 import { RecordedServers } from './RecordedServers.tsx'
 import { correctRaft } from './state/correct-raft.ts'
-import type { OpenTrace } from './state/trace-check.ts'
 import { TraceHall } from './TraceHall.tsx'
 import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
-import { TraceContext, useTrace } from './trace-context.ts'
+import { type ShownTrace, TraceContext, useTrace } from './trace-context.ts'
 import './trace-desk.css'
 
 const PANELS: PanelList = [
@@ -30,8 +29,6 @@ const PANELS: PanelList = [
   { id: 'server', label: 'Server', Body: RecordedServers },
   SAFETY_PANEL,
 ]
-
-export type ShownTrace = OpenTrace & { readonly shown: NonNullable<OpenTrace['shown']> }
 
 /** The run in a trace, as any run is looked at, with the lines of the trace beside it. */
 export function TraceDesk({ trace }: { trace: ShownTrace }) {

@@ -1,7 +1,9 @@
 import { createContext, useContext } from 'react'
 import { useCalm } from '../../ui/hooks/run-context.ts'
-import type { ShownTrace } from './TraceDesk.tsx'
+import type { OpenTrace } from './state/trace-check.ts'
 import type { ShownProblem } from './worker/trace-messages.ts'
+
+export type ShownTrace = OpenTrace & { readonly shown: NonNullable<OpenTrace['shown']> }
 
 /** The trace whose run is on the page. */
 export const TraceContext = createContext<ShownTrace | null>(null)

@@ -1,8 +1,7 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
 import type { Watched } from '../../../core/check/watch.ts'
 import { emptyPersistent, firstConfiguration } from '../../../core/raft/server.ts'
-import { idleDisk } from '../../../core/simulation/disk.ts'
-import { createHost, type Host } from '../../../core/simulation/host.ts'
+import { createHost, type Host, idleDisk } from '../../../core/simulation/host.ts'
 import type { State, TraceEvent } from '../event.ts'
 import type { Recording } from '../reading/reading.ts'
 

@@ -1,7 +1,29 @@
 import { messageTitle } from '../../../content/narration/messages.ts'
+import type { Sentence } from '../../../content/narration/sentence.ts'
+import type { Micros } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../../ui/components/format.ts'
-import type { Found } from './Report.tsx'
+import type { JudgedTrace, ShownProblem } from '../worker/trace-messages.ts'
+
+/** All that a report tells. */
+export interface Found {
+  readonly name: string
+  readonly judged: JudgedTrace
+  readonly problem: ShownProblem
+  /** How it came about. */
+  readonly steps: readonly Step[]
+  /** As they were right after it. */
+  readonly servers: readonly ServerFrame[]
+  readonly messages: readonly MessageRecord[]
+}
+
+export interface Step {
+  readonly event: number
+  readonly at: Micros
+  readonly sentences: readonly Sentence[]
+  readonly line: TraceLine | null
+}
 
 const WIDTH = 900
 const LEFT = 60

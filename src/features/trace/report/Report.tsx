@@ -1,31 +1,9 @@
-import { plain, type Sentence } from '../../../content/narration/sentence.ts'
-import type { Micros } from '../../../core/base/ids.ts'
+import { plain } from '../../../content/narration/sentence.ts'
 import { commandText } from '../../../core/raft/format-command.ts'
-import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
+import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
-import type { JudgedTrace, ShownProblem } from '../worker/trace-messages.ts'
-import { Diagram } from './Diagram.tsx'
+import { Diagram, type Found } from './Diagram.tsx'
 import { Excerpt } from './Excerpt.tsx'
-
-/** All that a report tells. */
-export interface Found {
-  readonly name: string
-  readonly judged: JudgedTrace
-  readonly problem: ShownProblem
-  /** How it came about. */
-  readonly steps: readonly Step[]
-  /** As they were right after it. */
-  readonly servers: readonly ServerFrame[]
-  readonly messages: readonly MessageRecord[]
-}
-
-export interface Step {
-  readonly event: number
-  readonly at: Micros
-  readonly sentences: readonly Sentence[]
-  readonly line: TraceLine | null
-}
 
 /** A page about one problem, for somebody who has neither the trace nor this program. */
 export function Report({ found }: { found: Found }) {

@@ -7,7 +7,8 @@ import { download } from '../../../services/persistence/files.ts'
 import { say } from '../../../services/ui-state/page.ts'
 import type { OpenTrace } from '../state/trace-check.ts'
 import type { ShownProblem } from '../worker/trace-messages.ts'
-import { type Found, Report, type Step } from './Report.tsx'
+import type { Found, Step } from './Diagram.tsx'
+import { Report } from './Report.tsx'
 import style from './report.css?inline'
 
 /** Saves a page about a problem, to attach to a bug report. It needs nothing else, and no script runs in it. */

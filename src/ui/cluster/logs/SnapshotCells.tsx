@@ -2,10 +2,20 @@ import type { CSSProperties } from 'react'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName, termColor } from '../../components/format.ts'
 import { cellId } from './places.ts'
-import type { RowProps } from './Row.tsx'
+
+interface Props {
+  readonly server: ServerFrame
+  /** The column width and the scroll offset, in CSS pixels. */
+  readonly column: number
+  readonly left: number
+  /** How many columns are in view. */
+  readonly visible: number
+  /** The log index that has the keyboard focus. */
+  readonly active: number | null
+}
 
 /** The snapshot that a log stands on, and the one that is on its way to it (§7). */
-export function SnapshotCells(props: RowProps) {
+export function SnapshotCells(props: Props) {
   const { server, column, left } = props
   const { snapshot, incoming, lastIndex } = server
   return (
@@ -38,7 +48,7 @@ function SnapshotCell({
   left,
   visible,
   active,
-}: RowProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
+}: Props & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
   const from = Math.max(0, left - BEYOND * column)
   // With its end out of view, its name stands where the view begins.

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { pickServer } from '../../../services/selection/tools.ts'
@@ -12,8 +13,17 @@ import { Cluster } from './Cluster.tsx'
 import type { Layout } from './geometry.ts'
 import { LitLinks } from './LitLinks.tsx'
 import { LitMessages } from './LitMessages.tsx'
-import type { Beside } from './Stage.tsx'
 import { Transfer } from './Transfer.tsx'
+
+export interface Beside {
+  /** Tells the two apart: to the page, and to people. */
+  readonly name: string
+  readonly label: string
+  /** Whether anything can be done to this cluster. */
+  readonly isOpen: boolean
+  /** Drawn over the servers. */
+  readonly marks: (layout: Layout) => ReactNode
+}
 
 interface Props {
   readonly layout: Layout

@@ -1,4 +1,4 @@
-import { type PointerEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { messageTitle } from '../../../content/narration/messages.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { hold } from '../../../services/actions/hold.ts'
@@ -20,7 +20,7 @@ import { between, hallInsets, hallWords, insetsOf, type Layout, layOut, NARROW }
 import { LEAST_WORDS } from './glyph-size.ts'
 import { Legend } from './Legend.tsx'
 import { linkAt } from './LitLinks.tsx'
-import { Picture } from './Picture.tsx'
+import { type Beside, Picture } from './Picture.tsx'
 import { ServerActions } from './ServerActions.tsx'
 import { Simulating } from './Simulating.tsx'
 import { Tools } from './Tools.tsx'
@@ -32,16 +32,6 @@ interface Props {
   readonly isLesson?: boolean
   /** One of two stages side by side: there is less room. */
   readonly beside?: Beside | null
-}
-
-export interface Beside {
-  /** Tells the two apart: to the page, and to people. */
-  readonly name: string
-  readonly label: string
-  /** Whether anything can be done to this cluster. */
-  readonly isOpen: boolean
-  /** Drawn over the servers. */
-  readonly marks: (layout: Layout) => ReactNode
 }
 
 /** The cluster, or the ways on from where it fails. */

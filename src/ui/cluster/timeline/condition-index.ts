@@ -1,6 +1,24 @@
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { Condition } from '../../../core/simulation/columns.ts'
-import type { Sign } from './signs.ts'
+
+export type SignKind =
+  | 'snapshot'
+  | 'configuration'
+  | 'rolledBack'
+  | 'transfer'
+  | 'kept'
+  | 'steppedDown'
+  | 'caughtUp'
+  | 'written'
+  | 'storageLost'
+  | 'stale'
+
+/** Something on a server's lane that is worth a mark of its own. */
+export interface Sign {
+  readonly at: number
+  readonly server: number
+  readonly kind: SignKind
+}
 
 /** From `at` on, this is the highest term in the cluster. */
 export interface Reign {

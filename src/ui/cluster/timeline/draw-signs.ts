@@ -1,7 +1,7 @@
 import { type Pen, pathFrom } from '../../canvas/painting.ts'
+import type { Sign, SignKind } from './condition-index.ts'
 import { type Layout, laneY } from './layout.ts'
 import type { Palette } from './palette.ts'
-import type { Sign, SignKind } from './signs.ts'
 import { type View, xIn } from './view.ts'
 
 type Drawn = Exclude<SignKind, 'written'>

@@ -1,24 +1,5 @@
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { firstAt } from './condition-index.ts'
-
-/** Something on a server's lane that is worth a mark of its own. */
-export interface Sign {
-  readonly at: number
-  readonly server: number
-  readonly kind: SignKind
-}
-
-export type SignKind =
-  | 'snapshot'
-  | 'configuration'
-  | 'rolledBack'
-  | 'transfer'
-  | 'kept'
-  | 'steppedDown'
-  | 'caughtUp'
-  | 'written'
-  | 'storageLost'
-  | 'stale'
+import { firstAt, type Sign, type SignKind } from './condition-index.ts'
 
 function kindOf({ fact }: FactRecord): SignKind | null {
   switch (fact.kind) {

@@ -2,9 +2,10 @@ import { messageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import { msText, serverName } from '../../components/format.ts'
+import type { Sign, SignKind } from './condition-index.ts'
 import { type Layout, laneY } from './layout.ts'
 import type { Mark } from './mark.ts'
-import type { Sign, SignIndex, SignKind } from './signs.ts'
+import type { SignIndex } from './signs.ts'
 import type { View } from './view.ts'
 
 const SIGN_WORDS: Readonly<Record<SignKind, string>> = {
