@@ -6,6 +6,7 @@ import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { isSame } from '../selectors/is-selected.ts'
+import './flight-actions.css'
 
 /** How much later a delayed message arrives. */
 const DELAY = millis(50)

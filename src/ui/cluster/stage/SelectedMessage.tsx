@@ -1,10 +1,9 @@
 import { messageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import { Slot } from '../../extensions/registry.ts'
+import { useCalm } from '../../hooks/run-context.ts'
 import { FlightActions } from '../actions/FlightActions.tsx'
 import { isSelected } from '../selectors/is-selected.ts'
-import '../upcoming/next.css'
-import { useCalm } from '../../hooks/run-context.ts'
 
 /** What can be done to the selected message, as long as it is in flight. */
 export function SelectedMessage() {
