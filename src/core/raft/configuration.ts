@@ -68,16 +68,7 @@ export function quorumValue(
   return next === null ? value : Math.min(value, majorityValue(next, reached, short))
 }
 
-/** Runs after most events of a leader. For so few values, counting is quicker than sorting. */
 function majorityValue(set: readonly ServerId[], reached: (id: ServerId) => number, short: number): number {
-  const needed = neededOf(set, short)
-  const values = set.map(reached)
-  let highest = 0
-  for (const value of values) {
-    if (value <= highest) continue
-    let holders = 0
-    for (const other of values) if (other >= value) holders++
-    if (holders >= needed) highest = value
-  }
-  return highest
+  const descending = set.map(reached).sort((a, b) => b - a)
+  return descending[neededOf(set, short) - 1] ?? 0
 }
