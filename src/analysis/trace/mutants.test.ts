@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import fc from 'fast-check'
@@ -95,24 +95,43 @@ const SNAPSHOTS: Partial<Settings> = { snapshotAt: 2, clientRate: 60 }
 const ofSnapshots = (place: string): Partial<Settings> =>
   /snapshot|compaction/i.test(place) ? SNAPSHOTS : {}
 
-const SAMPLE = ['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader counts nextIndex']
+/** Every planted bug: the rules that a setting can break, and the source mutants. */
+const BUGS = [
+  ...BREAKABLE_RULES.map((name) => ({
+    name,
+    measure: async (runs: number) => tally(name, runPlan, { ...ofSnapshots(name), [name]: true }, runs),
+  })),
+  ...MUTANTS.map((mutant) => ({
+    name: mutant.name,
+    measure: async (runs: number) =>
+      tally(mutant.name, await runnerWith(mutant), ofSnapshots(mutant.file), runs),
+  })),
+]
 
-test('at least 95 % of all mistakes that show in a trace are named where they first show', async () => {
-  const runs = LONG ? 10 : 3
-  const tallies: Tally[] = []
-  for (const rule of BREAKABLE_RULES)
-    if (LONG || SAMPLE.includes(rule))
-      tallies.push(tally(rule, runPlan, { ...ofSnapshots(rule), [rule]: true }, runs))
-  for (const mutant of MUTANTS)
-    if (LONG || SAMPLE.includes(mutant.name))
-      tallies.push(tally(mutant.name, await runnerWith(mutant), ofSnapshots(mutant.file), runs))
-  const table = tallies.map(({ name, shown, named, early }) => `${named}/${shown} ${name} (${early} early)`)
-  if (LONG) process.stdout.write(`${table.join('\n')}\n`)
-  const sum = (of: (tally: Tally) => number) => tallies.reduce((all, tally) => all + of(tally), 0)
-  expect(sum(({ shown }) => shown)).toBeGreaterThanOrEqual(LONG ? 400 : 12)
-  expect(
-    sum(({ early }) => early),
-    table.join('\n'),
-  ).toBe(0)
-  expect(sum(({ named }) => named) / sum(({ shown }) => shown), table.join('\n')).toBeGreaterThanOrEqual(0.95)
+test.for(MUTANTS)('the pattern of mutant $name occurs exactly once in $file', ({ file, from }) => {
+  const source = readFileSync(join(SRC, 'core/raft', file), 'utf8')
+  expect(source.split(from).length - 1).toBe(1)
 })
+
+test.for(['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader counts nextIndex'])(
+  'the bug "%s" is reported where it first shows, in each of three runs',
+  async (name) => {
+    const result = await BUGS.find((bug) => bug.name === name)?.measure(3)
+    expect(result).toEqual({ name, shown: 3, named: 3, early: 0 })
+  },
+)
+
+// A detection rate needs every bug and hundreds of runs, so only the long suite claims one.
+if (LONG)
+  test('at least 95% of the bugs that show in a trace are reported where they first show', async () => {
+    const tallies: Tally[] = []
+    for (const { measure } of BUGS) tallies.push(await measure(10))
+    const table = tallies
+      .map(({ name, shown, named, early }) => `${named}/${shown} ${name} (${early} early)`)
+      .join('\n')
+    process.stdout.write(`${table}\n`)
+    const sum = (key: 'shown' | 'named' | 'early') => tallies.reduce((total, one) => total + one[key], 0)
+    expect(sum('shown')).toBeGreaterThanOrEqual(400)
+    expect(sum('early'), table).toBe(0)
+    expect(sum('named') / sum('shown'), table).toBeGreaterThanOrEqual(0.95)
+  })
