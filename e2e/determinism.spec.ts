@@ -1,4 +1,4 @@
-import { corpusHashes } from '../src/core/check/corpus.ts'
+import { corpusHashes } from '../src/core/check/testing/corpus.ts'
 import { EXPECTED_HASHES } from '../src/core/check/testing/expected-hashes.ts'
 import { open } from './screen.ts'
 import { expect, test } from './visit.ts'

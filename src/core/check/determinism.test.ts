@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Setup } from '../simulation/script.ts'
 import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
-import { CHECKPOINTS, CORPUS, corpusHashes, hashesOf } from './corpus.ts'
+import { CHECKPOINTS, CORPUS, corpusHashes, hashesOf } from './testing/corpus.ts'
 import { EXPECTED_HASHES } from './testing/expected-hashes.ts'
 import { Watch } from './watch.ts'
 

@@ -1,9 +1,9 @@
-import { type Micros, millis, type ServerId, serverId, term } from '../base/ids.ts'
-import { MANUAL_CLIENT } from '../simulation/clients.ts'
-import type { InitialServer, Intervention, ScriptItem, Setup } from '../simulation/script.ts'
-import { type Settings, section5Defaults } from '../simulation/settings.ts'
-import { stateHash } from '../simulation/state-hash.ts'
-import { World } from '../simulation/world.ts'
+import { type Micros, millis, type ServerId, serverId, term } from '../../base/ids.ts'
+import { MANUAL_CLIENT } from '../../simulation/clients.ts'
+import type { InitialServer, Intervention, ScriptItem, Setup } from '../../simulation/script.ts'
+import { type Settings, section5Defaults } from '../../simulation/settings.ts'
+import { stateHash } from '../../simulation/state-hash.ts'
+import { World } from '../../simulation/world.ts'
 
 /** After how many events the state is hashed. */
 export const CHECKPOINTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]

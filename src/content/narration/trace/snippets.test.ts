@@ -12,10 +12,10 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { problemsIn } from '../../../content/narration/trace/testing/lab-kit.ts'
+import { problemsIn } from './testing/lab-kit.ts'
 
-const HERE = fileURLToPath(new URL('.', import.meta.url))
-const GUIDE = readFileSync(join(HERE, '../../../../docs/your-own-raft.md'), 'utf8')
+const HERE = fileURLToPath(new URL('testing/snippets/', import.meta.url))
+const GUIDE = readFileSync(new URL('../../../../docs/your-own-raft.md', import.meta.url), 'utf8')
 const IS_WINDOWS = process.platform === 'win32'
 const PYTHON = IS_WINDOWS ? 'py' : 'python3'
 const GSON = process.env['WHITEWATER_GSON'] ?? '/usr/share/java/gson.jar' // Debian's libgoogle-gson-java
