@@ -1,71 +1,221 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { cpus, loadavg } from 'node:os'
-import { dirname } from 'node:path'
+import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { measureBoards } from './boards.ts'
-import { measureFeatures } from './features.ts'
-import { type Figure, isMet, table } from './figures.ts'
-import { measureFutures } from './futures.ts'
-import { measureLinearizability } from './linearizability.ts'
-import { measureLinks } from './links.ts'
-import { measureMemory } from './memory.ts'
-import { measurePage } from './page.ts'
-import { measureSearch } from './search.ts'
-import { measureSeek } from './seek.ts'
-import { measureSize } from './size.ts'
-import { measureSpeed } from './speed.ts'
-import { measureStart } from './start.ts'
-import { measureStrain } from './strain.ts'
-import { measureWhatIf } from './what-if.ts'
+import { gzipSync } from 'node:zlib'
+import { chromium, type Page } from '@playwright/test'
+import { median } from 'd3'
+import { rolldown } from 'rolldown'
+import { preview } from 'vite'
+import { launchOptions } from '../../../e2e/launch.mjs'
+import { type Micros, millis } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { encodeLink } from '../../core/scenario/link.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { section5Defaults } from '../../core/simulation/settings.ts'
+import { World } from '../../core/simulation/world.ts'
+import {
+  cpuUse,
+  frameRate,
+  idleFrameRequests,
+  sampleMemory,
+  startPlayback,
+  startupTime,
+  withPage,
+} from './browser-metrics.ts'
 
-const USAGE = `Usage: npm run bench -- [SECTION…] [--dist FOLDER] [--beside FOLDER]… [--out FILE]
-  SECTION   headless (speed, features, memory, seek, links), search (search, futures, linearizability, boards), size, start,
-            page, strain, what-if; all of them if none is named
-  --dist    a built page; without it, one is built aside
-  --beside  another page to compare the start with, such as the build of an earlier commit
-  --out     where the figures go as JSON`
+const SECTIONS = { startup, frames, cpu, idle, memory, headless }
+const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
+  SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
+  --baseline  a built checkout of another commit, measured alternately with this one
+Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
-const OUT = 'node_modules/.cache/whitewater/bench.json'
-
-type Measure = (dist: string | undefined, beside: readonly string[]) => Figure[] | Promise<Figure[]>
-
-const SECTIONS: Readonly<Record<string, readonly Measure[]>> = {
-  headless: [measureSpeed, measureFeatures, measureSeek, measureMemory, measureLinks],
-  search: [measureSearch, measureFutures, measureLinearizability, measureBoards],
-  size: [measureSize],
-  start: [measureStart],
-  page: [measurePage],
-  strain: [measureStrain],
-  'what-if': [measureWhatIf],
+const EVENT_COUNT = 1_000_000
+/** Five servers and a client that sends 20 commands per second. */
+const STEADY: Scenario = { ...fresh, seed: 7, settings: { ...section5Defaults, clientRate: 20 } }
+/** Nine servers with about 200 messages in flight. */
+const CROWDED: Scenario = {
+  ...STEADY,
+  servers: 9,
+  settings: {
+    ...STEADY.settings,
+    latencyMin: millis(100),
+    latencyMax: millis(200),
+    heartbeatInterval: millis(13),
+    electionTimeoutMin: millis(1000),
+    electionTimeoutMax: millis(2000),
+    rpcTimeout: millis(800),
+    clientTimeout: millis(3000),
+  },
 }
+
+interface Checkout {
+  readonly folder: string
+  /** Where its `dist` folder is served. */
+  readonly url: string
+  close(): Promise<void>
+}
+
+/** A limit on the measured value or, if `relative`, on its ratio to the baseline. */
+type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly relative?: true }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: {
-    dist: { type: 'string' },
-    beside: { type: 'string', multiple: true, default: [] },
-    out: { type: 'string', default: OUT },
-  },
+  options: { baseline: { type: 'string' } },
 })
-const chosen = positionals.length > 0 ? positionals : Object.keys(SECTIONS)
-if (chosen.every((name) => Object.hasOwn(SECTIONS, name))) {
-  await run(chosen.flatMap((name) => SECTIONS[name] ?? []))
-} else {
+if (!positionals.every((name) => Object.hasOwn(SECTIONS, name))) {
   console.error(USAGE)
-  process.exitCode = 1
+  process.exit(1)
+}
+console.log(
+  `${cpus().length} × ${cpus()[0]?.model}, Node ${process.version}, load ${loadavg()[0]?.toFixed(2)}\n`,
+)
+const current = await serve('.')
+const checkouts = values.baseline === undefined ? [current] : [current, await serve(values.baseline)]
+const browser = await chromium.launch(launchOptions())
+try {
+  printRow('', 'current', 'baseline', 'ratio', 'budget')
+  for (const [name, section] of Object.entries(SECTIONS))
+    if (positionals.length === 0 || positionals.includes(name)) await section()
+} finally {
+  await Promise.all([browser, ...checkouts].map((resource) => resource.close()))
 }
 
-async function run(measures: readonly Measure[]): Promise<void> {
-  const before = loadavg()[0] ?? 0
-  const figures: Figure[] = []
-  for (const measure of measures) figures.push(...(await measure(values.dist, values.beside)))
-  console.log(table(figures))
-  const machine = { cores: cpus().length, processor: cpus()[0]?.model ?? '', node: process.version }
-  // A load well above zero before the start means that the figures are worse than the program.
-  console.log(
-    `\n${machine.cores} cores, ${machine.processor}, Node ${machine.node}; load at the start ${before.toFixed(2)}`,
-  )
-  const told = figures.map((figure) => ({ ...figure, met: isMet(figure) }))
-  mkdirSync(dirname(values.out), { recursive: true })
-  writeFileSync(values.out, `${JSON.stringify({ machine, loadBefore: before, figures: told }, null, 2)}\n`)
+async function startup(): Promise<void> {
+  report('first screen works, ms', await alternatePages(9, startupTime), { max: 1.25, relative: true })
+  report('scripts linked from the HTML, kB gzipped', checkouts.map(linkedScriptSize))
+}
+
+async function frames(): Promise<void> {
+  for (const scenario of [STEADY, CROWDED])
+    for (const throttling of [1, 4]) {
+      const rates = await alternatePages(2, async (page, url) => {
+        await playFrom(page, url, scenario, millis(5000))
+        return frameRate(page, throttling)
+      })
+      report(`frames/s, ${scenario.servers} servers, ${throttling}× throttling`, rates, {
+        min: 0.9,
+        relative: true,
+      })
+    }
+}
+
+async function cpu(): Promise<void> {
+  const percentages = await alternatePages(3, async (page, url) => {
+    await startPlayback(page, url)
+    return cpuUse(browser)
+  })
+  report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
+}
+
+async function idle(): Promise<void> {
+  for (const state of ['paused', 'hidden'] as const)
+    await withPage(browser, async (page) => {
+      await startPlayback(page, current.url)
+      report(`frame requests/s, ${state}`, [await idleFrameRequests(page, state)], { max: 0 })
+    })
+}
+
+async function memory(): Promise<void> {
+  if (process.platform !== 'linux') return console.log('Memory is measured only on Linux.')
+  const { now } = simulate(World)
+  await withPage(browser, async (page) => {
+    const start = performance.now()
+    await playFrom(page, current.url, STEADY, now)
+    report('open and play at a million events, s', [(performance.now() - start) / 1000])
+    const samples = await sampleMemory(browser)
+    const peak = Math.max(...samples)
+    const earlierPeak = Math.max(...samples.slice(0, (2 * samples.length) / 3))
+    report('peak memory during that playback, MB', [peak], { max: 500 })
+    report('growth of the peak in its last third, %', [100 * (peak / earlierPeak - 1)], { max: 5 })
+  })
+}
+
+async function headless(): Promise<void> {
+  const rates = await alternate(5, async ({ folder }) => {
+    const WorldClass = await loadWorld(folder)
+    const start = performance.now()
+    simulate(WorldClass)
+    return Math.round((1000 * EVENT_COUNT) / (performance.now() - start))
+  })
+  report('headless events/s', rates, { min: 0.8, relative: true })
+}
+
+function simulate(WorldClass: typeof World): World {
+  const world = new WorldClass(STEADY)
+  for (let i = 0; i < EVENT_COUNT; i++) world.advance()
+  return world
+}
+
+/** Bundles a checkout's simulator. Older commits have no `core` folder. */
+async function loadWorld(folder: string): Promise<typeof World> {
+  const input = ['src/core', 'src']
+    .map((root) => resolve(folder, root, 'simulation/world.ts'))
+    .find(existsSync)
+  if (input === undefined) throw new Error(`${folder} has no simulation/world.ts`)
+  const build = await rolldown({ input })
+  const { output } = await build.generate({ format: 'esm' })
+  await build.close()
+  return (await import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)).World
+}
+
+async function playFrom(page: Page, url: string, scenario: Scenario, at: Micros): Promise<void> {
+  const fragment = await encodeLink({ ...scenario, view: { ...scenario.view, at, skip: null } }, null)
+  await startPlayback(page, url + fragment, at / 1000)
+}
+
+function linkedScriptSize({ folder }: Checkout): number {
+  const read = (file: string) => readFileSync(resolve(folder, 'dist', file))
+  const scripts = new Set(`${read('index.html')}`.match(/assets\/[\w.-]+\.js/g))
+  return [...scripts].reduce((kilobytes, file) => kilobytes + gzipSync(read(file)).length / 1000, 0)
+}
+
+async function serve(folder: string): Promise<Checkout> {
+  if (!existsSync(resolve(folder, 'dist/index.html')))
+    throw new Error(`Run "npm run build" in ${folder} first.`)
+  const server = await preview({
+    root: resolve(folder),
+    configFile: false,
+    preview: { host: '127.0.0.1', port: 0 },
+  })
+  return { folder, url: server.resolvedUrls?.local[0] ?? '', close: () => server.close() }
+}
+
+/** Returns each checkout's median. They take turns, so that a change in the machine's load affects both alike. */
+async function alternate(
+  rounds: number,
+  measure: (checkout: Checkout) => Promise<number>,
+): Promise<number[]> {
+  const samples = checkouts.map((): number[] => [])
+  for (let round = 0; round < rounds; round++)
+    for (const [i, checkout] of checkouts.entries()) samples[i]?.push(await measure(checkout))
+  return samples.map((series) => median(series) ?? Number.NaN)
+}
+
+function alternatePages(
+  rounds: number,
+  measure: (page: Page, url: string) => Promise<number>,
+): Promise<number[]> {
+  return alternate(rounds, ({ url }) => withPage(browser, (page) => measure(page, url)))
+}
+
+/** Prints one result, and sets the exit code if it misses its budget. */
+function report(name: string, [value = Number.NaN, baseline]: readonly number[], budget?: Budget): void {
+  const format = (number?: number) => number?.toLocaleString('en', { maximumFractionDigits: 1 }) ?? ''
+  const ratio = baseline === undefined ? undefined : value / baseline
+  const cells = [format(value), format(baseline), ratio?.toFixed(2) ?? '']
+  const checked = budget?.relative ? ratio : value
+  if (budget !== undefined && checked !== undefined) {
+    const [limit, isMet] =
+      'min' in budget
+        ? [`≥ ${budget.min}`, checked >= budget.min]
+        : [`≤ ${budget.max}`, checked <= budget.max]
+    cells.push(budget.relative ? `${limit} ×` : limit, isMet ? 'met' : 'MISSED')
+    if (!isMet) process.exitCode = 1
+  }
+  printRow(name, ...cells)
+}
+
+function printRow(name: string, ...cells: string[]): void {
+  console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(11)).join(''))
 }

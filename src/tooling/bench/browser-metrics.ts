@@ -1,0 +1,133 @@
+// Measurements in Chromium. They use only links and accessible names, so that they also work on builds of older commits.
+import { readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Browser, Page } from '@playwright/test'
+
+const WARM_UP_MS = 1000
+const SAMPLE_MS = 4000
+const MEMORY_SECONDS = 45
+
+/** Runs `measure` in a new browser profile, and closes it afterwards. */
+export async function withPage<T>(browser: Browser, measure: (page: Page) => Promise<T>): Promise<T> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
+  try {
+    return await measure(page)
+  } finally {
+    await page.close()
+  }
+}
+
+/** Milliseconds from navigation until the worker's first frame, the stage and the timeline are all on screen. */
+export async function startupTime(page: Page, url: string): Promise<number> {
+  await page.addInitScript(() => {
+    let replies = 0
+    window.Worker = class extends Worker {
+      constructor(...args: ConstructorParameters<typeof Worker>) {
+        super(...args)
+        this.addEventListener('message', () => replies++)
+      }
+    }
+    const check = () => {
+      const canvases = [...document.querySelectorAll('canvas')].filter((canvas) => canvas.checkVisibility())
+      // The first reply only acknowledges the scenario. The timeout fires after this frame is painted.
+      if (replies >= 2 && canvases.length >= 2 && document.querySelector('[aria-busy=true]') === null)
+        setTimeout(() => console.info(performance.now()))
+      else requestAnimationFrame(check)
+    }
+    requestAnimationFrame(check)
+  })
+  // The browser is still busy setting up the new tab.
+  await sleep(300)
+  const ready = page.waitForEvent('console', (message) => message.type() === 'info')
+  const [message] = await Promise.all([ready, page.goto(url)])
+  return Number(message.text())
+}
+
+/** Opens `url`, waits until it shows the simulated time `atMs`, and starts playback. */
+export async function startPlayback(page: Page, url: string, atMs = 0): Promise<void> {
+  await page.goto(url)
+  const playhead = await page.getByRole('slider', { name: 'Simulated time' }).elementHandle()
+  await page.waitForFunction(
+    ([slider, ms]) => Number(slider?.ariaValueNow ?? -1) >= ms,
+    [playhead, Math.floor(atMs)] as const,
+    { polling: 200, timeout: 120_000 },
+  )
+  // A link to a later time opens paused.
+  if (atMs > 0) await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await sleep(WARM_UP_MS)
+}
+
+/** Frames per second, with the main thread slowed down by the factor `throttling`. */
+export async function frameRate(page: Page, throttling: number): Promise<number> {
+  const session = await page.context().newCDPSession(page)
+  await session.send('Emulation.setCPUThrottlingRate', { rate: throttling })
+  return page.evaluate(async (durationMs) => {
+    const start = await new Promise(requestAnimationFrame)
+    for (let frames = 1; ; frames++) {
+      const elapsed = (await new Promise(requestAnimationFrame)) - start
+      if (elapsed >= durationMs) return (1000 * frames) / elapsed
+    }
+  }, SAMPLE_MS)
+}
+
+/** Animation frames that the page and its workers request in a second. Headless tabs never hide, so that is emulated. */
+export async function idleFrameRequests(page: Page, state: 'paused' | 'hidden'): Promise<number> {
+  if (state === 'paused') await page.getByRole('button', { name: 'Pause', exact: true }).click()
+  else await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }))
+  await sleep(WARM_UP_MS)
+  const count = async () => {
+    const original = requestAnimationFrame
+    let requests = 0
+    globalThis.requestAnimationFrame = (callback) => {
+      requests++
+      return original(callback)
+    }
+    await new Promise((resolve) => setTimeout(resolve, 1000))
+    return requests
+  }
+  return sum(
+    await Promise.all([page.evaluate(count), ...page.workers().map((worker) => worker.evaluate(count))]),
+  )
+}
+
+/** CPU use of all browser processes, in percent of one core. */
+export async function cpuUse(browser: Browser): Promise<number> {
+  const before = new Map((await listProcesses(browser)).map(({ id, cpuTime }) => [id, cpuTime]))
+  const start = performance.now()
+  await sleep(SAMPLE_MS)
+  const cpuSeconds = sum(
+    (await listProcesses(browser)).map(({ id, cpuTime }) => cpuTime - (before.get(id) ?? 0)),
+  )
+  return (100 * cpuSeconds) / ((performance.now() - start) / 1000)
+}
+
+/** Private memory of the largest tab and its workers in MB, sampled once a second. Works only on Linux. */
+export async function sampleMemory(browser: Browser): Promise<number[]> {
+  const samples: number[] = []
+  while (samples.length < MEMORY_SECONDS) {
+    const renderers = (await listProcesses(browser)).filter(({ type }) => type === 'renderer')
+    samples.push(Math.max(...renderers.map(({ id }) => privateMegabytes(id))))
+    await sleep(1000)
+  }
+  return samples
+}
+
+function privateMegabytes(pid: number): number {
+  try {
+    return (
+      (Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1024) / 1e6
+    )
+  } catch {
+    // The process has exited since it was listed.
+    return 0
+  }
+}
+
+async function listProcesses(browser: Browser) {
+  const session = await browser.newBrowserCDPSession()
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+  await session.detach()
+  return processInfo
+}
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
