@@ -128,7 +128,7 @@ test('an address that does not work says so, and leads on', async ({ page }) => 
 })
 
 test('a link that is opened while the page still looks for earlier work is not lost', async ({ page }) => {
-  // What the browser keeps is found only after the viewer has gone on, but before the scenario is there.
+  // What the browser keeps is found only after the viewer has gone on.
   await page.addInitScript(() => {
     const gone = new Promise((resolve) => addEventListener('hashchange', resolve))
     const open = IDBFactory.prototype.open
@@ -141,10 +141,6 @@ test('a link that is opened while the page still looks for earlier work is not l
       request.addEventListener('success', delay, { once: true })
       return request
     }
-  })
-  await page.route('**/assets/library-*.js', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 500))
-    await route.continue()
   })
   await open(page)
   await page.goto('/#/scenario/split-vote/2')

@@ -243,7 +243,7 @@ test.describe('after a redeploy without a service worker', () => {
     ['main', ''],
     ['worker', ''],
     ['board-worker', '#/board'],
-    ['course', 'embed.html#/learn/two-leaders'],
+    ['EmbedPage', 'embed.html#/learn/two-leaders'],
   ] as const)
     test(`a missing ${script} script offers a reload`, async ({ page, site }) => {
       await page.route(`**/assets/${script}-*-v1.js`, (route) => route.fulfill({ status: 404 }))

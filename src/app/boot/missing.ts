@@ -1,5 +1,5 @@
 import { reloadPage } from '../../services/ui-state/reload.ts'
-import { rejectOldBrowser } from '../../tooling/vite/browser-support.ts'
+import { rejectOldBrowser } from './browser-support.ts'
 
 /** Offers a reload when the application fails to load. Uses plain DOM because React may be what is missing. */
 export function tellMissing(): void {

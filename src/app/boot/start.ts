@@ -1,6 +1,6 @@
 import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
 import { followPreferences } from '../../services/ui-state/preferences.ts'
-import { rejectOldBrowser } from '../../tooling/vite/browser-support.ts'
+import { rejectOldBrowser } from './browser-support.ts'
 import { tellMissing } from './missing.ts'
 
 /** In a frame of another page (embed.html) nothing starts before somebody sees it. */

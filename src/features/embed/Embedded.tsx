@@ -65,7 +65,7 @@ export function Embedded({ told, options, address }: Props) {
 
 function Words(): ReactNode {
   const isAtStop = useIsAtStop()
-  const isComing = useRunState(({ frame }) => frame === null || frame.epoch < 0)
+  const isComing = useRunState(({ frame }) => frame === null)
   return (
     <section className="embed-words" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
       {isAtStop ? <StopWords /> : !isComing && <Now />}

@@ -26,7 +26,7 @@ export function report(run: Run, tell: Tell): () => void {
     lastStop = stop
   }
   const follow = ({ frame, scenario, playing }: RunState, before: Pick<RunState, 'frame' | 'playing'>) => {
-    if (frame === null || frame.epoch < 0) return
+    if (frame === null) return
     if (!isReady)
       tell('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
     if (isReady && frame !== before.frame) tellEvents(run, frame, before.frame, tell)

@@ -29,7 +29,7 @@ export async function meetAt(run: Run): Promise<Meeting> {
   const scenario = await settledScenario(run)
   const short = await shortAddress(scenario)
   if (short !== null) return { to: short, original: null }
-  return { to: await encodeLink(scenario, null), original: await addressOfOriginal(scenario) }
+  return { to: await encodeLink(scenario, null), original: addressOfOriginal(scenario) }
 }
 
 /** In characters: with more, those in the last rows could not scan it. */

@@ -45,8 +45,8 @@ test('what was kept and read again is still the library’s', async () => {
 test('a changed scenario has no short address, but its original has', async () => {
   const changed = { ...crash, seed: crash.seed + 1 }
   expect(await shortAddress(changed)).toBeNull()
-  expect(await addressOfOriginal(changed)).toBe('#/scenario/leader-crash')
-  expect(await addressOfOriginal({ ...changed, name: 'My own' })).toBeNull()
+  expect(addressOfOriginal(changed)).toBe('#/scenario/leader-crash')
+  expect(addressOfOriginal({ ...changed, name: 'My own' })).toBeNull()
 })
 
 test.for([

@@ -1,25 +1,18 @@
+import { LIBRARY } from '../../content/library/library.ts'
 import { type Decoded, decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type ScenarioSource, scenarioAddress } from '../routing/routes.ts'
-
-/** Loaded when needed: most links hold their whole scenario. */
-const library = async () => (await import('../../content/library/library.ts')).LIBRARY
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
 export async function loadScenario(source: ScenarioSource): Promise<Decoded> {
   if (source.kind === 'encoded') return decodeLink(source.fragment)
   const { id, stop } = source
-  const known = await library().catch(() => null)
-  const found = known?.find((entry) => entry.id === id)
-  if (found === undefined)
-    return { ok: false, problem: 'not a scenario', sentence: known === null ? LIBRARY_LOAD_ERROR : NONE }
+  const found = LIBRARY.find((entry) => entry.id === id)
+  if (found === undefined) return { ok: false, problem: 'not a scenario', sentence: NONE }
   return { ok: true, scenario: atStop(found.scenario, stop), stateHash: null }
 }
 
 const NONE = 'There is no scenario at this address. It may have been typed or copied wrongly.'
-/** The sentence that `loadScenario` returns when the library's chunk is missing. */
-export const LIBRARY_LOAD_ERROR =
-  'The scenario could not be loaded. Check the connection, then reload the page.'
 
 function atStop(scenario: Scenario, stop: number): Scenario {
   const { stops, view } = scenario
@@ -33,7 +26,7 @@ function atStop(scenario: Scenario, stop: number): Scenario {
  */
 export async function shortAddress(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario
-  const found = (await library()).find((entry) => entry.scenario.name === name)
+  const found = LIBRARY.find((entry) => entry.scenario.name === name)
   if (found === undefined || stops.length === 0) return null
   const links = [found.scenario, scenario].map((one) => encodeLink({ ...one, view }, null))
   const [original, present] = await Promise.all(links)
@@ -48,7 +41,7 @@ export async function shortAddress(scenario: Scenario): Promise<string | null> {
 }
 
 /** The short address of the scenario that a changed one began as, going by its name; `null` if it is not known. */
-export async function addressOfOriginal({ name }: Scenario): Promise<string | null> {
-  const found = (await library()).find((entry) => entry.scenario.name === name)
+export function addressOfOriginal({ name }: Scenario): string | null {
+  const found = LIBRARY.find((entry) => entry.scenario.name === name)
   return found === undefined ? null : scenarioAddress(found.id)
 }

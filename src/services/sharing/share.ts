@@ -8,7 +8,7 @@ import { currentNavigation, fullAddress } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
 import { openDialog, say, startComparison } from '../ui-state/page.ts'
 import { reloadPage } from '../ui-state/reload.ts'
-import { LIBRARY_LOAD_ERROR, loadScenario } from './library-address.ts'
+import { loadScenario } from './library-address.ts'
 import { setDivergenceWarning, strayedText } from './strayed.ts'
 
 export interface Link {
@@ -83,7 +83,7 @@ export async function openLink(run: Run, link: ScenarioLink, signal?: AbortSigna
   const decoded = await loadScenario(link.source)
   if (signal?.aborted) return false
   if (!decoded.ok) {
-    const needsReload = decoded.problem === 'newer version' || decoded.sentence === LIBRARY_LOAD_ERROR
+    const needsReload = decoded.problem === 'newer version'
     say(decoded.sentence, 'bad', needsReload ? { label: 'Reload', run: reloadPage } : null)
     return false
   }

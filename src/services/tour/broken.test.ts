@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Stop } from '../../core/scenario/stops.ts'
-import { firstFrame } from '../../engine/client/run/first-frame.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
+import { firstFrame } from '../../engine/worker/testing/first-frame.ts'
 import { brokenOnes, isTold } from './broken.ts'
 
 const run = new Run()

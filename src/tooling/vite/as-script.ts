@@ -3,7 +3,7 @@ import { rolldown } from 'rolldown'
 import type { Plugin } from 'vite'
 
 const HOST = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
-const BROWSER_CHECK = fileURLToPath(new URL('./browser-check.ts', import.meta.url))
+const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', import.meta.url))
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */
 const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
 

@@ -7,7 +7,6 @@ import { type FrameSourcePort, startSimulationWorker } from '../workers/simulati
 import { createState } from './create-state.ts'
 import { type Edits, noEdits } from './edits.ts'
 import { Engine } from './engine.ts'
-import { firstFrame } from './first-frame.ts'
 import { Player } from './player.ts'
 import { Mirror } from './records.ts'
 import { type RunState, startingState } from './state.ts'
@@ -41,8 +40,7 @@ export class Run {
   /** Starts the simulation. `makePort` makes a worker; it is called again if one has failed. */
   start(makePort = startSimulationWorker): void {
     this.makePort = makePort
-    const { scenario, frame } = this.state.getState()
-    if (frame === null && scenario.view.at === 0) this.state.setState({ frame: firstFrame(scenario) })
+    const { scenario } = this.state.getState()
     this.launch()
     this.load(scenario, positionOf(scenario.view))
   }

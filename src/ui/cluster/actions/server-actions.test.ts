@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { fresh } from '../../../core/scenario/fresh.ts'
-import { firstFrame } from '../../../engine/client/run/first-frame.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { firstFrame } from '../../../engine/worker/testing/first-frame.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { serverActions } from './server-actions.ts'
 

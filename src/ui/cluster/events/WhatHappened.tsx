@@ -79,8 +79,7 @@ function Story({ frame, filter }: { frame: Frame; filter: Filter }) {
   const most = pacedOf(run).isCrowded() ? PAST_CROWDED : undefined
   const story = storyAround(run.records.facts, upTo, frame, filter, whole, from, lacking, most)
   const atFrontier = upTo === run.records.facts.length && frame.end === null && !story.cut
-  // The first picture stays as it was drawn until React has taken it over, though the records may be there by then.
-  if (frame.epoch < 0 || (story.rows.length === 0 && !lacking)) return <NothingYet frame={frame} />
+  if (story.rows.length === 0 && !lacking) return <NothingYet frame={frame} />
   return <Lines story={story} frame={frame} playing={playing} atFrontier={atFrontier} setHeld={setHeld} />
 }
 
