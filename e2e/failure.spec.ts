@@ -1,4 +1,3 @@
-import type { Page } from '@playwright/test'
 import {
   loseWorker,
   mendWorker,
@@ -211,23 +210,16 @@ test.describe('a painter that fails', () => {
 test.describe('a part of the page that cannot be loaded', () => {
   test.use({ expected: /404|dynamically imported|lazy|Dialog/ })
 
-  for (const [what, file, ask] of [
-    [
-      'a dialog',
-      '**/assets/ShareDialog-*.js',
-      (page: Page) => page.getByRole('button', { name: 'Share link' }),
-    ],
-    ['a panel', '**/assets/ClientsPanel-*.js', (page: Page) => page.getByRole('tab', { name: 'Clients' })],
-  ] as const) {
-    test(`leaves the rest at work: ${what}`, async ({ page }) => {
-      await page.route(file, (route) => route.fulfill({ status: 404 }))
-      await open(page)
-      await ask(page).click()
-      await expect(page.getByText(/could not be loaded/)).toBeVisible()
-      await setSpeed(page, 9)
-      await expect(leader(page)).toBeVisible()
-    })
-  }
+  test('leaves the rest at work', async ({ page }) => {
+    await page.route('**/assets/PictureDialog-*.js', (route) => route.fulfill({ status: 404 }))
+    await open(page)
+    await page.getByRole('button', { name: 'Share link' }).click()
+    await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name: 'Picture' }).click()
+    await expect(page.getByText(/could not be loaded/)).toBeVisible()
+    await setSpeed(page, 9)
+    await page.getByRole('button', { name: 'Play', exact: true }).click()
+    await expect(leader(page)).toBeVisible()
+  })
 
   for (const file of ['main', 'start'])
     test(`is told if it is the program itself: ${file}`, async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { drawn, leader, server } from './screen.ts'
+import { drawn, leader } from './screen.ts'
 import { serve } from './serve.mjs'
 import { DIST, expect, test } from './visit.ts'
 
@@ -25,16 +25,11 @@ test.describe('with code in the markup', () => {
   })
 })
 
-test('the first picture waits for no styles and no script: both are in the page', async ({ page }) => {
-  const styles: string[] = []
-  page.on('request', (request) => {
-    if (request.resourceType() === 'stylesheet') styles.push(request.url())
-  })
+test('the theme is set before any script file has loaded', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' })
   await page.route('**/assets/*.js', () => {}) // never answered
   await page.goto('/', { waitUntil: 'commit' })
-  await expect(server(page, 5)).toBeVisible()
-  await expect(page.locator('.app')).toHaveCSS('display', 'grid')
-  expect(styles).toEqual([])
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
 test.describe('where the web server forbids all code and styles within the page', () => {
@@ -52,12 +47,8 @@ test.describe('where the web server forbids all code and styles within the page'
       await drawn(page)
       await expect(leader(page)).toHaveCount(1)
       await expect(page.locator('.app')).toHaveCSS('display', 'grid')
-      // The styles, the old-browser check and the first picture's script.
-      expect(await page.evaluate('refusals')).toEqual([
-        'style-src-elem',
-        'script-src-elem',
-        'script-src-elem',
-      ])
+      // The old-browser check and the theme script.
+      expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])
     } finally {
       site.close()
     }

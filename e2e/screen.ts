@@ -37,7 +37,6 @@ export async function open(page: Page, fragment = ''): Promise<void> {
 export async function drawn(page: Page): Promise<void> {
   await expect(server(page, 1)).toBeVisible()
   await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
-  // Logs and panels are loaded with the timeline.
   await expect(page.locator('.timeline:not(:has(canvas))')).toHaveCount(0)
   await page.evaluate(() => document.fonts.ready)
 }

@@ -1,5 +1,6 @@
 import { area, line } from 'd3'
 import type { Point } from '../../analysis/search/curve.ts'
+import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { intervalOf } from './interval.ts'
@@ -31,6 +32,7 @@ export class CurvePlace {
     this.plot = plot
     this.observer = new ResizeObserver(() => {
       this.height = plot.clientHeight
+      requestRedraw()
     })
     this.observer.observe(plot)
     this.height = plot.clientHeight
@@ -45,6 +47,7 @@ export class CurvePlace {
       return { at, share, ...(certain ? { low: 1, high: 1 } : intervalOf(hits, tried)) }
     })
     this.placedBy = []
+    requestRedraw()
   }
 
   /** Brings a point into view, and gives it the keyboard. */

@@ -3,6 +3,7 @@ import { actAhead } from '../../content/narration/acts.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { moveAct } from './state/move.ts'
@@ -14,20 +15,8 @@ const STEP = 1000
 /** What is tried, as handles on the timeline: pulled to another time, the run changes at once. */
 export function ChangeHandles() {
   const { acts } = useChange()
-  const run = useRun()
   const box = useRef<HTMLDivElement>(null)
-  useEffect(
-    () =>
-      run.player.onTick(() => {
-        for (const handle of box.current?.children ?? []) {
-          if (!(handle instanceof HTMLElement)) continue
-          const x = camera.xOf(Number(handle.dataset['at']))
-          handle.hidden = x < 0 || x > camera.width
-          handle.style.transform = `translateX(${x}px)`
-        }
-      }),
-    [run.player.onTick],
-  )
+  useMarks(box)
   return (
     <div className="what-if-handles" ref={box}>
       {acts.map((item, place) => (

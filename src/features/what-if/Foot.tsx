@@ -5,7 +5,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Clock } from '../../ui/components/Clock.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { msText } from '../../ui/components/format.ts'
-import { useBrisk, useRunState } from '../../ui/hooks/run-context.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
 import { toDifference } from './state/differences.ts'
 import { hasEnded } from './state/pair.ts'
 import '../../ui/cluster/playback/Transport.css'
@@ -54,7 +54,7 @@ export function Foot() {
 function ToDifference() {
   const pair = usePair()
   const times = useCompared((compared) => compared.times)
-  const now = useBrisk(({ frame }) => frame?.time ?? 0)
+  const now = useRunState(({ frame }) => frame?.time ?? 0)
   const next = times.find((at) => at > now)
   const [first] = times
   const goal = first !== undefined && now < first ? first : next

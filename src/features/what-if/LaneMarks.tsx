@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Stretch } from '../../analysis/compare/lanes.ts'
+import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { hallWords } from '../../ui/cluster/stage/geometry.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
@@ -21,6 +22,8 @@ export function LaneMarks() {
   const text = useBoth(() => JSON.stringify(lanesApart(pair)))
   const box = useRef<HTMLDivElement>(null)
   const room = presenting ? hallWords() : SIGN
+  // Any render may add marks that have no position yet.
+  useEffect(requestRedraw)
   useEffect(
     () =>
       run.player.onTick((now) => {

@@ -24,8 +24,8 @@ export function useCompared<T>(selector: (compared: Compared) => T): T {
 /** Something told of both runs, in words or as text: it is looked at anew when either has changed. */
 export function useBoth(tell: () => string): string {
   const { own, other } = usePair()
-  useStore(pacedOf(own).calm, tell)
-  return useStore(pacedOf(other).calm, tell)
+  useStore(pacedOf(own).throttled, tell)
+  return useStore(pacedOf(other).throttled, tell)
 }
 
 /** Starts another run beside the viewer's. It ends with the view. */

@@ -144,6 +144,19 @@ describe('a far moment', () => {
     expect([run.player.now, frame().events]).toEqual([0, 0])
   })
 
+  test('that is cancelled ignores the reply in flight', async () => {
+    void run.open(far)
+    await port.answer()
+    await port.answer()
+    const shown = [run.player.now, frame().events]
+    expect(port.asked).toHaveLength(1)
+    stopSimulating(run)
+    await port.answer()
+    expect([run.player.now, frame().events]).toEqual(shown)
+    await answerAll()
+    expect([run.player.now, frame().events]).toEqual(shown)
+  })
+
   test('that is given up leaves a moment like any other, with what led to it', async () => {
     void run.open(far)
     await port.answer()

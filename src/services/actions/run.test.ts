@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import { report } from '../../engine/client/run/report.ts'
@@ -23,6 +23,7 @@ async function started(): Promise<{ run: Run; port: SlowPort }> {
   const [run, port] = [new Run(fresh), new SlowPort()]
   run.state.setState({ playing: false })
   run.player.start()
+  onTestFinished(() => run.close())
   run.start(() => port)
   await port.answerAll()
   return { run, port }
@@ -44,6 +45,7 @@ test('two runs stand side by side: what is done to one leaves the other as it is
 test('a drawer that throws ends neither the loop nor the others, and is told of', async () => {
   const { run } = await started()
   const drawn: number[] = []
+  run.state.setState({ playing: true })
   run.player.onTick(() => {
     throw new Error('a planted fault')
   })
@@ -76,4 +78,32 @@ test('a moment that makes no sense is told as a failure, and the run starts agai
   run.restart()
   await port.answerAll()
   expect(run.state.getState()).toMatchObject({ status: { kind: 'ready' }, frame: { time: 250_000 } })
+})
+
+test('a paused run requests one frame per change, and resumes without a jump', async () => {
+  const { run, port } = await started()
+  paint(16)
+  expect(ticks).toHaveLength(0)
+  goToTime(run, millis(1))
+  await port.answerAll()
+  expect(ticks).toHaveLength(1)
+  paint(32)
+  expect(ticks).toHaveLength(0)
+  run.state.setState({ playing: true, slowdown: 1000 })
+  paint(60_000)
+  expect(run.player.now).toBe(1016)
+  expect(ticks).toHaveLength(1)
+})
+
+test('the watchdog detects a silent worker without any animation frames', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const run = new Run(fresh)
+  run.player.start()
+  run.start(() => new SlowPort())
+  vi.advanceTimersByTime(9000)
+  expect(run.state.getState().status.kind).toBe('starting')
+  vi.advanceTimersByTime(1000)
+  expect(run.state.getState().status.kind).toBe('failed')
+  run.close()
 })

@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react'
-import { isFrameTaken } from '../../engine/client/run/paced.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { msText } from './format.ts'
 import { setText } from './set-text.ts'
@@ -16,7 +15,7 @@ export function Clock({ run }: { run: Run }) {
     return run.player.onTick((now) => {
       const digits = time.current
       const drawn = performance.now()
-      const due = last + (isFrameTaken() ? 2 : 1) * READ_MS
+      const due = last + READ_MS
       if (digits === null || (run.state.getState().playing && drawn < due)) return
       const text = msText(now)
       if (shown === text) return

@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 interface Visit {
@@ -23,16 +24,30 @@ export const isFocusClicked = (): boolean => clicked
 
 /** Keeps the focus on the page: when what has it disappears, it goes back to what had it before. */
 export function useFocus(): void {
-  const { player } = useRun()
+  const { player, state } = useRun()
   useEffect(() => {
     document.addEventListener('focusin', onFocus)
-    // No event tells of an element that was removed, so each picture looks.
+    document.addEventListener('focusout', requestRedraw)
+    // No event reliably reports that the focused element was removed, hidden or disabled, so every frame checks.
+    // While paused, a DOM change that has this effect requests a frame.
+    const observer = new MutationObserver(() => {
+      if (state.getState().playing || holder === null || isThere(holder)) return
+      if (holder instanceof HTMLElement) holder.blur()
+      if (document.activeElement === document.body) requestRedraw()
+    })
+    observer.observe(document.body, {
+      subtree: true,
+      childList: true,
+      attributeFilter: ['class', 'disabled', 'hidden', 'open'],
+    })
     const stop = player.onTick(() => keepFocus())
     return () => {
       document.removeEventListener('focusin', onFocus)
+      document.removeEventListener('focusout', requestRedraw)
+      observer.disconnect()
       stop()
     }
-  }, [player])
+  }, [player, state])
 }
 
 function onFocus({ target }: FocusEvent): void {

@@ -16,15 +16,10 @@ export function useRun(): Run {
 type Select<T> = (state: RunState) => T
 
 export function useRunState<T>(selector: Select<T>): T {
-  return useStore(pacedOf(useRun()).prompt, selector)
+  return useStore(pacedOf(useRun()).live, selector)
 }
 
 /** As `useRunState`, for what is read rather than watched: new frames come at most ten times a second. */
 export function useCalm<T>(selector: Select<T>): T {
-  return useStore(pacedOf(useRun()).calm, selector)
-}
-
-/** As `useRunState`, for what is looked at now and then, and need not move with the stage. */
-export function useBrisk<T>(selector: Select<T>): T {
-  return useStore(pacedOf(useRun()).brisk, selector)
+  return useStore(pacedOf(useRun()).throttled, selector)
 }

@@ -19,11 +19,11 @@ afterAll(() => {
 })
 
 const frameOf = (events: number) => ({ events }) as Frame
-const shown = () => pacedOf(run).calm.getState().frame?.events
+const shown = () => pacedOf(run).throttled.getState().frame?.events
 
 test('of many frames only ten a second are followed, and the last of all', () => {
   let changes = 0
-  const stop = pacedOf(run).calm.subscribe(() => changes++)
+  const stop = pacedOf(run).throttled.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
     run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
@@ -37,7 +37,7 @@ test('of many frames only ten a second are followed, and the last of all', () =>
 
 test('when more happens than anybody reads, frames come less often, but the clock does not run away', () => {
   const times: number[] = []
-  const stop = pacedOf(run).calm.subscribe(() => times.push(performance.now()))
+  const stop = pacedOf(run).throttled.subscribe(() => times.push(performance.now()))
   for (let i = 1; i <= 180; i++) {
     run.records.facts.push({ event: i } as FactRecord)
     run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
@@ -56,10 +56,10 @@ test.each([
   { flightCount: 200, playing: true, least: 7, most: 12 },
 ])('of 60 frames with $flightCount messages, playing: $playing, servers follow $most at most', (it) => {
   const { flightCount, playing, least, most } = it
-  const { prompt } = pacedOf(run)
+  const { live } = pacedOf(run)
   run.state.setState({ playing })
   let changes = 0
-  const stop = prompt.subscribe(() => changes++)
+  const stop = live.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
     run.state.setState({ frame: { ...frameOf(i), flightCount } })
     vi.advanceTimersByTime(1000 / 60)
@@ -68,7 +68,7 @@ test.each([
   expect(changes).toBeGreaterThanOrEqual(least)
   expect(changes).toBeLessThanOrEqual(most)
   run.state.setState({ playing: false })
-  expect(prompt.getState().frame?.events).toBe(60)
+  expect(live.getState().frame?.events).toBe(60)
 })
 
 test('no part waits long for its turn, however many runs are shown', () => {
@@ -77,7 +77,7 @@ test('no part waits long for its turn, however many runs are shown', () => {
   for (let i = 1; i <= 120; i++) {
     for (const one of runs) {
       one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
-      lag = Math.max(lag, i - (pacedOf(one).prompt.getState().frame?.events ?? 0))
+      lag = Math.max(lag, i - (pacedOf(one).live.getState().frame?.events ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)
   }
@@ -85,19 +85,19 @@ test('no part waits long for its turn, however many runs are shown', () => {
 })
 
 test('on the way to a far moment few frames are followed, and its end at once', () => {
-  const stores = [pacedOf(run).calm, pacedOf(run).brisk]
+  const { live, throttled } = pacedOf(run)
   run.state.setState({ playing: false })
   let changes = 0
-  const stops = stores.map((store) => store.subscribe(() => changes++))
+  const stop = throttled.subscribe(() => changes++)
   for (let i = 1; i <= 300; i++) {
     run.state.setState({ frame: { ...frameOf(i), reached: false } })
     vi.advanceTimersByTime(1000 / 60)
   }
-  for (const stop of stops) stop()
-  expect(changes).toBeGreaterThanOrEqual(4)
-  expect(changes).toBeLessThanOrEqual(6)
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(2)
+  expect(changes).toBeLessThanOrEqual(3)
   run.state.setState({ frame: { ...frameOf(301), reached: true } })
-  expect(stores.map((store) => store.getState().frame?.events)).toEqual([301, 301])
+  expect([live, throttled].map((store) => store.getState().frame?.events)).toEqual([301, 301])
 })
 
 test('a single step is followed at once', () => {
@@ -110,7 +110,7 @@ test('what the viewer does is followed at once, in the middle of a stream of fra
   run.state.setState({ frame: frameOf(2) })
   expect(shown()).toBe(1)
   run.state.setState({ tool: 'crash' })
-  expect([pacedOf(run).calm.getState().tool, shown()]).toEqual(['crash', 2])
+  expect([pacedOf(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
 })
 
 test('a turn that fails is not the last', () => {

@@ -2,15 +2,16 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
 import type { Engine } from './engine.ts'
+import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { Mirror } from './records.ts'
 import { report } from './report.ts'
 import type { RunState } from './state.ts'
 
 /**
- * Called once an animation frame with the displayed time in µs (a fraction too) and the moment it belongs to. A drawer
- * that says `done` is not called again.
+ * Draws one animation frame. `now` is the displayed time in µs and may be fractional; `elapsedMs` is the real time since
+ * the previous frame. While paused it runs only after `requestRedraw`. Returning `'done'` unsubscribes.
  */
-export type OnTick = (now: number, frame: Frame) => unknown
+export type OnTick = (now: number, frame: Frame, elapsedMs: number) => unknown
 
 /** On the way to a moment, at so many µs a real millisecond. */
 interface Trip {
@@ -26,8 +27,7 @@ export interface Guide {
   show(position: Position): Promise<void>
 }
 
-/** The longest step of one animation frame, so that a page that was hidden does not leap ahead. */
-const LONGEST_STEP_MS = 100
+const WATCHDOG_INTERVAL_MS = 500
 
 /**
  * Turns real time into simulated time, and pulls frames from the worker: at most one question is open, and of several
@@ -54,8 +54,9 @@ export class Player {
   private played: Position | null = null
   private trip: Trip | null = null
   private window: LogWindow = { first: 'head', columns: 10 }
-  private lastTick = 0
-  private nextTick = 0
+  /** The request in flight belongs to a seek that was cancelled. */
+  private isCancelled = false
+  private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<OnTick>()
   private arrived: (() => void)[] = []
 
@@ -64,6 +65,7 @@ export class Player {
     this.records = records
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing && this.played !== null) this.dropPlayed()
+      requestRedraw()
     })
   }
 
@@ -75,21 +77,22 @@ export class Player {
     this.epoch = epoch
   }
 
+  /** Joins the frame loop and starts the worker watchdog. */
   start(): void {
-    const loop = (time: number) => {
-      // First of all: whatever goes wrong in this frame, there will be a next.
-      this.nextTick = requestAnimationFrame(loop)
-      try {
-        this.tick(time)
-      } catch (error) {
-        report(error)
-      }
+    this.stopLoop?.()
+    const unsubscribe = onAnimationFrame((elapsedMs) => this.tick(elapsedMs))
+    // Counting intervals instead of reading a clock leaves out the time in which the machine was asleep.
+    const watchdog = setInterval(() => {
+      if (!isPageHidden()) this.engine?.passTime(WATCHDOG_INTERVAL_MS)
+    }, WATCHDOG_INTERVAL_MS)
+    this.stopLoop = () => {
+      unsubscribe()
+      clearInterval(watchdog)
     }
-    this.nextTick = requestAnimationFrame(loop)
   }
 
   stop(): void {
-    cancelAnimationFrame(this.nextTick)
+    this.stopLoop?.()
     this.endTrip()
   }
 
@@ -97,14 +100,15 @@ export class Player {
   onTick(listener: OnTick): () => void {
     this.listeners.add(listener)
     const { frame } = this.state.getState()
-    if (frame !== null) this.draw(listener, frame)
+    if (frame !== null) this.draw(listener, frame, 0)
+    requestRedraw()
     return () => this.listeners.delete(listener)
   }
 
   /** What one drawer does wrong is no other's concern. */
-  private draw(listener: OnTick, frame: Frame): void {
+  private draw(listener: OnTick, frame: Frame, elapsedMs: number): void {
     try {
-      if (listener(this.now, frame) === 'done') this.listeners.delete(listener)
+      if (listener(this.now, frame, elapsedMs) === 'done') this.listeners.delete(listener)
     } catch (error) {
       report(error)
     }
@@ -148,8 +152,9 @@ export class Player {
     return this.settled()
   }
 
-  /** Asks for no other moment any more than the one on the screen. */
+  /** Cancels the current seek, including the request in flight, and stays at the displayed time. */
   stay(): void {
+    this.isCancelled = this.state.getState().frame !== null
     this.endTrip()
     this.goal = null
     this.arrive()
@@ -186,19 +191,16 @@ export class Player {
     return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
   }
 
-  private tick(time: number): void {
-    const elapsed = Math.min(time - this.lastTick, LONGEST_STEP_MS)
-    this.lastTick = time
-    // Nothing ticks in a hidden tab or a sleeping machine: this is time that the viewer has waited.
-    this.engine?.passTime(elapsed)
+  private tick(elapsed: number): void {
     const { playing, slowdown, frame } = this.state.getState()
     if (frame === null) return
+    if (playing && this.guide === null) requestRedraw()
     if (this.guide !== null) this.keepUp(frame, this.guide)
     else if (playing && frame.epoch === this.epoch && this.goal === null) {
       if (this.trip === null) this.move(frame, (elapsed * 1000) / slowdown)
       else this.travel(frame, elapsed, this.trip)
     }
-    for (const listener of this.listeners) this.draw(listener, this.state.getState().frame ?? frame)
+    for (const listener of this.listeners) this.draw(listener, this.state.getState().frame ?? frame, elapsed)
   }
 
   private keepUp({ epoch, at, until, end }: Frame, guide: Guide): void {
@@ -240,6 +242,7 @@ export class Player {
     const position = goal ?? (stale && frame !== null ? this.here(frame) : null)
     if (engine === null || position === null || busy) return
     this.busy = true
+    this.isCancelled = false
     this.stale = false
     const onAnswer = (answer: Frame) => {
       if (this.engine !== engine) return
@@ -247,7 +250,8 @@ export class Player {
       this.busy = false
       // Records are told once, so they are taken even where the moment is no longer wanted.
       this.records.take(answer.more)
-      if (answer.epoch === this.epoch) this.take(answer, goal)
+      requestRedraw()
+      if (answer.epoch === this.epoch && !this.isCancelled) this.take(answer, goal)
       if (this.goal === null) this.arrive()
       this.pump()
     }
@@ -267,6 +271,11 @@ export class Player {
 
   /** Takes what was asked for: the moment `wish`, or the present one once more. */
   private take(frame: Frame, wish: Position | null): void {
+    // After a cancelled seek, the worker may need several replies to return to the displayed time.
+    if (wish === null && !frame.reached) {
+      this.stale = true
+      return
+    }
     // The way to where the guide is already is not worth a look.
     if (this.guide !== null && !frame.reached) return
     if (wish !== null && wish === this.played && wish !== this.goal) return

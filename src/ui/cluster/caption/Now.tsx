@@ -3,7 +3,7 @@ import { goToEvents } from '../../../services/actions/navigate.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { Section } from '../../components/Section.tsx'
-import { useBrisk, useRun, useRunState } from '../../hooks/run-context.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
 import './now.css'
 
@@ -13,7 +13,7 @@ export function Now() {
   const { record, text } = useCaption()
   const presenting = usePage(isPresenting)
   const playing = useRunState((state) => state.playing)
-  const halted = useBrisk(({ frame }) => (frame === null ? null : standstill(frame)))
+  const halted = useRunState(({ frame }) => (frame === null ? null : standstill(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
     return (

@@ -22,14 +22,14 @@ interface Caption {
 export const useCaption = (): Caption => useStore(captionOf(useRun()))
 
 export const captionOf = perRun((run) => {
-  const { brisk } = pacedOf(run)
+  const { live } = pacedOf(run)
   const caption = createState<Caption>({ record: null, text: null })
   /** What was looked at last, and when the sentence was told. */
   let [epoch, events, toldAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const show = (record: FactRecord | null): void => {
-    const { frame } = brisk.getState()
+    const { frame } = live.getState()
     const text = record && frame && describeCaption(record, frame)
     const shown = caption.getState()
     if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
@@ -37,7 +37,7 @@ export const captionOf = perRun((run) => {
 
   const follow = (): void => {
     clearTimeout(timer)
-    const { frame, playing } = brisk.getState()
+    const { frame, playing } = live.getState()
     const goesOn = playing && frame !== null && frame.epoch === epoch && frame.events >= events
     const record = frame && captionAt(run.records, frame.events, goesOn ? events : frame.events)
     epoch = frame?.epoch ?? -1
@@ -53,6 +53,6 @@ export const captionOf = perRun((run) => {
     show(record)
   }
   follow()
-  brisk.subscribe(follow)
+  live.subscribe(follow)
   return caption
 })

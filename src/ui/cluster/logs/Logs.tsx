@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { logIndex } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
 import { useMediaQuery } from '../../hooks/media-query.ts'
-import { useBrisk, useRun, useRunState } from '../../hooks/run-context.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
 import { litEntries, useSpotlight } from '../caption/spotlight.ts'
 import { standingOf } from '../selectors/members.ts'
@@ -28,7 +28,7 @@ interface Props {
 
 /** The log matrix: a row per server, a column per index, as in Figure 7 of the paper. */
 export function Logs({ large = false, plain = false }: Props) {
-  const isWaiting = useBrisk(({ frame }) => frame === null)
+  const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
       {isWaiting ? <Waiting /> : <Matrix large={large} plain={plain} />}
@@ -80,9 +80,9 @@ const asGrid = (active: string | undefined) =>
 
 function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
-  const servers = useBrisk(useDrawnServers())
-  const isPipelined = useBrisk(({ frame }) => frame !== null && frame.settings.pipeline > 0)
-  const hasEnded = useBrisk(({ frame }) => frame?.end != null)
+  const servers = useRunState(useDrawnServers())
+  const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
+  const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLTableElement>(null)
   const { width } = useElementSize(view, { width: 560 }, 'parent')

@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { addServer, changeMembers, newcomer, whyNoChange } from '../../../services/actions/members.ts'
 import { openDialog } from '../../../services/ui-state/page.ts'
@@ -86,7 +87,7 @@ function useAdding(servers: number): () => void {
     return run.player.onTick(() => {
       const glyph = document.querySelector<SVGElement>(`.stage-picture [aria-label^="S${servers},"]`)
       glyph?.focus()
-      return glyph === null ? undefined : 'done'
+      return glyph === null ? requestRedraw() : 'done'
     })
   }, [servers, run.player.onTick])
   return () => {

@@ -1,5 +1,6 @@
 import { type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { messageTitle } from '../../../content/narration/messages.ts'
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { hold } from '../../../services/actions/hold.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
@@ -51,8 +52,7 @@ export function Stage({ isLesson = false, beside = null }: Props) {
 function Ring({ isLesson, beside }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
-  const [initialSize] = useState(sizeAtFirst)
-  const size = useElementSize(box, initialSize)
+  const size = useElementSize(box, {})
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const presenting = usePage(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
@@ -161,23 +161,13 @@ function useGlide(goal: Layout, initial: number): Layout {
     return run.player.onTick(() => {
       const share = Math.min(1, (performance.now() - begun) / GLIDE_MS)
       put(share === 1 ? goal : between(from, goal, share * share * (3 - 2 * share)))
-      return share === 1 ? 'done' : undefined
+      return share === 1 ? 'done' : requestRedraw()
     })
   }, [goal, initial, run.player.onTick])
   return shown.width === goal.width && shown.height === goal.height ? shown : goal
 }
 
 const isAlike = (a: Layout, b: Layout): boolean => JSON.stringify(a) === JSON.stringify(b)
-
-/** The size that the build draws the page for (src/tooling/vite). */
-const BUILT = { width: 900, height: 600 }
-
-/** React takes over the first picture, which has been fitted to the window (src/tooling/vite): there is no more to do then. */
-function sizeAtFirst() {
-  if (!('document' in globalThis)) return BUILT
-  const { clientWidth: width = 0, clientHeight: height = 0 } = document.querySelector('.stage') ?? {}
-  return { width, height }
-}
 
 /** Whether the pointer is over the bare stage or its picture, where messages can be: a button's icon is no part of it. */
 const isOnPicture = ({ target, currentTarget }: PointerEvent) =>

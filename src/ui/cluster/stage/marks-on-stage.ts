@@ -9,11 +9,11 @@ const LINGERS_MS = 2500
 
 /** The names of the marks that messages on the stage have, in the legend's words. While time runs, of late. */
 export const marksOnStage = perRun((run) => {
-  const { calm } = pacedOf(run)
+  const { throttled } = pacedOf(run)
   const marks = createState({ names: '' })
   const seen = new Map<string, number>()
   const look = (): void => {
-    const { frame, playing } = calm.getState()
+    const { frame, playing } = throttled.getState()
     const now = performance.now()
     if (!playing) seen.clear()
     for (const { message } of frame?.flights ?? []) seen.set(nameOf(message), now)
@@ -22,7 +22,7 @@ export const marksOnStage = perRun((run) => {
     if (names !== marks.getState().names) marks.setState({ names })
   }
   look()
-  calm.subscribe(look)
+  throttled.subscribe(look)
   return marks
 })
 

@@ -148,7 +148,7 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
 const isFollowing = () => camera.following
 
 function FollowButton() {
-  const following = useSyncExternalStore(camera.subscribe, isFollowing, isFollowing)
+  const following = useSyncExternalStore(camera.subscribe, isFollowing)
   if (following) return null
   return (
     <Button small className="timeline-follow" onClick={() => camera.follow(true)}>

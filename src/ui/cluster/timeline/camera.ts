@@ -1,3 +1,5 @@
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
+
 /** The part of time that the timeline shows, and how it keeps up with the playhead. */
 
 /** µs per CSS pixel: from single events to half a minute on a desk's screen. */
@@ -48,6 +50,7 @@ export class Camera {
   resize(width: number): void {
     this.width = Math.max(1, width)
     this.gliding = true
+    requestRedraw()
     if (this.isMeasured || width === 0) return
     this.isMeasured = true
     if (this.toFit !== null) this.fit(this.toFit)
@@ -59,11 +62,13 @@ export class Camera {
     const start = Math.max(this.earliest, Math.min(furthest, this.start + pixels * this.perPixel))
     if (start === this.start) return
     this.start = start
+    requestRedraw()
     if (!this.held) this.follow(false)
   }
 
   follow(following: boolean): void {
     this.gliding = following
+    requestRedraw()
     if (this.following === following) return
     this.following = following
     this.tell()
@@ -84,9 +89,10 @@ export class Camera {
   /** Shows a run from its start to a moment that is to be seen coming. */
   fit(until: number): void {
     if (!this.isMeasured) this.toFit = until
+    const { start, perPixel } = this
     this.perPixel = Math.min(FURTHEST, Math.max(CLOSEST, until / (HOME * this.width - LEAD)))
     this.start = this.earliest
-    this.tell()
+    if (this.start !== start || this.perPixel !== perPixel) this.tell()
   }
 
   /** From now on the whole run stays in view: first up to a moment, and further whenever it gets there. */
@@ -139,6 +145,7 @@ export class Camera {
     const left = Math.abs(off) > FAR * this.span ? 0 : off * GLIDE ** elapsed
     this.gliding = Math.abs(left) > this.perPixel / 2
     this.start = Math.max(this.earliest, this.homeOf(now, HOME) + (this.gliding ? left : 0))
+    if (this.gliding) requestRedraw()
   }
 
   subscribe = (listener: () => void): (() => void) => {
@@ -155,6 +162,7 @@ export class Camera {
   }
 
   private tell(): void {
+    requestRedraw()
     for (const listener of this.listeners) listener()
   }
 }

@@ -1,4 +1,4 @@
-import { isFrameTaken } from '../../../engine/client/run/paced.ts'
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { type Opened, openPainting } from '../../canvas/painter.ts'
 import { camera } from './camera.ts'
@@ -88,12 +88,12 @@ export class PlotCanvas {
     const viewOf = (place: number): View => {
       return { start: place * TILE_WIDTH * perPixel, perPixel, width: TILE_WIDTH }
     }
-    const messages = this.messageTiles.due(start, width, time, isFrameTaken())
+    const messages = this.messageTiles.due(start, width, time)
     for (const place of messages) {
       const lines = linesIn(this.messages, layout, viewOf(place))
       this.painting.take({ kind: 'messages', place, lines }, [lines.buffer])
     }
-    const lanes = this.laneTiles.due(start, width, time, isFrameTaken())
+    const lanes = this.laneTiles.due(start, width, time)
     for (const place of lanes) {
       const from = viewOf(place).start
       const to = from + TILE_WIDTH * perPixel
@@ -101,6 +101,7 @@ export class PlotCanvas {
       const part = { ...this.conditions.within(from, to, layout.servers), signs }
       this.painting.take({ kind: 'lanes', place, part })
     }
+    if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
     return messages.length + lanes.length > 0
   }
 

@@ -1,3 +1,4 @@
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { goToEvents, goToTime, pause, play } from '../../../services/actions/navigate.ts'
@@ -57,7 +58,6 @@ export class Scene {
   private selected = -1
   private pulledTo: number | null = null
   private wasPlaying = false
-  private lastTick = performance.now()
   /** What the marks were last made from. */
   private markedFrom: readonly unknown[] = []
 
@@ -72,13 +72,18 @@ export class Scene {
     this.measure()
     const repaint = () => {
       this.palette = readPalette()
+      requestRedraw()
     }
     void document.fonts.ready.then(repaint)
+    // Moving the window to another screen can change the pixel ratio without a resize.
+    const resolution = matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
+    resolution.addEventListener('change', repaint)
     this.stops = [
+      () => resolution.removeEventListener('change', repaint),
       () => observer.disconnect(),
       onThemeChange(repaint),
       listen(parts.plot, this.wishes()),
-      this.run.player.onTick((now, frame) => this.tick(now, frame)),
+      this.run.player.onTick((now, frame, elapsedMs) => this.tick(now, frame, elapsedMs)),
       () => this.canvas.stop(),
     ]
   }
@@ -98,15 +103,18 @@ export class Scene {
     return {
       hover: (x: number, y: number) => {
         this.pointer = { x, y }
+        requestRedraw()
       },
       leave: () => {
         this.pointer = null
+        requestRedraw()
       },
       click: (x: number, y: number) => this.click(x, y),
       hold: () => this.hold(),
       pull: (x: number) => {
         this.pulledTo = x
         this.pointer = null
+        requestRedraw()
         goToTime(this.run, camera.timeAt(x))
       },
       letGo: () => {
@@ -150,10 +158,8 @@ export class Scene {
     return messageAt(this.canvas.messages, this.layout, camera.timeAt(x), y, camera.perPixel)
   }
 
-  private tick(now: number, frame: Frame): void {
+  private tick(now: number, frame: Frame, elapsed: number): void {
     const time = performance.now()
-    const elapsed = time - this.lastTick
-    this.lastTick = time
     this.moveCamera(now, elapsed)
     const mayGiveWay = this.run.state.getState().playing && this.pointer === null
     if (mayGiveWay && this.givingWay.skips(Number(document.timeline.currentTime))) return
@@ -178,7 +184,10 @@ export class Scene {
       )
       goToTime(this.run, camera.timeAt(Math.max(0, Math.min(camera.width, x))))
     }
+    const { start } = camera
     camera.advance(now, elapsed, this.run.state.getState().playing, this.calm.matches)
+    // Overlays drawn earlier in this frame used the previous position.
+    if (camera.start !== start) requestRedraw()
   }
 
   /** Finds what stands out now: what is under the pointer, and what is selected. */

@@ -35,6 +35,8 @@ export const isKept = (place: number, first: number, last: number): boolean =>
 export class Tiles {
   private readonly tiles = new Map<number, Tile>()
   private perPixel = 1
+  /** Whether a tile in the window is out of date but not yet due. Set by `due`. */
+  hasPending = false
 
   /** Another scale, or another look: all have to be drawn anew. */
   clear(perPixel: number): void {
@@ -52,14 +54,17 @@ export class Tiles {
   }
 
   /** The places in a window whose tiles have to be drawn now. They are taken to be so afterwards. */
-  due(start: number, width: number, time: number, isBusy = false): number[] {
-    const every = isBusy ? 2 * REDRAW_EVERY : REDRAW_EVERY
+  due(start: number, width: number, time: number): number[] {
     const [first, last] = placesOf(start, width, this.perPixel)
     for (const place of this.tiles.keys()) if (!isKept(place, first, last)) this.tiles.delete(place)
     const due: number[] = []
+    this.hasPending = false
     for (let place = first; place <= last; place++) {
       const tile = this.tiles.get(place)
-      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= every)) continue
+      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= REDRAW_EVERY)) {
+        this.hasPending ||= tile.isStale
+        continue
+      }
       this.tiles.set(place, { isStale: false, drawnAt: time })
       due.push(place)
     }

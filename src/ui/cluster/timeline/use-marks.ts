@@ -1,10 +1,13 @@
 import { type RefObject, useEffect } from 'react'
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { camera } from './camera.ts'
 
 /** Keeps what stands in a box at its times on the timeline: each says its own in `data-at`, in µs. */
 export function useMarks(box: RefObject<HTMLElement | null>): void {
   const run = useRun()
+  // Any render may add marks that have no position yet.
+  useEffect(requestRedraw)
   useEffect(
     () =>
       run.player.onTick(() => {

@@ -1,0 +1,49 @@
+import { report } from './report.ts'
+
+/** Caps the time step, so that playback does not jump ahead after a stall. */
+const MAX_STEP_MS = 100
+/** The time step of the first frame after an idle period. */
+const FIRST_STEP_MS = 16
+
+const callbacks = new Set<(elapsedMs: number) => void>()
+let isRequested = false
+/** Timestamp of the previous frame, or `null` if the loop went idle after it. */
+let previousTime: number | null = null
+
+/** Whether the tab is in the background. False outside a browser. */
+export const isPageHidden = (): boolean => globalThis.document?.hidden === true
+
+/**
+ * Calls `callback` in every requested frame, with the real time since the previous one. All runs share this loop,
+ * because runs shown side by side share a clock and a timeline camera. Returns a function that unsubscribes.
+ */
+export function onAnimationFrame(callback: (elapsedMs: number) => void): () => void {
+  callbacks.add(callback)
+  globalThis.document?.addEventListener('visibilitychange', requestRedraw)
+  requestRedraw()
+  return () => callbacks.delete(callback)
+}
+
+/**
+ * Requests one frame, in which all `Player.onTick` listeners run. Calls before that frame are coalesced.
+ * Changes to a run's state do this automatically. Call it when any other input of a listener changes, such as a size or
+ * the pointer, and from within a listener to continue an animation.
+ */
+export function requestRedraw(): void {
+  if (isRequested || callbacks.size === 0 || isPageHidden()) return
+  isRequested = true
+  requestAnimationFrame(runFrame)
+}
+
+function runFrame(time: number): void {
+  isRequested = false
+  const elapsedMs = previousTime === null ? FIRST_STEP_MS : Math.min(time - previousTime, MAX_STEP_MS)
+  for (const callback of callbacks) {
+    try {
+      callback(elapsedMs)
+    } catch (error) {
+      report(error)
+    }
+  }
+  previousTime = isRequested ? time : null
+}
