@@ -33,6 +33,7 @@ export default defineConfig(({ mode }) => ({
     sourcemap: false,
     assetsInlineLimit: 0, // the page's policy allows no fonts as text
     minify: 'oxc',
+    chunkSizeWarningLimit: 1200, // kB; the main chunk holds the whole sandbox
     modulePreload: { polyfill: false },
     rolldownOptions: { input: ['index.html', 'embed.html'] },
   },
