@@ -134,7 +134,7 @@ test('the whole story by keyboard alone', async ({ page }) => {
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText('became a candidate')
     // An election is told as one, not as the no-op that follows it.
-    for (const sentence of ['voted for', 'was elected leader']) {
+    for (const sentence of ['S5 voted', 'S4 voted', 'S2 voted', 'S1 voted', 'S3 was elected leader']) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
     }
