@@ -38,9 +38,8 @@ export class Player {
   now = 0
   /** The moment that was asked for last; `null` once it is on the screen. */
   goal: Position | null = null
-  guide: Guide | null = null
-  /** Whether time goes on past the end of this run, since another one on its clock has not ended. */
-  outlasts: () => boolean = () => false
+  private guide: Guide | null = null
+  private companion: Player | null = null
   /** What the guide has had it ask for last. */
   private guidedTo = ''
   private readonly state: StoreApi<RunState>
@@ -112,6 +111,25 @@ export class Player {
     } catch (error) {
       report(error)
     }
+  }
+
+  /** Hands this player's clock to `guide`, which from now on sets the time and receives all seeks. */
+  follow(guide: Guide): void {
+    this.guide = guide
+    this.now = guide.moment().now
+  }
+
+  /** Lets playback continue past the end of this run until `companion` ends too. Returns a function that undoes this. */
+  playUntilEndOf(companion: Player): () => void {
+    this.companion = companion
+    return () => {
+      this.companion = null
+    }
+  }
+
+  /** Whether playback may continue past the end of this run. See `playUntilEndOf`. */
+  outlasts(): boolean {
+    return this.companion !== null && this.companion.state.getState().frame?.end == null
   }
 
   /** Shows another moment. Resolves when it, or a later wish, is on the screen. */

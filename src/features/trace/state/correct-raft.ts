@@ -13,10 +13,10 @@ export async function tryCorrectRaft(recorded: Run): Promise<void> {
   if (scenario === null) return say('This trace cannot be turned into a scenario.', 'bad')
   stopCorrectRaft()
   const run = new Run(named(scenario, recorded.state.getState().scenario.name))
-  run.player.guide = {
+  run.player.follow({
     moment: () => ({ now: recorded.player.now, skip: null }),
     show: (position) => recorded.player.show(position),
-  }
+  })
   run.start()
   correctRaft.setState({ run })
   const missing = [

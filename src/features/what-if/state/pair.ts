@@ -39,14 +39,19 @@ export function startPair(own: Run, whatIf: Comparison, makePort: () => FrameSou
   // Until its own worker answers, it looks like the one that it is to be compared with.
   const isSeen = frame !== null && edits === null && own.isPresent(frame)
   other.state.setState({ playing, slowdown, ...(isSeen && { frame: { ...frame, epoch: 0 } }) })
-  other.player.now = own.player.now
+  other.player.follow(guideOf(own, other))
   if (whatIf.act !== undefined) act(other, whatIf.act)
-  other.player.guide = guideOf(own, other)
-  own.player.outlasts = () => !hasEnded(other)
   other.player.start()
   other.start(makePort)
   const { compared, stop } = compare(own, other)
-  const stops = [stop, share(own, other), share(other, own), rest(own, other), leaveWith(own)]
+  const stops = [
+    stop,
+    own.player.playUntilEndOf(other.player),
+    share(own, other),
+    share(other, own),
+    rest(own, other),
+    leaveWith(own),
+  ]
   // A lesson opens at its stop.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void own.player.show(positionOf(edits.scenario.view))
@@ -59,7 +64,6 @@ export function startPair(own: Run, whatIf: Comparison, makePort: () => FrameSou
     begun,
     opened,
     close() {
-      own.player.outlasts = () => false
       for (const stop of stops) stop()
       other.close()
     },
