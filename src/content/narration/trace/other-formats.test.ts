@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { Reading } from '../../../analysis/trace/reading/reading.ts'
 import { problemsIn } from './testing/lab-kit.ts'
 
 const found = (lines: readonly string[]) =>
@@ -151,5 +153,30 @@ describe('the log of etcd/raft', () => {
     expect(found(change(json, 10, 'follower', 'leader'))).toContain(
       '17: S1 and S2 both led in term 2. Fig. 3',
     )
+  })
+})
+
+describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () => {
+  const trace = readFileSync(new URL('testing/etcd-partition.txt', import.meta.url), 'utf8').split('\n')
+
+  test('is parsed without errors', () => {
+    const reading = new Reading()
+    for (const line of trace) reading.take(line)
+    const { names, events, unreadable } = reading.end()
+    expect({ names, unreadable }).toEqual({ names: ['1', '2', '3'], unreadable: [] })
+    expect(events.length).toBeGreaterThan(50)
+  })
+
+  // The run is correct, so this list should be empty. etcd prints a Ready's HardState before its entries, and the
+  // reader applies the new commit index to the old log instead of treating the Ready as one update.
+  test('known defect: false positives where one Ready both stores and commits an entry', () => {
+    expect(problemsIn(trace).map(({ line }) => line)).toEqual([26, 261, 263])
+  })
+
+  test.each([
+    [174, 'Log:2/4', 'Log:1/3', 'S3 voted for S2, though S3’s own log is newer.'],
+    [234, 'became follower', 'became leader', 'S1 and S2 both led in term 3.'],
+  ])('shows a bug planted in line %i', (at, from, to, sentence) => {
+    expect(found(change(trace, at, from, to))).toContainEqual(expect.stringContaining(sentence))
   })
 })
