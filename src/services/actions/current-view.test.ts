@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
-import { millis, serverId } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import { goToTime } from '../../../services/actions/navigate.ts'
-import type { Frame } from '../../protocol/protocol.ts'
-import { SlowPort } from '../../worker/testing/test-port.ts'
-import { viewAt, viewNow } from './current-view.ts'
-import { Run } from './run.ts'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { fresh } from '../../core/scenario/fresh.ts'
+import { viewAt, viewNow } from '../../engine/client/run/current-view.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { SlowPort } from '../../engine/worker/testing/test-port.ts'
+import { goToTime } from './navigate.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const
 
