@@ -1,4 +1,4 @@
-import { type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type CSSProperties, type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { messageTitle } from '../../../content/narration/messages.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
@@ -58,12 +58,15 @@ function Ring({ isLesson, beside }: Required<Props>) {
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
   const narrow = size.width < NARROW
+  const [vitalsHeight, setVitalsHeight] = useState(0)
   const rows = useRunState((state) => {
     const { frame } = state
     if (frame === null) return 0
     const isDisputed = majorityText(frame.servers) !== ''
     const isBroken = frame.end !== null || frame.safety.broken.length > 0
-    if (presenting) return Number(isDisputed || isBroken || frame.cuts.length > 0 || unsafeCount(state) > 0)
+    const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || unsafeCount(state) > 0
+    // A row of chips is 2.5 em high, including the gap.
+    if (presenting) return hasChips ? Math.max(1, Math.ceil(vitalsHeight / (2.5 * hallWords()))) : 0
     return Number((narrow ? frame.cuts.length > 0 : servers > 7) && isDisputed)
   })
   const [foot, setFoot] = useState(0)
@@ -92,6 +95,7 @@ function Ring({ isLesson, beside }: Required<Props>) {
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
       ref={box}
+      style={{ '--chip-rows': rows } as CSSProperties}
       aria-label={beside?.label ?? 'Cluster'}
       // Where the focus goes if nothing else is left of what had it.
       tabIndex={-1}
@@ -114,7 +118,7 @@ function Ring({ isLesson, beside }: Required<Props>) {
           )}
         </>
       )}
-      {hasVitals && <Vitals isOpen={isOpen} />}
+      {hasVitals && <Vitals isOpen={isOpen} onHeight={setVitalsHeight} />}
       {!isLesson && !isBeside && <Legend />}
       {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={isBeside} />}
       <Simulating />

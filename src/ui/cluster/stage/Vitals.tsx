@@ -1,4 +1,5 @@
 import { Check, X } from 'lucide-react'
+import { useCallback } from 'react'
 import { leadersOf, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
@@ -14,8 +15,22 @@ import './vitals.css'
 /** Figure 3's. */
 export const PROPERTIES = 5
 
+interface Props {
+  readonly isOpen?: boolean
+  /** Receives the height of the chips in CSS pixels. It is 0 outside present mode. */
+  readonly onHeight: (height: number) => void
+}
+
 /** The state of the whole cluster in a few chips. */
-export function Vitals({ isOpen = true }: { isOpen?: boolean }) {
+export function Vitals({ isOpen = true, onHeight }: Props) {
+  const observeHeight = useCallback(
+    (element: HTMLDivElement) => {
+      const observer = new ResizeObserver(() => onHeight(element.offsetHeight))
+      observer.observe(element)
+      return () => observer.disconnect()
+    },
+    [onHeight],
+  )
   const text = useRunState(({ frame }) => (frame === null ? '' : vitalsOf(frame).join('|')))
   const held = useRunState(({ frame }) => frame?.safety.held ?? PROPERTIES)
   const others = useRunState(({ frame }) =>
@@ -32,7 +47,7 @@ export function Vitals({ isOpen = true }: { isOpen?: boolean }) {
   const isUnsafe = useRunState(unsafeCount) > 0 && presenting
   const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (
-    <div className="vitals">
+    <div className="vitals" ref={observeHeight}>
       {/* An audience sees them in the ring and the logs. */}
       {!presenting && (
         <>
