@@ -275,14 +275,11 @@ describe('undo and redo', () => {
   })
 })
 
-test('a recorded run ignores edits', async () => {
-  run.close()
-  run = new Run(fresh, true)
-  port = new SlowPort()
-  run.start(() => port)
-  await show(250)
-  expect(run.isPresent(frame())).toBe(true)
-  await perform(crash(1))
-  rename(run, 'Renamed')
-  expect(run.state.getState().scenario).toBe(fresh)
+test('a recorded run ignores edits', () => {
+  const recorded = new Run(fresh, true)
+  recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
+  expect(recorded.isPresent({ ...frame(), epoch: 0 })).toBe(true)
+  act(recorded, crash(1))
+  rename(recorded, 'Renamed')
+  expect(recorded.state.getState().scenario).toBe(fresh)
 })

@@ -13,6 +13,7 @@ import {
 import type { CSSProperties } from 'react'
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
+import { canEdit } from '../../../services/actions/edit.ts'
 import { jump, setSlowdown } from '../../../services/actions/navigate.ts'
 import { Clock } from '../../components/Clock.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
@@ -27,7 +28,6 @@ import './Transport.css'
 export function Transport() {
   // Nothing can be tried in a run that another program has written down.
   const run = useRun()
-  const { isRecorded } = run
   return (
     <section className="transport" aria-label="Playback">
       <div className="transport-main">
@@ -37,11 +37,11 @@ export function Transport() {
       <div className="transport-more">
         <Speed />
         <span className="transport-gap" />
-        {!isRecorded && <Slot name="playbackToolbar" />}
+        {canEdit(run) && <Slot name="playbackToolbar" />}
         <Jump what="election" name="Election" />
         <Jump what="commit" name="Commit" />
-        <Jump what="act" name={isRecorded ? 'Crash' : 'Intervention'} />
-        {!isRecorded && <Edits />}
+        <Jump what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
+        {canEdit(run) && <Edits />}
         <Zoom />
       </div>
     </section>

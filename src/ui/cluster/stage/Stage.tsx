@@ -2,6 +2,7 @@ import { type CSSProperties, type PointerEvent, useLayoutEffect, useMemo, useRef
 import { messageTitle } from '../../../content/narration/messages.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
+import { canEdit } from '../../../services/actions/edit.ts'
 import { hold } from '../../../services/actions/hold.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
 import { inspect, setSelection } from '../../../services/selection/selection.ts'
@@ -71,8 +72,8 @@ function Ring({ isLesson, beside }: Required<Props>) {
   })
   const [foot, setFoot] = useState(0)
   const isBeside = beside !== null
-  const isOpen = beside?.isOpen !== false && !run.isRecorded
-  const isBare = hasEnded || isLesson || isBeside || run.isRecorded
+  const isOpen = beside?.isOpen !== false && canEdit(run)
+  const isBare = hasEnded || isLesson || isBeside || !canEdit(run)
   // A phone has room for the servers of two runs, and for no more; before an audience, both rings are equally large.
   const hasVitals = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
   const goal = useMemo(() => {
