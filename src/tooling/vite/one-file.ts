@@ -10,7 +10,8 @@ export const workersWithin = (): Plugin => ({
   name: 'whitewater-workers-within',
   enforce: 'pre',
   transform(code, id) {
-    if (id.includes('/node_modules/') || !code.includes('new Worker(')) return null
+    // The modules that Vite generates for inlined workers have a query after the extension.
+    if (!/\.tsx?$/.test(id) || !code.includes('new Worker(')) return null
     const files: string[] = []
     const text = code.replace(WORKER, (_, file: string) => `new Within${files.push(file) - 1}()`)
     if (text.includes('new Worker(')) throw new Error(`cannot inline a worker in ${id}`)
