@@ -82,15 +82,18 @@ try {
 }
 
 async function startup(): Promise<void> {
-  report('first screen works, ms', await alternatePages(9, startupTime), { max: 1.25, relative: true })
+  report('first screen works, ms', await alternatePages(9, (page, { url }) => startupTime(page, url)), {
+    max: 1.25,
+    relative: true,
+  })
   report('scripts linked from the HTML, kB gzipped', checkouts.map(linkedScriptSize))
 }
 
 async function frames(): Promise<void> {
   for (const scenario of [STEADY, CROWDED])
     for (const throttling of [1, 4]) {
-      const rates = await alternatePages(2, async (page, url) => {
-        await playFrom(page, url, scenario, millis(5000))
+      const rates = await alternatePages(2, async (page, checkout) => {
+        await playFrom(page, checkout, scenario, millis(5000))
         return frameRate(page, throttling)
       })
       report(`frames/s, ${scenario.servers} servers, ${throttling}× throttling`, rates, {
@@ -101,7 +104,7 @@ async function frames(): Promise<void> {
 }
 
 async function cpu(): Promise<void> {
-  const percentages = await alternatePages(3, async (page, url) => {
+  const percentages = await alternatePages(3, async (page, { url }) => {
     await startPlayback(page, url)
     return cpuUse(browser)
   })
@@ -121,7 +124,7 @@ async function memory(): Promise<void> {
   const { now } = simulate(World)
   await withPage(browser, async (page) => {
     const start = performance.now()
-    await playFrom(page, current.url, STEADY, now)
+    await playFrom(page, current, STEADY, now)
     report('open and play at a million events, s', [(performance.now() - start) / 1000])
     const samples = await sampleMemory(browser)
     const peak = Math.max(...samples)
@@ -133,9 +136,9 @@ async function memory(): Promise<void> {
 
 async function headless(): Promise<void> {
   const rates = await alternate(5, async ({ folder }) => {
-    const WorldClass = await loadWorld(folder)
+    const core = await importCore<{ World: typeof World }>(folder, 'simulation/world.ts')
     const start = performance.now()
-    simulate(WorldClass)
+    simulate(core.World)
     return Math.round((1000 * EVENT_COUNT) / (performance.now() - start))
   })
   report('headless events/s', rates, { min: 0.8, relative: true })
@@ -147,20 +150,26 @@ function simulate(WorldClass: typeof World): World {
   return world
 }
 
-/** Bundles a checkout's simulator. Older commits have no `core` folder. */
-async function loadWorld(folder: string): Promise<typeof World> {
-  const input = ['src/core', 'src']
-    .map((root) => resolve(folder, root, 'simulation/world.ts'))
-    .find(existsSync)
-  if (input === undefined) throw new Error(`${folder} has no simulation/world.ts`)
+/** Bundles and imports a module of a checkout's core. Older commits have no `core` folder. */
+async function importCore<Module>(folder: string, file: string): Promise<Module> {
+  const input = ['src/core', 'src'].map((root) => resolve(folder, root, file)).find(existsSync)
+  if (input === undefined) throw new Error(`${folder} has no ${file}`)
   const build = await rolldown({ input })
   const { output } = await build.generate({ format: 'esm' })
   await build.close()
-  return (await import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)).World
+  return import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)
 }
 
-async function playFrom(page: Page, url: string, scenario: Scenario, at: Micros): Promise<void> {
-  const fragment = await encodeLink({ ...scenario, view: { ...scenario.view, at, skip: null } }, null)
+async function playFrom(
+  page: Page,
+  { folder, url }: Checkout,
+  scenario: Scenario,
+  at: Micros,
+): Promise<void> {
+  // A build refuses links from a newer engine and warns about older ones, so use its own version.
+  const core = await importCore<Record<string, number>>(folder, 'scenario/scenario.ts')
+  const engine = core['ENGINE'] ?? scenario.engine
+  const fragment = await encodeLink({ ...scenario, engine, view: { ...scenario.view, at, skip: null } }, null)
   await startPlayback(page, url + fragment, at / 1000)
 }
 
@@ -194,9 +203,9 @@ async function alternate(
 
 function alternatePages(
   rounds: number,
-  measure: (page: Page, url: string) => Promise<number>,
+  measure: (page: Page, checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  return alternate(rounds, ({ url }) => withPage(browser, (page) => measure(page, url)))
+  return alternate(rounds, (checkout) => withPage(browser, (page) => measure(page, checkout)))
 }
 
 /** Prints one result, and sets the exit code if it misses its budget. */
