@@ -2,6 +2,7 @@ import { lazy, type ReactElement, Suspense, useLayoutEffect, useState } from 're
 import { Joining } from '../features/join/Joining.tsx'
 import { currentRoute, onNavigation } from '../services/routing/navigation.ts'
 import type { Route } from '../services/routing/routes.ts'
+import { useRun } from '../ui/hooks/run-context.ts'
 import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
 import { App } from './App.tsx'
 import { openFile } from './open-file.ts'
@@ -36,6 +37,13 @@ export function Root() {
     [],
   )
   useFullScreen()
+  const { player } = useRun()
+  // The simulator's clock stands still while another page is shown.
+  useLayoutEffect(() => {
+    if (route.kind !== 'cluster') return
+    player.start()
+    return () => player.stop()
+  }, [player, route.kind])
   return (
     <FileOpenerContext value={openFile}>
       {route.kind === 'cluster' ? <App /> : <Suspense>{lazyPage(route, key)}</Suspense>}

@@ -27,7 +27,6 @@ export function open(first: FrameSourcePort): void {
   const run = new Run()
   tellFaults(run)
   addEventListener('vite:preloadError', sayMissing)
-  run.player.start()
   const begun = begin(run).catch(report)
   createRoot(root).render(<Whole run={run} />)
   workOffline()

@@ -1,6 +1,5 @@
 import { useEffect } from 'react'
-import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
-import { useRun } from '../hooks/run-context.ts'
+import { isAnimating, onAnimationFrame, requestRedraw } from '../../engine/client/run/frame-loop.ts'
 
 interface Visit {
   readonly element: Element
@@ -24,14 +23,13 @@ export const isFocusClicked = (): boolean => clicked
 
 /** Keeps the focus on the page: when what has it disappears, it goes back to what had it before. */
 export function useFocus(): void {
-  const { player, state } = useRun()
   useEffect(() => {
     document.addEventListener('focusin', onFocus)
     document.addEventListener('focusout', requestRedraw)
     // No event reliably reports that the focused element was removed, hidden or disabled, so every frame checks.
     // While paused, a DOM change that has this effect requests a frame.
     const observer = new MutationObserver(() => {
-      if (state.getState().playing || holder === null || isThere(holder)) return
+      if (isAnimating() || holder === null || isThere(holder)) return
       if (holder instanceof HTMLElement) holder.blur()
       if (document.activeElement === document.body) requestRedraw()
     })
@@ -40,14 +38,14 @@ export function useFocus(): void {
       childList: true,
       attributeFilter: ['class', 'disabled', 'hidden', 'open'],
     })
-    const stop = player.onTick(() => keepFocus())
+    const stop = onAnimationFrame(keepFocus)
     return () => {
       document.removeEventListener('focusin', onFocus)
       document.removeEventListener('focusout', requestRedraw)
       observer.disconnect()
       stop()
     }
-  }, [player, state])
+  }, [])
 }
 
 function onFocus({ target }: FocusEvent): void {

@@ -35,6 +35,9 @@ export function requestRedraw(): void {
   requestAnimationFrame(runFrame)
 }
 
+/** Whether frames are running back to back, as during playback. */
+export const isAnimating = (): boolean => previousTime !== null
+
 function runFrame(time: number): void {
   isRequested = false
   const elapsedMs = previousTime === null ? FIRST_STEP_MS : Math.min(time - previousTime, MAX_STEP_MS)
