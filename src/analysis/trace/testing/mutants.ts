@@ -69,7 +69,11 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'let count = 0\n  for (const id of set) if (agrees',
       'let count = 1\n  for (const id of set) if (agrees',
     ],
-    ['an entry is committed with one copy too few', 'neededOf(set, short) - 1]', 'neededOf(set, short + 1) - 1]'],
+    [
+      'an entry is committed with one copy too few',
+      'neededOf(set, short) - 1]',
+      'neededOf(set, short + 1) - 1]',
+    ],
   ],
   'terms.ts': [
     [
