@@ -2,7 +2,7 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { preview } from 'vite'
-import { server } from './screen.ts'
+import { drawn, server } from './screen.ts'
 import { serve } from './serve.mjs'
 import { test as base, expect as baseExpect, DIST } from './visit.ts'
 
@@ -228,7 +228,7 @@ test.describe('after a redeploy without a service worker', () => {
   const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true })
 
   for (const [what, open] of [
-    ['dialog', (page: Page) => page.getByRole('button', { name: 'Share link' }).click()],
+    ['dialog', (page: Page) => drawn(page).then(() => page.keyboard.press('s'))],
     ['route', (page: Page) => page.evaluate(() => location.assign('#/learn'))],
   ] as const)
     test(`a missing ${what} offers a reload`, async ({ page, site }) => {
