@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { LIBRARY } from '../src/content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
 import { fresh } from '../src/core/scenario/fresh.ts'
 import { isClean } from './is-clean.ts'
@@ -32,7 +32,7 @@ const openFromLibrary = async (page: Page, title: string) => {
 test('every scenario of the library opens from the dialog, at rest with its story', async ({ page }) => {
   test.setTimeout(180_000)
   await open(page)
-  for (const { id, title, scenario } of LIBRARY) {
+  for (const { id, title, scenario } of SCENARIO_LIBRARY) {
     await test.step(title, async () => {
       await openFromLibrary(page, title)
       await expect(page).toHaveTitle(`${scenario.name} — Whitewater`)
@@ -69,7 +69,7 @@ test('the last stop offers the next scenario', async ({ page }) => {
 
 test('a story fits on a phone, and axe finds nothing wrong with it', async ({ newVisitor }) => {
   const page = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-  const story = LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? fresh
+  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? fresh
   await open(page, await linkTo(story, story.view.at / 1000))
   await expect(storyBar(page)).toContainText('Watch whose copies count')
   await expect(storyBar(page)).not.toBeFocused()

@@ -1,5 +1,5 @@
 import { type Locator, type Page, test } from '@playwright/test'
-import { LIBRARY } from '../src/content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
 import { fresh } from '../src/core/scenario/fresh.ts'
 import { encodeLink } from '../src/core/scenario/link.ts'
@@ -53,7 +53,7 @@ export async function linkTo(
 
 /** A run of the library, without its story: the page shows it as it shows any other. */
 export const libraryScenario = (id: string): Scenario => {
-  const found = LIBRARY.find((entry) => entry.id === id)
+  const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) throw new Error(`there is no scenario ${id}`)
   return { ...found.scenario, stops: [] }
 }

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { actText } from '../src/content/narration/acts.ts'
+import { formatInterventionLabel } from '../src/content/narration/acts.ts'
 import { decodeLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
@@ -45,7 +45,9 @@ async function crash(page: Page, ...servers: readonly number[]): Promise<void> {
 /** The interventions of the scenario on the screen, in a few words each. */
 async function script(page: Page): Promise<readonly string[]> {
   const decoded = await decodeLink((await linkOf(page)).replace(/^.*#/, '#'))
-  return decoded.ok ? decoded.scenario.script.map(({ act }) => actText(act)) : [decoded.sentence]
+  return decoded.ok
+    ? decoded.scenario.script.map(({ act }) => formatInterventionLabel(act))
+    : [decoded.sentence]
 }
 
 const undo = (page: Page): Promise<void> => page.keyboard.press('Control+z')

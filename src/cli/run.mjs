@@ -27,7 +27,7 @@ async function bundle(name) {
     codeSplitting: false,
   })
   await build.close()
-  return save(path, output[0].code)
+  return writeAtomically(path, output[0].code)
 }
 
 /**
@@ -35,11 +35,11 @@ async function bundle(name) {
  * @param {string} path
  * @param {string} code
  */
-async function save(path, code) {
-  const aside = `${path}.${process.pid}`
+async function writeAtomically(path, code) {
+  const tempPath = `${path}.${process.pid}`
   await mkdir(dirname(path), { recursive: true })
-  await writeFile(aside, code)
-  await rename(aside, path)
+  await writeFile(tempPath, code)
+  await rename(tempPath, path)
   return path
 }
 

@@ -10,12 +10,16 @@ import type { Broken, FoundKind } from '../analysis/search/finding.ts'
 import { FOUND_KINDS } from '../analysis/search/finding.ts'
 import { Search } from '../analysis/search/search.ts'
 import { shrunk } from '../analysis/search/shrink.ts'
-import { endingOf } from '../content/counterexample/endings.ts'
-import { type FoundScenario, foundScenario, linkOf } from '../content/counterexample/found-scenario.ts'
-import { tellViolation } from '../content/narration/safety/safety.ts'
-import { plain, pluralForm } from '../content/narration/sentence.ts'
+import { summarizeFinding } from '../content/counterexample/endings.ts'
+import {
+  buildCounterexampleScenario,
+  type CounterexampleScenario,
+  encodeCounterexampleLink,
+} from '../content/counterexample/found-scenario.ts'
+import { describeViolation } from '../content/narration/safety/safety.ts'
+import { pluralForm, toPlainText } from '../content/narration/sentence.ts'
 import { defaultSettings, type Settings } from '../core/simulation/settings.ts'
-import { Mistake, print, runTool } from './tool.ts'
+import { printOutput, runCliCommand, UsageError } from './tool.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
@@ -27,10 +31,10 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
   --json      print one JSON object`
 
 /** How many scenarios are tried between two looks at the clock. */
-const STEP = 50
+const BATCH_SIZE = 50
 
 /** Without sessions, Raft promises clients too little for a search (D 6.3). */
-const CORRECT: Settings = { ...defaultSettings, sessions: true }
+const CORRECT_SETTINGS: Settings = { ...defaultSettings, sessions: true }
 
 interface Options {
   readonly breakages: readonly Breakage[]
@@ -42,55 +46,58 @@ interface Options {
 }
 
 /** What was tried, in how many seconds. */
-interface Effort {
+interface SearchStats {
   readonly scenarios: number
   readonly events: number
   readonly seconds: number
 }
 
 /** How many interventions there were before and after shrinking. */
-interface Sizes {
+interface ShrinkStats {
   readonly before: number
   readonly after: number
   readonly seconds: number
 }
 
 async function main(args: readonly string[]): Promise<void> {
-  const options = optionsFrom(args)
-  const { found, effort } = searchFor(options)
+  const options = readOptions(args)
+  const { found, effort } = runSearch(options)
   if (found === null) {
-    if (options.json) print(JSON.stringify({ ...effort, found }))
-    else print(`No violation in ${effortText(effort)}. This does not prove that there is none.`)
+    if (options.json) printOutput(JSON.stringify({ ...effort, found }))
+    else printOutput(`No violation in ${formatStats(effort)}. This does not prove that there is none.`)
     return
   }
   const start = performance.now()
-  const small = shrunk(found, { settings: options.settings })
-  const [before, after] = [found.setup.script.length, small.setup.script.length]
+  const minimized = shrunk(found, { settings: options.settings })
+  const [before, after] = [found.setup.script.length, minimized.setup.script.length]
   const sizes = { before, after, seconds: (performance.now() - start) / 1000 }
   const [only, ...others] = options.breakages
-  const opened = foundScenario(small, only !== undefined && others.length === 0 ? only.title : '')
-  const link = await linkOf(small, opened)
-  print(
+  const opened = buildCounterexampleScenario(
+    minimized,
+    only !== undefined && others.length === 0 ? only.title : '',
+  )
+  const link = await encodeCounterexampleLink(minimized, opened)
+  printOutput(
     options.json
-      ? foundJson(small, opened, effort, sizes, link)
-      : foundText(small, opened, effort, sizes, link),
+      ? formatJson(minimized, opened, effort, sizes, link)
+      : formatText(minimized, opened, effort, sizes, link),
   )
 }
 
-function optionsFrom(args: readonly string[]): Options {
-  const values = parse(args)
-  const breakages = values.break.map(breakage)
+function readOptions(args: readonly string[]): Options {
+  const values = parseArguments(args)
+  const breakages = values.break.map(parseBreakage)
   return {
     breakages,
-    settings: breakages.length === 0 ? CORRECT : settingsWith(breakages),
-    wanted: wantedOf(values.property, breakages),
-    seconds: number('--seconds', values.seconds, 1, 86_400),
-    seed: number('--seed', values.seed, 0, 4_294_967_295),
+    settings: breakages.length === 0 ? CORRECT_SETTINGS : settingsWith(breakages),
+    wanted: parseProperty(values.property, breakages),
+    seconds: parseInteger('--seconds', values.seconds, 1, 86_400),
+    seed: parseInteger('--seed', values.seed, 0, 4_294_967_295),
     json: values.json,
   }
 }
 
-function parse(args: readonly string[]) {
+function parseArguments(args: readonly string[]) {
   try {
     const options = {
       break: { type: 'string', multiple: true, default: [] },
@@ -101,85 +108,92 @@ function parse(args: readonly string[]) {
     } satisfies ParseArgsConfig['options']
     return parseArgs({ args: [...args], options }).values
   } catch (error) {
-    throw new Mistake(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`)
+    throw new UsageError(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`)
   }
 }
 
-function breakage(name: string): Breakage {
+function parseBreakage(name: string): Breakage {
   const found = breakageNamed(name)
   if (found !== undefined) return found
   const known = BREAKAGES.map((one) => one.name).join(', ')
-  throw new Mistake(`There is no rule "${name}" to break. There are: ${known}.`)
+  throw new UsageError(`There is no rule "${name}" to break. There are: ${known}.`)
 }
 
-function wantedOf(name: string | undefined, breakages: readonly Breakage[]): readonly FoundKind[] | null {
+function parseProperty(
+  name: string | undefined,
+  breakages: readonly Breakage[],
+): readonly FoundKind[] | null {
   if (name === undefined) return shownBy(breakages)
   if (name === 'any') return null
   const kind = FOUND_KINDS.find((one) => one === name)
   if (kind !== undefined) return [kind]
-  throw new Mistake(`There is no property "${name}". There are: any, ${FOUND_KINDS.join(', ')}.`)
+  throw new UsageError(`There is no property "${name}". There are: any, ${FOUND_KINDS.join(', ')}.`)
 }
 
-function number(option: string, given: string, least: number, most: number): number {
+function parseInteger(option: string, given: string, min: number, max: number): number {
   const value = Number(given)
-  if (given.trim() !== '' && Number.isInteger(value) && value >= least && value <= most) return value
-  throw new Mistake(`${option} needs a whole number from ${least} to ${most}, not "${given}".`)
+  if (given.trim() !== '' && Number.isInteger(value) && value >= min && value <= max) return value
+  throw new UsageError(`${option} needs a whole number from ${min} to ${max}, not "${given}".`)
 }
 
 /** Searches until something is found or the time is up. */
-function searchFor(options: Options): { readonly found: Broken | null; readonly effort: Effort } {
+function runSearch(options: Options): { readonly found: Broken | null; readonly effort: SearchStats } {
   const { settings, wanted, seed, breakages } = options
   const search = new Search({ settings, wanted, seed, beyond: breakages.flatMap((one) => one.beyond) })
   const start = performance.now()
   for (;;) {
-    const { found, scenarios, events } = search.step(STEP)
+    const { found, scenarios, events } = search.step(BATCH_SIZE)
     const seconds = (performance.now() - start) / 1000
     if (found !== null || seconds >= options.seconds) return { found, effort: { scenarios, events, seconds } }
   }
 }
 
-function effortText({ scenarios, events, seconds }: Effort): string {
+function formatStats({ scenarios, events, seconds }: SearchStats): string {
   const count = (n: number) => Math.round(n).toLocaleString('en')
   const some = `${count(scenarios)} ${pluralForm(scenarios, 'scenario')}`
   return `${some}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
 }
 
-function foundJson(
+function formatJson(
   { finding }: Broken,
-  { scenario, captions }: FoundScenario,
-  effort: Effort,
-  sizes: Sizes,
+  { scenario, captions }: CounterexampleScenario,
+  effort: SearchStats,
+  sizes: ShrinkStats,
   link: string,
 ): string {
-  const told = captions.map(({ event, at, sentences }) => ({ event, at, sentences: sentences.map(plain) }))
-  return JSON.stringify({ ...effort, sizes, finding, captions: told, scenario, link })
+  const plainCaptions = captions.map(({ event, at, sentences }) => ({
+    event,
+    at,
+    sentences: sentences.map(toPlainText),
+  }))
+  return JSON.stringify({ ...effort, sizes, finding, captions: plainCaptions, scenario, link })
 }
 
-function foundText(
-  small: Broken,
-  { scenario, captions }: FoundScenario,
-  effort: Effort,
-  { before, after, seconds }: Sizes,
+function formatText(
+  minimized: Broken,
+  { scenario, captions }: CounterexampleScenario,
+  effort: SearchStats,
+  { before, after, seconds }: ShrinkStats,
   link: string,
 ): string {
   const time = (at: number) => (at / 1000).toFixed(3).padStart(10)
   return [
-    `Found in ${effortText(effort)}.`,
+    `Found in ${formatStats(effort)}.`,
     `Shrunk from ${before} interventions to ${after} in ${seconds.toFixed(2)} s.`,
     '',
     scenario.name,
-    ...captions.flatMap(({ at, sentences }) => sentences.map((one) => `${time(at)}  ${plain(one)}`)),
-    `${time(small.finding.at)}  ${verdict(small)}`,
+    ...captions.flatMap(({ at, sentences }) => sentences.map((one) => `${time(at)}  ${toPlainText(one)}`)),
+    `${time(minimized.finding.at)}  ${describeFinding(minimized)}`,
     '',
     link,
   ].join('\n')
 }
 
 /** What went wrong. */
-function verdict({ finding }: Broken): string {
-  if (finding.violation !== null) return tellViolation(finding.violation).join(' ')
-  const ending = endingOf(finding)
+function describeFinding({ finding }: Broken): string {
+  if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
+  const ending = summarizeFinding(finding)
   return `${ending.charAt(0).toUpperCase()}${ending.slice(1)}.`
 }
 
-runTool(USAGE, main)
+runCliCommand(USAGE, main)

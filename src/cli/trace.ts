@@ -3,13 +3,13 @@ import { parseArgs } from 'node:util'
 import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
 import { pluralForm } from '../content/narration/sentence.ts'
 import {
-  type ReportedProblem,
-  reportOf,
-  type ToldLine,
+  buildTraceReport,
+  type ReportedTraceProblem,
+  type TraceProblemSummary,
   type TraceReport,
 } from '../content/narration/trace/report.ts'
 import { escapeControls } from '../core/base/visible.ts'
-import { Mistake, print, printError, runTool } from './tool.ts'
+import { printError, printOutput, runCliCommand, UsageError } from './tool.ts'
 
 const USAGE = `Usage: trace FILE... [--json]
   FILE    a trace that a Raft program has written (docs/trace.md), or a log of etcd/raft or CCF
@@ -17,21 +17,21 @@ const USAGE = `Usage: trace FILE... [--json]
 The exit code is 0 if Raft allows everything in the traces, 1 if not, and 2 if a file cannot be read.`
 
 async function main(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parse(args)
-  if (positionals.length === 0) throw new Mistake(USAGE)
+  const { values, positionals } = parseArguments(args)
+  if (positionals.length === 0) throw new UsageError(USAGE)
   let code = 0
   for (const file of positionals) {
-    const recording = await read(file)
-    const report = reportOf(recording ?? new Reading().end())
-    if (values.json) print(JSON.stringify(report))
-    else if (recording !== null) print(asText(positionals.length > 1 ? `${file}: ` : '', report))
+    const recording = await readTraceFile(file)
+    const report = buildTraceReport(recording ?? new Reading().end())
+    if (values.json) printOutput(JSON.stringify(report))
+    else if (recording !== null) printOutput(formatReport(positionals.length > 1 ? `${file}: ` : '', report))
     if (report.problems.length > 0) code = 1
     else if (report.events === 0 && code === 0) code = 2
   }
   process.exitCode = code
 }
 
-function parse(args: readonly string[]) {
+function parseArguments(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
@@ -39,31 +39,34 @@ function parse(args: readonly string[]) {
       options: { json: { type: 'boolean', default: false } },
     })
   } catch (error) {
-    throw new Mistake(error instanceof Error ? error.message : String(error))
+    throw new UsageError(error instanceof Error ? error.message : String(error))
   }
 }
 
 /** `null` if the file cannot be opened: that is said, and the other files are still judged. */
-async function read(file: string): Promise<Recording | null> {
-  const reading = new Reading()
+async function readTraceFile(file: string): Promise<Recording | null> {
+  const parser = new Reading()
   try {
-    for await (const piece of createReadStream(file, { encoding: 'utf8' })) reading.write(piece)
+    for await (const chunk of createReadStream(file, { encoding: 'utf8' })) parser.write(chunk)
   } catch (error) {
     const why = error instanceof Error ? error.message : error
     printError(existsSync(file) ? `${file} cannot be read: ${why}` : `There is no file ${file}.`)
     return null
   }
-  return reading.end()
+  return parser.end()
 }
 
-function asText(file: string, { servers, events, problems, unreadable, undecided }: TraceReport): string {
-  const lines = [`${file}${servers} servers, ${grouped(events)} events.`]
-  for (const problem of problems) lines.push('', ...linesOf(problem))
+function formatReport(
+  file: string,
+  { servers, events, problems, unreadable, undecided }: TraceReport,
+): string {
+  const lines = [`${file}${servers} servers, ${formatCount(events)} events.`]
+  for (const problem of problems) lines.push('', ...formatProblem(problem))
   if (unreadable.length > 0) lines.push('')
-  for (const { line, why } of unreadable.slice(0, MOST_LINES))
-    lines.push(`Line ${grouped(line)} cannot be read. ${why}`)
-  if (unreadable.length > MOST_LINES)
-    lines.push(`${grouped(unreadable.length - MOST_LINES)} more lines cannot be read.`)
+  for (const { line, why } of unreadable.slice(0, MAX_LISTED_LINES))
+    lines.push(`Line ${formatCount(line)} cannot be read. ${why}`)
+  if (unreadable.length > MAX_LISTED_LINES)
+    lines.push(`${formatCount(unreadable.length - MAX_LISTED_LINES)} more lines cannot be read.`)
   if (events === 0)
     lines.push('There is no line that says what a server did. docs/trace.md shows the format.')
   else if (undecided !== undefined) lines.push('', `Undecided. ${undecided}`)
@@ -72,27 +75,28 @@ function asText(file: string, { servers, events, problems, unreadable, undecided
   return lines.map(escapeControls).join('\n')
 }
 
-const MOST_LINES = 10
+const MAX_LISTED_LINES = 10
 
-function linesOf(problem: ReportedProblem): string[] {
+function formatProblem(problem: ReportedTraceProblem): string[] {
   const { detail, hint, again, then } = problem
-  const some = again.slice(0, MOST_LINES).map(grouped).join(', ')
-  const more = again.length > MOST_LINES ? ` and ${grouped(again.length - MOST_LINES)} more` : ''
+  const some = again.slice(0, MAX_LISTED_LINES).map(formatCount).join(', ')
+  const more =
+    again.length > MAX_LISTED_LINES ? ` and ${formatCount(again.length - MAX_LISTED_LINES)} more` : ''
   return [
-    atLine(problem),
+    formatHeadline(problem),
     `  ${detail}`,
     `  ${hint}`,
     ...(again.length > 0
       ? [`  The same mistake shows again in ${pluralForm(again.length, 'line')} ${some}${more}.`]
       : []),
-    ...(then.length > 0 ? ['  It led to this:', ...then.map((other) => `    ${atLine(other)}`)] : []),
+    ...(then.length > 0 ? ['  It led to this:', ...then.map((other) => `    ${formatHeadline(other)}`)] : []),
   ]
 }
 
-const atLine = ({ line, sentence, section }: ToldLine): string =>
-  `Line ${grouped(line)}: ${sentence} ${section}`
+const formatHeadline = ({ line, sentence, section }: TraceProblemSummary): string =>
+  `Line ${formatCount(line)}: ${sentence} ${section}`
 
 /** `4,812` */
-const grouped = (count: number): string => count.toLocaleString('en')
+const formatCount = (count: number): string => count.toLocaleString('en')
 
-runTool(USAGE, main)
+runCliCommand(USAGE, main)

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { Mistake, runTool } from './tool.ts'
+import { runCliCommand, UsageError } from './tool.ts'
 
 const USAGE = `Usage: whitewater TOOL …
   sim     plays a scenario and prints its history
@@ -9,7 +9,7 @@ const USAGE = `Usage: whitewater TOOL …
 whitewater TOOL --help says more.`
 
 /** Each runs as soon as it is loaded, and reads the arguments itself. */
-const TOOLS: Readonly<Record<string, () => Promise<unknown>>> = {
+const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   sim: () => import('./sim.ts'),
   search: () => import('./search.ts'),
   trace: () => import('./trace.ts'),
@@ -17,9 +17,9 @@ const TOOLS: Readonly<Record<string, () => Promise<unknown>>> = {
 }
 
 const [, , name = ''] = process.argv
-const load = Object.hasOwn(TOOLS, name) ? TOOLS[name] : undefined
+const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
 if (load === undefined) {
-  runTool(USAGE, () => Promise.reject(new Mistake(USAGE)))
+  runCliCommand(USAGE, () => Promise.reject(new UsageError(USAGE)))
 } else {
   process.argv.splice(2, 1)
   await load()

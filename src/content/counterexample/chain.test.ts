@@ -6,8 +6,8 @@ import { millis, serverId } from '../../core/base/ids.ts'
 import { Watch } from '../../core/check/watch.ts'
 import { History } from '../../core/simulation/history.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
-import { plain } from '../narration/sentence.ts'
-import { captionsOf, chainOf } from './chain.ts'
+import { toPlainText } from '../narration/sentence.ts'
+import { captionCausalChain, captionCounterexample } from './chain.ts'
 
 const history = () =>
   new History(
@@ -26,9 +26,9 @@ test('a chain leads from what somebody did to an event, each the cause of the ne
   run.seek(60)
   const elected = run.recording.facts.find(({ fact }) => fact.kind === 'BecameLeader')
   if (elected === undefined) throw new Error('nobody was elected')
-  const chain = chainOf(run, elected.event)
+  const chain = captionCausalChain(run, elected.event)
   expect(chain).toHaveLength(3)
-  expect(chain.map(({ sentences }) => sentences.map(plain).join(' '))).toEqual([
+  expect(chain.map(({ sentences }) => sentences.map(toPlainText).join(' '))).toEqual([
     expect.stringMatching(/^S1 became a candidate in term 1: it was made to time out/),
     expect.stringMatching(/voted for S1 in term 1/),
     expect.stringMatching(/S1 was elected leader of term 1/),
@@ -40,12 +40,13 @@ test('a chain leads from what somebody did to an event, each the cause of the ne
 test('what is routine is told where there is nothing else', () => {
   const run = history()
   run.seek(200)
-  const told = chainOf(run, 199)
-  expect(told.length).toBeGreaterThan(0)
-  for (const { sentences } of told) for (const sentence of sentences) expect(plain(sentence)).not.toBe('')
+  const descriptions = captionCausalChain(run, 199)
+  expect(descriptions.length).toBeGreaterThan(0)
+  for (const { sentences } of descriptions)
+    for (const sentence of sentences) expect(toPlainText(sentence)).not.toBe('')
 })
 
-const NO_JUDGE = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
+const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
 
 test.each<[string, FoundKind, readonly RegExp[]]>([
   ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
@@ -62,21 +63,23 @@ test.each<[string, FoundKind, readonly RegExp[]]>([
   ['truncate-always', 'CommittedStays', [/ committed entr/, /erases entries/]],
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
   ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
-])('the steps of %s to %s tell both sides of the contradiction', (name, kind, told) => {
+])('the steps of %s to %s tell both sides of the contradiction', (name, kind, descriptions) => {
   const breakage = breakageNamed(name)
   if (breakage === undefined) throw new Error(`there is no ${name}`)
   const settings = settingsWith([breakage])
   const { found } = new Search({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
-  const captions = captionsOf(new History(found.setup, () => NO_JUDGE), found.finding)
+  const captions = captionCounterexample(new History(found.setup, () => NULL_CHECKER), found.finding)
   expect(captions.map(({ event }) => event)).toEqual(
     captions.map(({ event }) => event).toSorted((a, b) => a - b),
   )
   expect(captions.at(-1)?.event).toBe(found.finding.event)
-  const steps = captions.filter(({ isStep }) => isStep).map(({ sentences }) => sentences.map(plain).join(' '))
+  const steps = captions
+    .filter(({ isStep }) => isStep)
+    .map(({ sentences }) => sentences.map(toPlainText).join(' '))
   // In this order, each in a step of its own.
   let from = 0
-  for (const words of told) {
+  for (const words of descriptions) {
     const at = steps.findIndex((step, i) => i >= from && words.test(step))
     expect(at, `${words} in ${steps.join('\n')}`).toBeGreaterThanOrEqual(0)
     from = at + 1

@@ -1,6 +1,6 @@
 import type { Finding, FoundKind } from '../../analysis/search/finding.ts'
 
-const ENDINGS: Readonly<Record<FoundKind, string>> = {
+const FINDING_SUMMARIES: Readonly<Record<FoundKind, string>> = {
   ElectionSafety: 'two leaders in one term',
   LeaderAppendOnly: 'a leader loses its own entry',
   LogMatching: 'logs that do not match',
@@ -24,8 +24,8 @@ const ENDINGS: Readonly<Record<FoundKind, string>> = {
 }
 
 /** How a scenario ends, in a few words for its name. */
-export function endingOf({ kind, violation }: Finding): string {
+export function summarizeFinding({ kind, violation }: Finding): string {
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return 'a committed entry is lost'
-  return ENDINGS[kind]
+  return FINDING_SUMMARIES[kind]
 }

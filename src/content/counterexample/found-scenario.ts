@@ -4,51 +4,53 @@ import { ENGINE, type Scenario, slowdownFor } from '../../core/scenario/scenario
 import { History } from '../../core/simulation/history.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { type Caption, captionsOf } from './chain.ts'
-import { endingOf } from './endings.ts'
-import { stopsOf } from './stops.ts'
+import { captionCounterexample, type EventCaption } from './chain.ts'
+import { summarizeFinding } from './endings.ts'
+import { captionsToTourSteps } from './stops.ts'
 
 /** What a search found, to be opened: a scenario like any other, with a stop at each step to what was broken. */
-export interface FoundScenario {
+export interface CounterexampleScenario {
   readonly scenario: Scenario
   /** The whole chain of causes. */
-  readonly captions: readonly Caption[]
+  readonly captions: readonly EventCaption[]
 }
 
 /** `title` says which rule is broken; empty where none is. */
-export function foundScenario(broken: Broken, title: string): FoundScenario {
-  const { setup, finding } = broken
+export function buildCounterexampleScenario(counterexample: Broken, title: string): CounterexampleScenario {
+  const { setup, finding } = counterexample
   const { at, servers } = finding
   const server = servers[0]
   const view = {
     at,
-    skip: worldAtEnd(broken).eventsNow,
+    skip: replayToViolation(counterexample).eventsNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
     slowdown: slowdownFor(at),
   }
   const { seed, servers: size, settings, initial, script } = setup
-  const name = nameOf(title, endingOf(finding))
-  const captions = captionsOf(new History(setup, () => NO_JUDGE), finding)
-  const stops = stopsOf(captions)
+  const name = formatCounterexampleName(title, summarizeFinding(finding))
+  const captions = captionCounterexample(new History(setup, () => NULL_CHECKER), finding)
+  const stops = captionsToTourSteps(captions)
   const scenario = { engine: ENGINE, name, seed, servers: size, settings, initial, script, view, stops }
   return { scenario, captions }
 }
 
 /** The part of a link from `#` on. */
-export const linkOf = (broken: Broken, { scenario }: FoundScenario): Promise<string> =>
-  encodeLink(scenario, stateHash(worldAtEnd(broken)))
+export const encodeCounterexampleLink = (
+  counterexample: Broken,
+  { scenario }: CounterexampleScenario,
+): Promise<string> => encodeLink(scenario, stateHash(replayToViolation(counterexample)))
 
-function worldAtEnd({ setup, finding }: Broken): World {
+function replayToViolation({ setup, finding }: Broken): World {
   const world = new World(setup)
   while (world.events <= finding.event && world.advance());
   return world
 }
 
 /** The run has been judged already: now it is only played again. */
-const NO_JUDGE = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
+const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
 
 /** The scenario's name: what was done, and what came of it. */
-export function nameOf(title: string, ending: string): string {
-  const name = title === '' ? ending : `${title}: ${ending}`
+export function formatCounterexampleName(title: string, summary: string): string {
+  const name = title === '' ? summary : `${title}: ${summary}`
   return name.charAt(0).toUpperCase() + name.slice(1)
 }

@@ -20,37 +20,41 @@ import { validate } from '../../core/scenario/validate.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { endingOf } from './endings.ts'
-import { foundScenario, linkOf, nameOf } from './found-scenario.ts'
+import { summarizeFinding } from './endings.ts'
+import {
+  buildCounterexampleScenario,
+  encodeCounterexampleLink,
+  formatCounterexampleName,
+} from './found-scenario.ts'
 
-function named(name: string): Breakage {
+function getBreakage(name: string): Breakage {
   const breakage = breakageNamed(name)
   if (breakage === undefined) throw new Error(`there is no ${name}`)
   return breakage
 }
 
 function searchFor(name: string, seed: number): { search: Search; settings: Settings } {
-  const breakage = named(name)
+  const breakage = getBreakage(name)
   const { shows: wanted, beyond } = breakage
   const settings = settingsWith([breakage])
   return { settings, search: new Search({ settings, wanted, beyond, seed }) }
 }
 
 /** Found within `most` scenarios. */
-function find(name: string, seed: number, most: number): { found: Broken; settings: Settings } {
+function find(name: string, seed: number, limit: number): { found: Broken; settings: Settings } {
   const { search, settings } = searchFor(name, seed)
-  const { found } = search.step(most)
-  if (found === null) throw new Error(`${name} is not found with seed ${seed} in ${most} scenarios`)
+  const { found } = search.step(limit)
+  if (found === null) throw new Error(`${name} is not found with seed ${seed} in ${limit} scenarios`)
   return { found, settings }
 }
 
 /** What the page's judges say of a replay: the first time that this is broken; `null` if the run is over before. */
 function replay({ setup, finding }: Broken): { kind: string; event: number } | null {
   const world = new World(setup)
-  const judges = new Judges(world)
+  const checker = new Judges(world)
   while (world.events <= finding.event && world.advance()) {
-    const violation = judges.after(world)
-    for (const { kind, event } of violation === null ? judges.noted : [violation, ...judges.noted])
+    const violation = checker.after(world)
+    for (const { kind, event } of violation === null ? checker.noted : [violation, ...checker.noted])
       if (kind === finding.kind) return { kind, event }
     if (violation !== null) return null
   }
@@ -58,7 +62,7 @@ function replay({ setup, finding }: Broken): { kind: string; event: number } | n
 }
 
 /** The same setup with the rule kept: its settings, or what is done to clocks and disks. */
-function kept({ name, beyond }: Breakage, setup: Setup): Setup {
+function withRuleRestored({ name, beyond }: Breakage, setup: Setup): Setup {
   const isBeyond = ({ act }: ScriptItem) => beyond.some((kind) => kind === act.kind)
   if (beyond.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
   const way = UNSAFE_WAYS.find(({ id }) => id === name)
@@ -66,65 +70,65 @@ function kept({ name, beyond }: Breakage, setup: Setup): Setup {
 }
 
 /** The rules that are told to be broken up to what was found. */
-function rulesToldBroken({ setup, finding }: Broken): Set<string> {
+function reportedBrokenRules({ setup, finding }: Broken): Set<string> {
   const world = new World(setup)
   const last = new LastEvent()
   world.trace = last
-  const told = new Set<string>()
+  const reported = new Set<string>()
   while (world.events <= finding.event && world.advance())
-    for (const fact of last.facts) if (fact.kind === 'RuleBroken') told.add(fact.broken)
-  return told
+    for (const fact of last.facts) if (fact.kind === 'RuleBroken') reported.add(fact.broken)
+  return reported
 }
 
 /** The test has to show what is to blame, not only that something goes wrong. */
-function expectBlame(breakage: Breakage, small: Broken): void {
-  const setup = kept(breakage, small.setup)
-  expect(setup).not.toEqual(small.setup)
-  expect(rerun(setup, small.wanted, small.finding.event + 200)).toBeNull()
+function expectBlame(breakage: Breakage, minimized: Broken): void {
+  const setup = withRuleRestored(breakage, minimized.setup)
+  expect(setup).not.toEqual(minimized.setup)
+  expect(rerun(setup, minimized.wanted, minimized.finding.event + 200)).toBeNull()
   const rules = BREAKABLE_RULES.filter((rule) => breakage.settings[rule] === true)
-  const told = rulesToldBroken(small)
-  for (const rule of rules) expect(told).toContain(rule)
+  const reported = reportedBrokenRules(minimized)
+  for (const rule of rules) expect(reported).toContain(rule)
 }
 
-const EITHER = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
+const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
 /** In each way, what it can show, in how many scenarios at most, and a seed that finds it sooner than the first. */
-const FOUND: readonly (readonly [string, number, readonly FoundKind[], number?])[] = [
+const CASES: readonly (readonly [string, number, readonly FoundKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
   ['forget-vote', 3000, ['ElectionSafety'], 8],
-  ['forget-term', 2000, EITHER],
+  ['forget-term', 2000, CORE_PROPERTIES],
   ['commit-old-terms', 20_000, ['LeaderCompleteness', 'StateMachineSafety'], 5],
   ['truncate-always', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
   ['skip-consistency-check', 500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
-  ['count-minority', 100, EITHER],
+  ['count-minority', 100, CORE_PROPERTIES],
   ['apply-uncommitted', 1000, ['StateMachineSafety']],
   ['read-before-own-entry', 2000, ['Linearizability']],
   ['ignore-snapshot-boundary', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
   ['accept-stale-snapshot', 5000, ['CommitRises', 'CommittedStays', 'LeaderCompleteness']],
-  ['keep-old-votes', 20_000, EITHER, 8],
+  ['keep-old-votes', 20_000, CORE_PROPERTIES, 8],
   ['ignore-terms-in-replies', 20_000, ['Linearizability'], 4],
-  ['jump-between-configurations', 1000, EITHER],
-  ['change-before-own-entry', 20_000, EITHER, 6],
+  ['jump-between-configurations', 1000, CORE_PROPERTIES],
+  ['change-before-own-entry', 20_000, CORE_PROPERTIES, 6],
   ['read-locally', 1000, ['Linearizability']],
   ['drifting-clocks', 20_000, ['Linearizability']],
   ['no-sessions', 500, ['ExactlyOnce', 'Linearizability']],
-  ['faulty-disks', 500, EITHER],
+  ['faulty-disks', 500, CORE_PROPERTIES],
 ]
 
 describe('every way to break Raft is found', { timeout: 120_000 }, () => {
-  test.for(FOUND)('%s', async ([name, most, kinds, seed = 1]) => {
-    const { found, settings } = find(name, seed, most)
+  test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
+    const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
     expect(rerun(found.setup, found.wanted, found.finding.event + 2)?.finding).toEqual(found.finding)
-    const small = shrunk(found, { settings })
-    const { kind, event } = small.finding
+    const minimized = shrunk(found, { settings })
+    const { kind, event } = minimized.finding
     expect(kind).toBe(found.finding.kind)
-    expect(small.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
-    expect(replay(small)).toEqual({ kind, event })
-    expectBlame(named(name), small)
-    const opened = foundScenario(small, named(name).title)
+    expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
+    expect(replay(minimized)).toEqual({ kind, event })
+    expectBlame(getBreakage(name), minimized)
+    const opened = buildCounterexampleScenario(minimized, getBreakage(name).title)
     expect(validate(opened.scenario)).toMatchObject({ ok: true })
-    expect(await decodeLink(await linkOf(small, opened))).toMatchObject({
+    expect(await decodeLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
       ok: true,
       scenario: opened.scenario,
     })
@@ -133,10 +137,10 @@ describe('every way to break Raft is found', { timeout: 120_000 }, () => {
 
   it('and the table above has them all', () => {
     const ways = UNSAFE_WAYS.map(({ id }) => id)
-    expect(FOUND.map(([name]) => name)).toEqual(expect.arrayContaining([...ways, 'faulty-disks']))
+    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...ways, 'faulty-disks']))
     expect(BREAKAGES.map(({ name }) => name)).toEqual([...ways, 'faulty-disks'])
     expect(Object.keys(HUNTS).sort()).toEqual([...ways].sort())
-    expect(FOUND).toHaveLength(BREAKAGES.length)
+    expect(CASES).toHaveLength(BREAKAGES.length)
   })
 })
 
@@ -148,9 +152,9 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     const { found } = searchIn({ reads: 'readIndex' }, 1).step(20_000)
     expect(found?.finding.kind).toBe('Linearizability')
     if (found === null) return
-    const most = found.finding.event + 2
-    expect(rerun(found.setup, only('Linearizability'), most)?.finding).toEqual(found.finding)
-    expect(rerun(found.setup, only('Linearizability', false), most)).toBeNull()
+    const limit = found.finding.event + 2
+    expect(rerun(found.setup, only('Linearizability'), limit)?.finding).toEqual(found.finding)
+    expect(rerun(found.setup, only('Linearizability', false), limit)).toBeNull()
   })
 
   test.for([
@@ -159,10 +163,10 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     ['read-locally', 3],
     ['read-locally', 4],
   ] as const)('it is not held against %s, seed %i', ([name, seed]) => {
-    const settings = { ...defaultSettings, ...named(name).settings }
+    const settings = { ...defaultSettings, ...getBreakage(name).settings }
     const { found } = searchIn(settings, seed).step(20_000)
     if (found === null) throw new Error('nothing is found')
-    expectBlame(named(name), shrunk(found, { settings }))
+    expectBlame(getBreakage(name), shrunk(found, { settings }))
   })
 })
 
@@ -224,7 +228,9 @@ describe('a search', { timeout: 60_000 }, () => {
     for (const { title } of BREAKAGES) {
       for (const kind of FOUND_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
-        expect(nameOf(title, endingOf(finding)).length).toBeLessThanOrEqual(LONGEST_NAME)
+        expect(formatCounterexampleName(title, summarizeFinding(finding)).length).toBeLessThanOrEqual(
+          LONGEST_NAME,
+        )
       }
     }
   })

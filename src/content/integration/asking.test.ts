@@ -10,27 +10,27 @@ import { crash, at as line } from '../../core/scenario/script-builders.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { LIBRARY } from '../library/library.ts'
-import { lossWords } from '../narration/futures/asking.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { describeEntryLossAnswer } from '../narration/futures/asking.ts'
 
 function scenarioOf(id: string): Setup {
-  const scenario = LIBRARY.find((one) => one.id === id)?.scenario
+  const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   return scenario
 }
 
-function momentIn(setup: Setup, ms: number): Moment {
+function forkAt(setup: Setup, ms: number): Moment {
   const world = new World(setup)
   const at = millis(ms) as Micros
   runTo(world, at, null)
   return new Moment(setup, world.snapshot(), at)
 }
 
-const at = (id: string, ms: number) => momentIn(scenarioOf(id), ms)
+const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
 const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
 
 /** The future as the page plays it: a scenario from its start. */
-function played({ setup, state }: Moment, { script, until }: Played): World {
+function replayFuture({ setup, state }: Moment, { script, until }: Played): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   runTo(world, until, null)
   return world
@@ -38,12 +38,12 @@ function played({ setup, state }: Moment, { script, until }: Played): World {
 
 describe('Can this entry still be lost?', () => {
   test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
-    const moment = at('figure-8', 350)
-    const answer = canBeLost(moment, entry(2, 2))
+    const fork = at('figure-8', 350)
+    const answer = canBeLost(fork, entry(2, 2))
     expect(answer).toMatchObject({ fate: 'open', isPromised: true, holders: [1, 2, 3] })
     expect(answer.found).toMatchObject({ leader: 5, term: 5 })
     const future = answer.found?.future
-    expect(future !== undefined && fateOf(played(moment, future), entry(2, 2))).toBe('replaced')
+    expect(future !== undefined && fateOf(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
   })
 
   test('once an entry of the leader’s own term is committed, both are safe', () => {
@@ -63,10 +63,10 @@ describe('Can this entry still be lost?', () => {
     const isEverywhere = () => world.hosts.every(({ server }) => server.log.length === 1)
     while (!isEverywhere() && world.now < millis(5000) && world.advance());
     expect(isEverywhere()).toBe(true)
-    const moment = new Moment(setup, world.snapshot())
-    const answer = canBeLost(moment, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
+    const fork = new Moment(setup, world.snapshot())
+    const answer = canBeLost(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
     expect(answer).toMatchObject({ fate: 'open', holders: [4], found: null })
-    expect(lossWords(answer).answer).toBe('No such future was found.')
+    expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
   })
 
   test('what is committed is not promised to last where a rule is broken', () => {
@@ -77,17 +77,17 @@ describe('Can this entry still be lost?', () => {
 
 describe('What must happen before this is committed?', () => {
   test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
-    const moment = at('figure-8', 350)
-    const { found, stored } = whatCommits(moment, entry(2, 2))
+    const fork = at('figure-8', 350)
+    const { found, stored } = whatCommits(fork, entry(2, 2))
     expect([stored.count, stored.needed]).toEqual([3, 3])
     expect(found?.help).toEqual([{ kind: 'Command' }])
-    expect(found && fateOf(played(moment, found.future), entry(2, 2))).toBe('committed')
+    expect(found && fateOf(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
   })
 
   test('without a leader, one is elected first, and then the command is sent', () => {
-    const moment = at('figure-8', 0)
-    const { found } = whatCommits(moment, entry(1, 1))
-    expect(found && fateOf(played(moment, found.future), entry(1, 1))).toBe('committed')
+    const fork = at('figure-8', 0)
+    const { found } = whatCommits(fork, entry(1, 1))
+    expect(found && fateOf(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
   })
 
   test('for a leader in the minority, healing the network works', () => {
@@ -103,10 +103,10 @@ describe('Can the cluster still make progress?', () => {
   })
 
   test('with two of five servers up it cannot: one more must restart', () => {
-    const usual = scenarioOf('first-election')
-    const setup = { ...usual, script: [1, 2, 3].map((server) => line(800, crash(server))) }
-    const moment = momentIn(setup, 1500)
-    const answer = canProgress(moment)
+    const base = scenarioOf('first-election')
+    const setup = { ...base, script: [1, 2, 3].map((server) => line(800, crash(server))) }
+    const fork = forkAt(setup, 1500)
+    const answer = canProgress(fork)
     expect(answer).toMatchObject({
       isRuledOut: true,
       obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
@@ -118,11 +118,11 @@ describe('Can the cluster still make progress?', () => {
 })
 
 test('the election of a server can be watched, won or lost', () => {
-  const moment = at('figure-8-overwritten', 386)
-  const won = electionOf(moment, serverId(5))
+  const fork = at('figure-8-overwritten', 386)
+  const won = electionOf(fork, serverId(5))
   expect(won.wins).toBe(true)
-  expect(played(moment, won.future).hosts[4]?.server.role).toBe('leader')
-  expect(electionOf(moment, serverId(4)).wins).toBe(false)
+  expect(replayFuture(fork, won.future).hosts[4]?.server.role).toBe('leader')
+  expect(electionOf(fork, serverId(4)).wins).toBe(false)
 })
 
 test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
@@ -134,11 +134,11 @@ test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-serve
         log.buffer.slice(0, log.length - log.base).slice(-1),
       )
       for (const name of lasts) {
-        const moment = at(id, ms)
-        const lost = canBeLost(moment, name).found
-        if (lost !== null) expect(fateOf(played(moment, lost.future), name)).toBe('replaced')
-        const committed = whatCommits(moment, name).found
-        if (committed !== null) expect(fateOf(played(moment, committed.future), name)).toBe('committed')
+        const fork = at(id, ms)
+        const lost = canBeLost(fork, name).found
+        if (lost !== null) expect(fateOf(replayFuture(fork, lost.future), name)).toBe('replaced')
+        const committed = whatCommits(fork, name).found
+        if (committed !== null) expect(fateOf(replayFuture(fork, committed.future), name)).toBe('committed')
       }
     }
   },

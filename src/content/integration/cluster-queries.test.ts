@@ -12,9 +12,14 @@ import { at, crash } from '../../core/scenario/script-builders.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { type AnswerWords, commitWords, progressWords, winnersWords } from '../narration/futures/asking.ts'
-import { tellCandidacy } from '../narration/futures/candidacy.ts'
-import { standstill } from '../narration/standstill.ts'
+import {
+  describeCommitAnswer,
+  describeElectionWinners,
+  describeProgressAnswer,
+  type ExplainedAnswer,
+} from '../narration/futures/asking.ts'
+import { describeCandidacy } from '../narration/futures/candidacy.ts'
+import { describeQuorumLoss } from '../narration/standstill.ts'
 
 function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
   const file = fromFile(readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'))
@@ -24,16 +29,16 @@ function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
   return new Moment(world.setup, world.snapshot(), millis(ms))
 }
 
-const text = ({ answer, why }: AnswerWords) => [answer, ...why].join(' ')
-const askProgress = (moment: Moment) => text(progressWords(canProgress(moment)))
-const askCommit = (moment: Moment, index: number) =>
-  text(commitWords(whatCommits(moment, { index: logIndex(index), term: term(1) })))
+const text = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
+const askProgress = (fork: Moment) => text(describeProgressAnswer(canProgress(fork)))
+const askCommit = (fork: Moment, index: number) =>
+  text(describeCommitAnswer(whatCommits(fork, { index: logIndex(index), term: term(1) })))
 
 test('a deposed leader cannot win', () => {
   const { setup, state } = open('deposed-leader', 1000)
   const candidacies = whoCanWin(setup, state)
-  expect(winnersWords(candidacies)).toBe('S2 and S3 can win.')
-  expect(candidacies.map(tellCandidacy)[0]).toContain(
+  expect(describeElectionWinners(candidacies)).toBe('S2 and S3 can win.')
+  expect(candidacies.map(describeCandidacy)[0]).toContain(
     'cannot win: it reaches no majority and lacks a committed entry',
   )
 })
@@ -44,23 +49,23 @@ test('a deposed leader’s entry is still lost after the others have compacted i
     server: serverId(1),
     command: { kind: 'Put', key: 'x', value: '1' },
   })
-  const moment = open(
+  const fork = open(
     'deposed-leader',
     3000,
     put,
     at(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
   )
-  expect(moment.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
-  expect(askCommit(moment, 2)).toMatch(/^It can never be committed/)
+  expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
+  expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
 })
 
 test('the members are not read from a removed server', () => {
   const cluster = clusterOf(open('rolling-replacement', 5000).state)
   expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
-  expect(standstill(cluster)).toBeNull()
+  expect(describeQuorumLoss(cluster)).toBeNull()
   const outage = [crash(3), crash(4), crash(5), { kind: 'Restart', server: serverId(1) } as const]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => at(5000, act)))
-  expect(standstill(clusterOf(state))).toBe(
+  expect(describeQuorumLoss(clusterOf(state))).toBe(
     'No leader possible: none of three members is up, and two are needed.',
   )
 })

@@ -11,7 +11,7 @@ import { configuration } from '../../core/raft/server.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { LIBRARY } from '../library/library.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 const crash = (server: number, ms: number): ScriptItem => ({
   at: millis(ms),
@@ -21,7 +21,7 @@ const crash = (server: number, ms: number): ScriptItem => ({
 const withScript = (...script: ScriptItem[]): Setup => ({ ...fresh, script })
 
 /** A run at a time, as far as it is compared. */
-function momentOf(setup: Setup, ms: number): ComparedMoment {
+function stateAt(setup: Setup, ms: number): ComparedMoment {
   const world = new World(setup)
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
@@ -47,7 +47,7 @@ function momentOf(setup: Setup, ms: number): ComparedMoment {
 
 describe('one moment of two runs', () => {
   test('is the same up to the change', () => {
-    expect(differenceOf(momentOf(fresh, 499), momentOf(withScript(crash(3, 500)), 499))).toEqual({
+    expect(differenceOf(stateAt(fresh, 499), stateAt(withScript(crash(3, 500)), 499))).toEqual({
       servers: [],
       entries: [],
       messages: [[], []],
@@ -56,9 +56,9 @@ describe('one moment of two runs', () => {
   })
 
   test('differs in the server that crashed, and in nothing that this did not cause', () => {
-    const [as, what] = [momentOf(fresh, 500), momentOf(withScript(crash(1, 500)), 500)]
-    expect(differenceOf(as, what).servers).toEqual([{ server: 1, in: ['state'] }])
-    expect(differenceOf(as, what).entries).toEqual([])
+    const [original, variant] = [stateAt(fresh, 500), stateAt(withScript(crash(1, 500)), 500)]
+    expect(differenceOf(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
+    expect(differenceOf(original, variant).entries).toEqual([])
   })
 
   test('names the links that are cut on one side alone', () => {
@@ -67,30 +67,33 @@ describe('one moment of two runs', () => {
       skip: 0,
       act: { kind: 'Cut', from: serverId(from), to: serverId(to) },
     })
-    const [as, what] = [momentOf(fresh, 500), momentOf(withScript(cut(4, 2), cut(2, 4), cut(1, 3)), 500)]
-    expect(differenceOf(as, what).links).toEqual([
+    const [original, variant] = [
+      stateAt(fresh, 500),
+      stateAt(withScript(cut(4, 2), cut(2, 4), cut(1, 3)), 500),
+    ]
+    expect(differenceOf(original, variant).links).toEqual([
       [1, 3],
       [2, 4],
     ])
-    expect(differenceOf(what, what).links).toEqual([])
+    expect(differenceOf(variant, variant).links).toEqual([])
   })
 
   test('does not count how many messages went before one', () => {
-    const as = momentOf(fresh, 500)
-    const flights = as.flights.map((flight) => ({
+    const original = stateAt(fresh, 500)
+    const flights = original.flights.map((flight) => ({
       ...flight,
       serial: flight.serial + 7,
       message: 'rpcId' in flight.message ? { ...flight.message, rpcId: 99 } : flight.message,
     }))
     expect(flights.some(({ message }) => 'rpcId' in message)).toBe(true)
-    expect(differenceOf(as, { ...as, flights }).messages).toEqual([[], []])
+    expect(differenceOf(original, { ...original, flights }).messages).toEqual([[], []])
   })
 
   test('names the messages that only one side has', () => {
     const act: Intervention = { kind: 'TimeOut', server: serverId(1) }
     const { messages } = differenceOf(
-      momentOf(fresh, 500),
-      momentOf(withScript({ ...crash(1, 500), act }), 500),
+      stateAt(fresh, 500),
+      stateAt(withScript({ ...crash(1, 500), act }), 500),
     )
     expect(messages[0]).toEqual([])
     expect(messages[1].map(({ from, to }) => [from, to])).toEqual([2, 3, 4, 5].map((to) => [1, to]))
@@ -105,14 +108,14 @@ describe('the course of two runs', () => {
   })
 
   test('never parts without one', () => {
-    for (const { scenario } of LIBRARY.slice(0, 6))
+    for (const { scenario } of SCENARIO_LIBRARY.slice(0, 6))
       expect(differencesUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
         { times: [], lags: [] },
       )
   })
 
   test('parts nowhere before a change, whatever the scenario', () => {
-    for (const { scenario } of LIBRARY.filter((_, i) => i % 3 === 0)) {
+    for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % 3 === 0)) {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
       const script = movedTo([...scenario.script, item], item, at)
@@ -171,13 +174,13 @@ test('a stretch without a leader is measured', () => {
     without: 100_000,
   })
   expect(leadershipWithin(conditions, millis(400), millis(450))).toMatchObject({ without: 0 })
-  const calm = conditions.slice(0, 3)
-  expect(stretchesApart(conditions, calm, millis(500))).toEqual([
+  const stable = conditions.slice(0, 3)
+  expect(stretchesApart(conditions, stable, millis(500))).toEqual([
     { server: 1, from: millis(200), to: millis(500) },
     { server: 2, from: millis(350), to: millis(500) },
   ])
-  expect(stretchesApart(calm, calm, millis(500))).toEqual([])
-  expect(ledAlikeUntil(conditions, calm, millis(500))).toBe(millis(200))
-  expect(ledAlikeUntil(calm, calm, millis(500))).toBe(millis(500))
-  expect(ledAlikeUntil(calm, conditions.slice(0, 2), millis(500))).toBe(millis(100))
+  expect(stretchesApart(stable, stable, millis(500))).toEqual([])
+  expect(ledAlikeUntil(conditions, stable, millis(500))).toBe(millis(200))
+  expect(ledAlikeUntil(stable, stable, millis(500))).toBe(millis(500))
+  expect(ledAlikeUntil(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
 })

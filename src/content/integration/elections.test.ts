@@ -3,10 +3,10 @@ import { whoCanWin } from '../../analysis/search/elections.ts'
 import { type Micros, millis } from '../../core/base/ids.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
-import { LIBRARY } from '../library/library.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function at(id: string, ms: number) {
-  const scenario = LIBRARY.find((one) => one.id === id)?.scenario
+  const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   const world = new World(scenario)
   runTo(world, millis(ms) as Micros, null)

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { fromFile, toFile } from '../../core/scenario/file.ts'
 import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
-import { figure8d } from '../library/figure-8.ts'
-import { LIBRARY } from '../library/library.ts'
+import { figure8dScenario } from '../library/figure-8.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 describe('a scenario file', () => {
-  it.each(LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
+  it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
     '%s is read as it was written',
     (_, scenario) => {
       expect(fromFile(toFile(scenario))).toEqual({ ok: true, scenario })
@@ -15,7 +15,7 @@ describe('a scenario file', () => {
   )
 
   it('names only the settings that were changed, and has a line for each of the script', () => {
-    const scenario = LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
+    const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
     expect(
       toFile({ ...scenario, stops: [], settings: { ...section5Defaults, loss: 5 } }).split('\n'),
     ).toEqual([
@@ -62,7 +62,7 @@ describe('a scenario file', () => {
       { kind: {} },
     )
     const anything = fc.oneof(odd, fc.jsonValue())
-    const given: unknown = JSON.parse(toFile(figure8d))
+    const given: unknown = JSON.parse(toFile(figure8dScenario))
     fc.assert(
       fc.property(
         fc.constantFrom(...pathsIn(given)),

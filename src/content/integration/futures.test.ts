@@ -6,10 +6,10 @@ import type { Outcome } from '../../analysis/search/outcome.ts'
 import { turnOf } from '../../analysis/search/turn.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import { at, firstLeader, setupOf } from '../../core/simulation/testing/test-kit.ts'
-import { LIBRARY } from '../library/library.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {
-  const entry = LIBRARY.find((one) => one.id === id)
+  const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
   if (entry === undefined) throw new Error(`no scenario ${id}`)
   return entry.scenario
 }
@@ -17,13 +17,13 @@ function fromLibrary(id: string) {
 const figure8 = fromLibrary('figure-8-overwritten')
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
-interface Done {
+interface SampledCurve {
   readonly course: Course
   readonly points: readonly Point[]
   readonly tried: number
 }
 
-function curveOf(setup: typeof figure8, outcome: Outcome): Done {
+function sampleCurve(setup: typeof figure8, outcome: Outcome): SampledCurve {
   const course = courseOf(setup, outcome, setup.view.at)
   const futures = new Futures(setup, outcome, course.horizon)
   const curve = new Curve(course)
@@ -34,7 +34,7 @@ function curveOf(setup: typeof figure8, outcome: Outcome): Done {
 
 describe('futures', { timeout: 60_000 }, () => {
   it('of a broken Figure 8 all lose the entry, from one event on', () => {
-    const { course, points } = curveOf(figure8Broken, 'violation')
+    const { course, points } = sampleCurve(figure8Broken, 'violation')
     expect(course.happened?.at).toBe(451_828)
     const turn = turnOf(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
@@ -46,7 +46,7 @@ describe('futures', { timeout: 60_000 }, () => {
   })
 
   it('of a correct cluster break nothing, at any moment', () => {
-    const { course, points, tried } = curveOf(figure8, 'violation')
+    const { course, points, tried } = sampleCurve(figure8, 'violation')
     expect(course.happened).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
     expect(tried).toBe(12 * IN_FULL)
@@ -68,7 +68,7 @@ describe('futures', { timeout: 60_000 }, () => {
   })
 
   it('of a stale read turn at one event, which is searched out', () => {
-    const { points, tried } = curveOf(fromLibrary('stale-read'), 'violation')
+    const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
     const turn = turnOf(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
@@ -78,7 +78,7 @@ describe('futures', { timeout: 60_000 }, () => {
   })
 
   it('have two leaders from the event before a partition on, after which nobody’s luck can help', () => {
-    const { points } = curveOf(fromLibrary('minority-leader'), 'two leaders')
+    const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
     expect(turnOf(points)).toMatchObject({ unavoidable: true, before: { events: 41 }, after: { events: 42 } })
   })
 
@@ -92,11 +92,11 @@ describe('futures', { timeout: 60_000 }, () => {
       ...figure8,
       ...setupOf({ script: [...script, at(1400, { kind: 'Restart', server: 1 })] }),
     }
-    const { course, points } = curveOf(setup, 'no leader')
+    const { course, points } = sampleCurve(setup, 'no leader')
     expect(course.happened?.at).toBeLessThan(1_400_000)
     expect(points[0]?.share).toBe(1)
     const restarted = script.slice(0, 2)
-    const { points: others } = curveOf({ ...setup, script: restarted }, 'no leader')
+    const { points: others } = sampleCurve({ ...setup, script: restarted }, 'no leader')
     for (const { share } of others) expect(share).toBeLessThan(0.02)
   })
 

@@ -14,9 +14,9 @@ import type {
 import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
 import type { Trace } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
-import { tell } from '../narration/facts/tell.ts'
-import { parseCommand } from '../narration/parse-command.ts'
-import { plain } from '../narration/sentence.ts'
+import { describeFact } from '../narration/facts/tell.ts'
+import { parseClientCommand } from '../narration/parse-command.ts'
+import { toPlainText } from '../narration/sentence.ts'
 
 /*
  * Each file of testing/golden/ is a scenario and what comes of it, in words. `npx vitest run golden --update`
@@ -46,35 +46,35 @@ describe('golden traces', () => {
 /** The same file with the words that the run gives now. */
 function replay(given: string): string {
   const lines = given.split('\n')
-  const orders = lines.filter((line) => line.startsWith('> '))
+  const directives = lines.filter((line) => line.startsWith('> '))
   const head = lines.filter((line) => /^(#|seed |disk )/.test(line))
-  const { script, until } = readOrders(orders)
-  const told = tellRun({ ...readHead(head), script }, until)
-  const body = orders.flatMap((order, i) => [
-    ...told.filter(({ acts }) => acts === i).map(({ text }) => text),
-    order,
+  const { script, until } = parseDirectives(directives)
+  const narration = narrateRun({ ...readHead(head), script }, until)
+  const body = directives.flatMap((directive, i) => [
+    ...narration.filter(({ interventionCount }) => interventionCount === i).map(({ text }) => text),
+    directive,
   ])
   return `${[...head, ...body].join('\n')}\n`
 }
 
-interface Told {
+interface NarratedLine {
   /** How many interventions came before it. */
-  readonly acts: number
+  readonly interventionCount: number
   readonly text: string
 }
 
-function tellRun(setup: Setup, until: Micros): Told[] {
+function narrateRun(setup: Setup, until: Micros): NarratedLine[] {
   const world = new World(setup)
-  const told: Told[] = []
+  const narration: NarratedLine[] = []
   const fact = (it: Fact) => {
-    const sentence = tell(it)
-    const text = `${(world.now / 1000).toFixed(3)} ${plain(sentence)}`
-    if (sentence.weight !== 'quiet') told.push({ acts: world.scriptDone, text })
+    const sentence = describeFact(it)
+    const text = `${(world.now / 1000).toFixed(3)} ${toPlainText(sentence)}`
+    if (sentence.weight !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
   }
   const ignore = () => {}
   world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore } satisfies Trace
   while (world.nextAt() <= until) world.advance()
-  return told
+  return narration
 }
 
 function readHead(lines: readonly string[]): Omit<Setup, 'script'> {
@@ -131,22 +131,22 @@ function settingOf(word: string): number | string | boolean {
   return Number.isNaN(Number(word)) ? word : Number(word)
 }
 
-function splitOrder(line: string): { at: Micros; words: readonly string[] } {
+function splitDirective(line: string): { at: Micros; words: readonly string[] } {
   const [first = '', ...words] = line.slice(2).split(' ')
   return first === 'until' ? { at: time(words[0]), words: ['until'] } : { at: time(first), words }
 }
 
-function readOrders(lines: readonly string[]): { script: ScriptItem[]; until: Micros } {
+function parseDirectives(lines: readonly string[]): { script: ScriptItem[]; until: Micros } {
   const script: ScriptItem[] = []
   for (const line of lines) {
-    const { at, words } = splitOrder(line)
+    const { at, words } = splitDirective(line)
     if (words[0] === 'until') return { script, until: at }
-    script.push({ at, skip: 0, act: readAct(words) })
+    script.push({ at, skip: 0, act: parseIntervention(words) })
   }
   throw new Error('the script must end with: > until …ms')
 }
 
-function readAct([verb = '', ...words]: readonly string[]): Intervention {
+function parseIntervention([verb = '', ...words]: readonly string[]): Intervention {
   const [one, two, three] = words
   switch (verb) {
     case 'crash':
@@ -204,7 +204,7 @@ function changeOf(words: readonly string[]): Intervention {
 /** `put x 3`, or `put x 3 to S4` */
 function commandOf(words: readonly string[]): Intervention {
   const to = words.indexOf('to')
-  const parsed = parseCommand(words.slice(0, to < 0 ? words.length : to).join(' '))
+  const parsed = parseClientCommand(words.slice(0, to < 0 ? words.length : to).join(' '))
   if (!parsed.ok) throw new Error(parsed.sentence)
   return { kind: 'Command', server: to < 0 ? null : serverOf(words[to + 1]), command: parsed.command }
 }

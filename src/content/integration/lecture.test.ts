@@ -4,9 +4,9 @@ import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file
 import { decodeLecture, encodeLecture } from '../../core/scenario/lecture-link.ts'
 import { isLectureFile } from '../../core/scenario/lecture-mark.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { LIBRARY } from '../library/library.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
-const figure8 = LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario
+const figure8 = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario
 const lecture: Lecture = {
   name: 'Raft, week 5',
   about: 'How servers agree.\nAnd what goes wrong.',

@@ -22,17 +22,22 @@ import { validate } from '../../core/scenario/validate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
 import { type FieldMakers, interventionOf, KINDS } from '../../core/simulation/testing/test-kit.ts'
-import { LIBRARY } from '../library/library.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
 
-const wordOf = (least: number) =>
+const arbitraryWord = (minLength: number) =>
   fc
     .string({ unit: fc.constantFrom(...'abcxyz0189 -_é→'), maxLength: 16 })
-    .filter((word) => word.trim().length >= least)
+    .filter((word) => word.trim().length >= minLength)
 const commands = fc.oneof(
-  fc.record({ kind: fc.constant('Put'), key: wordOf(1), value: wordOf(0) }),
-  fc.record({ kind: fc.constant('Get'), key: wordOf(1) }),
-  fc.record({ kind: fc.constant('Delete'), key: wordOf(1) }),
-  fc.record({ kind: fc.constant('CompareAndSet'), key: wordOf(1), expected: wordOf(0), value: wordOf(0) }),
+  fc.record({ kind: fc.constant('Put'), key: arbitraryWord(1), value: arbitraryWord(0) }),
+  fc.record({ kind: fc.constant('Get'), key: arbitraryWord(1) }),
+  fc.record({ kind: fc.constant('Delete'), key: arbitraryWord(1) }),
+  fc.record({
+    kind: fc.constant('CompareAndSet'),
+    key: arbitraryWord(1),
+    expected: arbitraryWord(0),
+    value: arbitraryWord(0),
+  }),
 )
 
 const settingValue = (row: SettingRow): fc.Arbitrary<unknown> =>
@@ -48,7 +53,7 @@ const linkValues = Object.fromEntries(
 
 const addresses = (servers: number) =>
   fc.oneof(fc.integer({ min: 1, max: servers }), fc.integer({ min: 11, max: 16 }))
-const messagesOf = (servers: number) =>
+const arbitraryMessageId = (servers: number) =>
   fc.record({
     from: addresses(servers),
     to: addresses(servers),
@@ -61,14 +66,17 @@ const times = fc.oneof(
 )
 
 /** Interventions of a kind; undefined where there are too few servers for it. */
-function actsOf(kind: Intervention['kind'], servers: number): fc.Arbitrary<Intervention | undefined> {
+function arbitraryIntervention(
+  kind: Intervention['kind'],
+  servers: number,
+): fc.Arbitrary<Intervention | undefined> {
   const all = Array.from({ length: servers }, (_, i) => i + 1)
   const values = fc.record({
     order: fc.shuffledSubarray(all, { minLength: servers }),
     client: fc.constantFrom(11, 12),
     serial: fc.integer({ min: 1, max: 1000 }),
     command: commands,
-    message: messagesOf(servers),
+    message: arbitraryMessageId(servers),
     time: times,
     clockRate: fc.integer({ min: 100, max: 10_000 }),
     diskLatency: fc.option(fc.integer({ min: 0, max: 10_000_000 })),
@@ -89,8 +97,8 @@ function actsOf(kind: Intervention['kind'], servers: number): fc.Arbitrary<Inter
   })
 }
 
-const scriptsOf = (servers: number) => {
-  const act = fc.oneof(...KINDS.map((kind) => actsOf(kind, servers)))
+const arbitraryScript = (servers: number) => {
+  const act = fc.oneof(...KINDS.map((kind) => arbitraryIntervention(kind, servers)))
   const item = fc.record({ at: times, skip: fc.oneof(fc.constant(0), fc.nat(40)), act })
   return fc
     .array(item, { maxLength: 40 })
@@ -98,7 +106,7 @@ const scriptsOf = (servers: number) => {
 }
 
 /** Logs cut from one sequence of entries hold to the Log Matching Property. */
-const initialOf = (servers: number) =>
+const arbitraryDisks = (servers: number) =>
   fc
     .array(fc.record({ step: fc.nat(2), command: commands }), { maxLength: 12 })
     .map((steps) => {
@@ -118,7 +126,7 @@ const initialOf = (servers: number) =>
       )
     })
 
-const stopsOf = (servers: number) =>
+const arbitraryStep = (servers: number) =>
   fc.record({
     at: times,
     skip: fc.option(fc.nat(100)),
@@ -141,9 +149,9 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
       settings: fc
         .record(settingValues, { requiredKeys: [] })
         .map((changed) => ({ ...section5Defaults, ...changed })),
-      initial: fc.option(initialOf(servers)),
-      script: scriptsOf(servers),
-      stops: fc.array(stopsOf(servers), { maxLength: 5 }),
+      initial: fc.option(arbitraryDisks(servers)),
+      script: arbitraryScript(servers),
+      stops: fc.array(arbitraryStep(servers), { maxLength: 5 }),
       view: fc.record({
         at: times,
         skip: fc.option(fc.nat(100)),
@@ -151,7 +159,7 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
         selection: fc.option(
           fc.oneof(
             fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
-            fc.record({ kind: fc.constant('message'), message: messagesOf(servers) }),
+            fc.record({ kind: fc.constant('message'), message: arbitraryMessageId(servers) }),
           ),
         ),
       }),
@@ -178,9 +186,9 @@ describe('a link', () => {
   })
 
   it.each(KINDS)('carries the intervention %s', async (kind) => {
-    const acts = fc.sample(actsOf(kind, 5), { seed: 1, numRuns: 20 })
+    const acts = fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
     const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
-    const checked = validate({ ...LIBRARY[0]?.scenario, script })
+    const checked = validate({ ...SCENARIO_LIBRARY[0]?.scenario, script })
     if (!checked.ok) throw new Error(checked.sentence)
     const opened = await decodeLink(await encodeLink(checked.scenario, null))
     expect(opened).toEqual({ ok: true, scenario: checked.scenario, stateHash: null })
@@ -196,7 +204,7 @@ describe('a link', () => {
 })
 
 describe('a damaged link', () => {
-  const links = [...LIBRARY.map((entry) => entry.scenario), ...sample]
+  const links = [...SCENARIO_LIBRARY.map((entry) => entry.scenario), ...sample]
 
   it('is known for cut short wherever it was cut', async () => {
     for (const scenario of links) {
@@ -209,7 +217,7 @@ describe('a damaged link', () => {
 
   it('never opens as another scenario, whichever character is wrong', async () => {
     let tried = 0
-    for (const scenario of LIBRARY.map((entry) => entry.scenario)) {
+    for (const scenario of SCENARIO_LIBRARY.map((entry) => entry.scenario)) {
       const link = await encodeLink(scenario, 1)
       for (let i = 1; i < link.length; i++) {
         // Two characters at each place, others at the next: all of them at all places would take minutes.
@@ -326,7 +334,7 @@ describe('a forged link with a right checksum', () => {
   })
 
   it('is opened or refused with a sentence, whatever it holds', async () => {
-    const payloads = LIBRARY.map(({ scenario }) => writePayload(scenario, 7))
+    const payloads = SCENARIO_LIBRARY.map(({ scenario }) => writePayload(scenario, 7))
     const change = fc.tuple(fc.nat(), fc.constantFrom(0, 1, 2, 99, 127, 128, 255))
     const damaged = fc
       .tuple(fc.constantFrom(...payloads), fc.array(change, { minLength: 1, maxLength: 4 }))
@@ -353,7 +361,7 @@ describe('a forged link with a right checksum', () => {
 })
 
 describe('the size of a link', () => {
-  it.each(LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
+  it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
     '%s: at most 300, and 800 with its story',
     async (_, scenario) => {
       const bare = await encodeLink({ ...scenario, stops: [] }, 0xdead_beef)
@@ -389,14 +397,14 @@ describe('the size of a link', () => {
       }
       return { at: i * 83_121 + ((i * 7919) % 1000), skip: 0, act: { kind, ...(fields[kind] ?? { server }) } }
     })
-    const checked = validate({ ...LIBRARY[0]?.scenario, script })
+    const checked = validate({ ...SCENARIO_LIBRARY[0]?.scenario, script })
     if (!checked.ok) throw new Error(checked.sentence)
     const link = await encodeLink(checked.scenario, 0xdead_beef)
     expect(link.length).toBeLessThanOrEqual(500)
   })
 
   it.each(BREAKABLE_RULES)('a broken rule, %s, costs at most 6', async (rule) => {
-    for (const entry of LIBRARY) {
+    for (const entry of SCENARIO_LIBRARY) {
       // How well words are deflated depends on what stands before them.
       const scenario = { ...entry.scenario, stops: [] }
       const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }

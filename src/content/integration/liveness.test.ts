@@ -7,19 +7,19 @@ import type { Server } from '../../core/raft/server.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { oneWayCut } from '../library/check-quorum.ts'
+import { oneWayCutExamples } from '../library/check-quorum.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 20_000 : 150
 
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
-const ENOUGH = 12 * defaultSettings.electionTimeoutMax
+const ELECTION_DEADLINE_MICROS = 12 * defaultSettings.electionTimeoutMax
 
 /** The leaders, with their terms. A server leads a term at most once, so the same list again means that they stayed. */
 const leadersOf = ({ hosts }: World): [ServerId, number][] =>
-  hosts.filter(({ server }) => isInOffice(server)).map(({ id, server }) => [id, server.currentTerm])
+  hosts.filter(({ server }) => isEstablishedLeader(server)).map(({ id, server }) => [id, server.currentTerm])
 
-const isInOffice = (server: Server): boolean => server.role === 'leader' && hasCommittedOwn(server)
+const isEstablishedLeader = (server: Server): boolean => server.role === 'leader' && hasCommittedOwn(server)
 
 function runUntil(world: World, time: number): void {
   while (world.nextAt() <= time && world.advance());
@@ -29,10 +29,10 @@ function runUntil(world: World, time: number): void {
 function expectLeader(setup: Setup): void {
   const world = new World(setup)
   const last = setup.script.at(-1)?.at ?? 0
-  runUntil(world, last + ENOUGH)
+  runUntil(world, last + ELECTION_DEADLINE_MICROS)
   const elected = leadersOf(world)
   expect(elected, JSON.stringify(setup)).toHaveLength(1)
-  runUntil(world, last + 2 * ENOUGH)
+  runUntil(world, last + 2 * ELECTION_DEADLINE_MICROS)
   expect(leadersOf(world), JSON.stringify(setup)).toEqual(elected)
 }
 
@@ -46,13 +46,13 @@ interface Cuts {
 }
 
 /** At that time these links are cut and no others. `whole`: servers that can still talk to each other. */
-function cutLinks({ time, cut }: Cuts, servers: number, whole: readonly ServerId[]): ScriptItem[] {
+function cutLinks({ time, cut }: Cuts, servers: number, connected: readonly ServerId[]): ScriptItem[] {
   const ids = idsOf(servers)
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
   return [
     at(time, { kind: 'Heal' }),
     ...links
-      .filter(({ from, to }, i) => cut[i] && !(whole.includes(from) && whole.includes(to)))
+      .filter(({ from, to }, i) => cut[i] && !(connected.includes(from) && connected.includes(to)))
       .map((link) => at(time, { kind: 'Cut', ...link })),
   ]
 }
@@ -95,7 +95,7 @@ describe('a leader is elected in time, and stays,', { timeout: 3_600_000 }, () =
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(
     'with CheckQuorum alone, though S1 goes on asking for votes that it cannot hear: seed %i',
     (seed) => {
-      const entry = oneWayCut.find(({ id }) => id === 'one-way-cut-check-quorum')
+      const entry = oneWayCutExamples.find(({ id }) => id === 'one-way-cut-check-quorum')
       if (entry === undefined) throw new Error('it is in the library')
       const { scenario } = entry
       const script = scenario.script.filter(({ act }) => act.kind !== 'Heal')

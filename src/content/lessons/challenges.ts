@@ -15,11 +15,11 @@ export interface Challenge {
   readonly scenario: Scenario
 }
 
-interface Written extends Omit<Challenge, 'scenario'> {
+interface ChallengeDefinition extends Omit<Challenge, 'scenario'> {
   readonly settings?: Partial<Scenario['settings']>
 }
 
-const challenge = ({ settings = {}, ...rest }: Written): Challenge => ({
+const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): Challenge => ({
   ...rest,
   scenario: {
     ...fresh,
@@ -30,7 +30,7 @@ const challenge = ({ settings = {}, ...rest }: Written): Challenge => ({
 })
 
 export const CHALLENGES: readonly Challenge[] = [
-  challenge({
+  defineChallenge({
     id: 'elect-s4',
     title: 'Elect S4',
     task: 'S3 is going to win the first election. Make S4 the leader instead.',
@@ -39,7 +39,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'Choose “Time out”, then click S4, before S3 is ready.',
     ],
   }),
-  challenge({
+  defineChallenge({
     id: 'two-leaders-at-once',
     title: 'Two leaders at once',
     task: 'Get two servers to lead at the same time.',
@@ -48,7 +48,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'Wait for a leader. Then cut it off from the others, and wait.',
     ],
   }),
-  challenge({
+  defineChallenge({
     id: 'race-ahead',
     title: 'Three terms ahead',
     task: 'Get one server three terms ahead of a leader that still leads.',
@@ -57,7 +57,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'Isolate one follower, and wait.',
     ],
   }),
-  challenge({
+  defineChallenge({
     id: 'hands-off',
     title: 'Hands off the leader',
     task: 'Make a leader step down. You may not crash, pause, isolate or time out that server.',
@@ -66,7 +66,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'Isolate a follower until its term is higher. Then heal the network.',
     ],
   }),
-  challenge({
+  defineChallenge({
     id: 'stop-all-commits',
     title: 'Nothing gets committed',
     task: 'Keep a client waiting for half a second. No server may crash or pause.',
@@ -76,13 +76,13 @@ export const CHALLENGES: readonly Challenge[] = [
     ],
     settings: steadfast,
   }),
-  challenge({
+  defineChallenge({
     id: 'three-crashes',
     title: 'Three crashes, nothing lost',
     task: 'Crash three different servers, and still get three commands answered.',
     hints: ['Three of five must be up at any time.', 'Restart a server before you crash the next one.'],
   }),
-  challenge({
+  defineChallenge({
     id: 'longer-than-the-leader',
     title: 'Longer than the leader',
     task: 'Make a follower’s log three entries longer than the leader’s.',
@@ -92,7 +92,7 @@ export const CHALLENGES: readonly Challenge[] = [
     ],
     settings: { ...steadfast, noOp: false },
   }),
-  challenge({
+  defineChallenge({
     id: 'build-figure-8',
     title: 'Build Figure 8',
     task: 'Get an entry of an old term onto three of five servers, without it being committed.',
@@ -102,7 +102,7 @@ export const CHALLENGES: readonly Challenge[] = [
     ],
     settings: { ...steadfast, noOp: false },
   }),
-  challenge({
+  defineChallenge({
     id: 'read-the-past',
     title: 'Read the past',
     task: 'Get an old value from a leader. Here leaders answer reads alone.',

@@ -5,7 +5,7 @@ import type { Question, Shown, Stop, Target } from '../../core/scenario/stops.ts
 import type { Intervention } from '../../core/simulation/script.ts'
 
 /** Lessons in the order in which they are best taken. */
-export const CHAPTERS = ['Elections', 'The log', 'Crashes', 'Clients and reads', 'Growing up'] as const
+export const LESSON_CHAPTERS = ['Elections', 'The log', 'Crashes', 'Clients and reads', 'Growing up'] as const
 
 export interface Lesson {
   /** Never changed: addresses and progress use it. */
@@ -13,26 +13,26 @@ export interface Lesson {
   /** A question that people really ask. */
   readonly title: string
   /** What it is about, in a few words. */
-  readonly about: string
+  readonly description: string
   /** `null` for the one that begins the course. */
-  readonly chapter: (typeof CHAPTERS)[number] | null
+  readonly chapter: (typeof LESSON_CHAPTERS)[number] | null
   readonly minutes: number
   /** A small picture of the cluster: `L1 f1 f1 f1 x` (views/learn/Vignette.tsx). */
-  readonly picture: string
+  readonly thumbnail: string
   /** The mistaken belief that it corrects. */
-  readonly cures: string
+  readonly misconception: string
   /** Scenarios with stops, one after the other: mostly one, more where the same run goes another way. */
-  readonly scenes: readonly Scene[]
+  readonly scenes: readonly LessonScene[]
 }
 
-export interface Scene {
+export interface LessonScene {
   readonly scenario: Scenario
   /** What the words of each stop claim of the run; a test holds them against it. */
-  readonly claims: readonly Claims[]
+  readonly claims: readonly StepClaims[]
 }
 
 /** What can be computed of a moment. Servers are numbers, logs are written as their terms. */
-export interface Claims {
+export interface StepClaims {
   /** Every server that takes itself for the leader. */
   readonly leaders?: readonly number[]
   readonly terms?: Readonly<Record<number, number>>
@@ -47,43 +47,50 @@ export interface Claims {
   /** What a server's own copy of the data says; `null` for nothing. */
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
   /** The promises that have been broken. */
-  readonly broken?: readonly string[]
+  readonly violations?: readonly string[]
   /** What is so at the end of what is tried there. */
-  readonly tried?: Claims
+  readonly afterWhatIf?: StepClaims
 }
 
-interface More {
-  readonly points?: readonly Target[]
+interface StepOptions {
+  readonly targets?: readonly Target[]
   readonly shows?: readonly Shown[]
   readonly question?: Question
-  readonly claims?: Claims
+  readonly claims?: StepClaims
 }
 
 /** A stop as it is written: the moment in ms, the words, and what they point at and claim. */
-export interface Written {
-  readonly stop: Stop
-  readonly claims: Claims
+export interface LessonStep {
+  readonly step: Stop
+  readonly claims: StepClaims
 }
 
-export const stop = (ms: number, text: string, more: More = {}): Written => ({
-  stop: {
+export const lessonStep = (ms: number, text: string, options: StepOptions = {}): LessonStep => ({
+  step: {
     at: micros(Math.round(ms * 1000)),
     skip: null,
     text,
-    targets: more.points ?? [],
-    shows: more.shows ?? [],
-    question: more.question ?? null,
+    targets: options.targets ?? [],
+    shows: options.shows ?? [],
+    question: options.question ?? null,
     notes: '',
   },
-  claims: more.claims ?? {},
+  claims: options.claims ?? {},
 })
 
-export const scene = (given: Omit<Given, 'name' | 'view'>, ...stops: readonly Written[]): Scene => ({
+export const lessonScene = (
+  definition: Omit<Given, 'name' | 'view'>,
+  ...steps: readonly LessonStep[]
+): LessonScene => ({
   scenario: {
-    ...scenario({ ...given, name: '', view: { at: micros(0), skip: null, selection: null, slowdown: 20 } }),
-    stops: stops.map(({ stop }) => stop),
+    ...scenario({
+      ...definition,
+      name: '',
+      view: { at: micros(0), skip: null, selection: null, slowdown: 20 },
+    }),
+    stops: steps.map(({ step }) => step),
   },
-  claims: stops.map(({ claims }) => claims),
+  claims: steps.map(({ claims }) => claims),
 })
 
 // ── Questions ──
@@ -91,7 +98,7 @@ export const scene = (given: Omit<Given, 'name' | 'view'>, ...stops: readonly Wr
 /** An option and what is said of it once it is chosen; the right one is marked. */
 type Option = readonly [text: string, reply: string, right?: 'right']
 
-export const choice = (text: string, ...options: readonly Option[]): Question => {
+export const multipleChoiceQuestion = (text: string, ...options: readonly Option[]): Question => {
   const right = options.findIndex(([, , mark]) => mark === 'right')
   return {
     kind: 'choice',
@@ -101,7 +108,7 @@ export const choice = (text: string, ...options: readonly Option[]): Question =>
   }
 }
 
-export const which = (text: string, right: readonly number[], reply = ''): Question => ({
+export const pickServersQuestion = (text: string, right: readonly number[], reply = ''): Question => ({
   kind: 'servers',
   text,
   right: right.map(serverId),
@@ -109,10 +116,14 @@ export const which = (text: string, right: readonly number[], reply = ''): Quest
 })
 
 /** The cluster itself answers who can win an election now. */
-export const winners = (text: string, reply = ''): Question => ({ kind: 'winners', text, reply })
+export const electionWinnersQuestion = (text: string, reply = ''): Question => ({
+  kind: 'winners',
+  text,
+  reply,
+})
 
 /** Two runs on one clock show what happens if this is done now, up to a time in ms. */
-export const whatIf = (text: string, act: Intervention, until: number, reply = ''): Question => ({
+export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): Question => ({
   kind: 'what if',
   text,
   act,
@@ -121,7 +132,7 @@ export const whatIf = (text: string, act: Intervention, until: number, reply = '
 })
 
 /** Something to do: press the button, or click the server. The script does it right after this stop. */
-export const toDo = (text: string, button: string, server?: number): Question => ({
+export const actionPrompt = (text: string, button: string, server?: number): Question => ({
   kind: 'do',
   text,
   button,

@@ -11,10 +11,10 @@ import {
   view,
 } from '../../core/scenario/script-builders.ts'
 import { entry, message } from '../../core/scenario/target-builders.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 /** D 6.2: a leader that is cut off does not notice. */
-export const checkQuorum = variants(
+export const checkQuorumExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
     seed: 4,
@@ -25,10 +25,10 @@ export const checkQuorum = variants(
   {
     id: 'lonely-leader',
     title: 'A leader that is cut off',
-    about:
+    description:
       'S1 is cut off, but still believes that it leads. It takes C1’s command and can never commit it, so C1 waits (D 6.2).',
-    watch: 'Watch C1 wait for S1.',
-    stops: [
+    watchFor: 'Watch C1 wait for S1.',
+    steps: [
       [712, 'S1 takes the command into its log. No other server will ever see that entry.', entry(1, 1)],
       [1901, 'After 1200 ms, C1 gives up and asks another server.'],
       [1990, 'S3 leads by now. It answers within 90 ms.'],
@@ -38,10 +38,10 @@ export const checkQuorum = variants(
   {
     id: 'lonely-leader-check-quorum',
     title: 'A leader that notices the cut',
-    about:
+    description:
       'S1 hears from no majority, so it steps down. It sends C1 away at once, and another leader answers (CheckQuorum, D 6.2).',
-    watch: 'Watch how soon C1 gets its answer.',
-    stops: [
+    watchFor: 'Watch how soon C1 gets its answer.',
+    steps: [
       [
         712,
         'S1 has heard from no majority, and **leads no longer**. It sends C1 away at once.',
@@ -54,7 +54,7 @@ export const checkQuorum = variants(
 )
 
 /** D 6.2, 9.6: all servers hear S1, but it hears none of them; neither cure is enough alone. */
-export const oneWayCut = variants(
+export const oneWayCutExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
     seed: 4,
@@ -70,10 +70,10 @@ export const oneWayCut = variants(
   {
     id: 'one-way-cut',
     title: 'A leader that can send, but not receive',
-    about:
+    description:
       'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed while the cut lasts (D 6.2).',
-    watch: 'Watch which messages reach S1.',
-    stops: [
+    watchFor: 'Watch which messages reach S1.',
+    steps: [
       [301, 'S1 no longer hears the others. They still hear S1.'],
       [
         738,
@@ -90,10 +90,10 @@ export const oneWayCut = variants(
   {
     id: 'one-way-cut-pre-vote',
     title: 'One-way cut: PreVote is not enough',
-    about:
+    description:
       'PreVote alone changes nothing. All servers still hear S1, so none starts an election (D 6.2, D 9.6).',
-    watch: 'Watch whether any server starts an election.',
-    stops: [
+    watchFor: 'Watch whether any server starts an election.',
+    steps: [
       [301, 'S1 no longer hears the others. They still hear S1.'],
       [
         738,
@@ -107,10 +107,10 @@ export const oneWayCut = variants(
   {
     id: 'one-way-cut-check-quorum',
     title: 'One-way cut: CheckQuorum is not enough',
-    about:
+    description:
       'S1 steps down, and another server leads. But S1 keeps raising its term, and later deposes the new leader (D 6.2, D 9.6).',
-    watch: 'Watch the term of S1 once it no longer leads.',
-    stops: [
+    watchFor: 'Watch the term of S1 once it no longer leads.',
+    steps: [
       [489, 'S1 has heard from no majority for too long. It steps down.'],
       [652, 'S4 leads term 2, and can commit again.'],
       [1491, 'S1 hears no leader, and starts one election after another. It is in term 6 by now.'],
@@ -121,10 +121,10 @@ export const oneWayCut = variants(
   {
     id: 'one-way-cut-both',
     title: 'One-way cut: PreVote and CheckQuorum',
-    about:
+    description:
       'S1 steps down, and another server leads. When the links are repaired, S1 follows it without a new term (D 6.2, D 9.6).',
-    watch: 'Watch the term of S1 once it no longer leads.',
-    stops: [
+    watchFor: 'Watch the term of S1 once it no longer leads.',
+    steps: [
       [518, 'S1 has heard from no majority for too long. It steps down.'],
       [713, 'S4 leads term 2.'],
       [878, 'C1 has its answer. S1 only asks whether it could win, so **its term stays low**. D 9.6'],

@@ -13,13 +13,13 @@ import {
 } from '../../core/scenario/script-builders.ts'
 import { entry, message } from '../../core/scenario/target-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Clients and reads'
 const C1 = clientId(11)
 
 /** §8, D 6.3: S1’s nth answer to C1 is lost, and C1 sends its put once more. Meanwhile others read and write. */
-const lostReply = (n: number) => [
+const lostReplyScript = (n: number) => [
   at(10, timeOut(1)),
   at(60, tell(1, put('x', '0'))),
   at(200, tell(1, put('x', '1'))),
@@ -29,16 +29,16 @@ const lostReply = (n: number) => [
   at(700, tell(1, get('x'))),
 ]
 
-export const sessions = variants(
+export const clientSessionExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 12, servers: 3, view: view(240, 50, 1) },
   {
     id: 'lost-reply',
     title: 'Applied twice',
-    about:
+    description:
       'The answer to put x 1 is lost, so C1 sends the command again. It is applied twice, and overwrites the newer put x 2 (§8).',
-    watch: 'Watch the value of x.',
-    stops: [
+    watchFor: 'Watch the value of x.',
+    steps: [
       [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(2)],
       [419, 'Meanwhile another command has set x to 2.', entry(4)],
       [
@@ -48,17 +48,17 @@ export const sessions = variants(
         entry(5),
       ],
     ],
-    script: lostReply(2),
-    breaks: true,
+    script: lostReplyScript(2),
+    violatesSafety: true,
     settings: { sessions: false },
   },
   {
     id: 'lost-reply-session',
     title: 'Applied once',
-    about:
+    description:
       'In a session, each command has a number. The servers recognize the second put x 1, and only answer it again (§8, D 6.3).',
-    watch: 'Watch the value of x.',
-    stops: [
+    watchFor: 'Watch the value of x.',
+    steps: [
       [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(3)],
       [423, 'Meanwhile another command has set x to 2.', entry(5)],
       [
@@ -68,13 +68,13 @@ export const sessions = variants(
         entry(6),
       ],
     ],
-    script: lostReply(3),
+    script: lostReplyScript(3),
     settings: { sessions: true },
   },
 )
 
 /** D 6.4: S1 is cut off and does not know that S2 has taken over; clients reach them both. */
-const deposed = (...more: readonly ScriptItem[]) => [
+const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   at(160, timeOut(1)),
   at(230, tell(1, put('x', '1'))),
   ...more,
@@ -85,16 +85,16 @@ const deposed = (...more: readonly ScriptItem[]) => [
   at(1000, heal),
 ]
 
-export const reads = variants(
+export const staleReadExamples = defineLibraryVariants(
   CHAPTER,
-  { seed: 13, settings: { noOp: true }, script: deposed(), view: view(685, 50, 1) },
+  { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: view(685, 50, 1) },
   {
     id: 'stale-read',
     title: 'A stale read',
-    about:
+    description:
       'S1 has been deposed but does not know it. It answers get x from its own store, with an old value (D 6.4).',
-    watch: 'Watch whom C1 asks for x.',
-    stops: [
+    watchFor: 'Watch whom C1 asks for x.',
+    steps: [
       [
         717,
         'S1 has answered that x is 1. But S2 leads, and x is 2. **The answer is out of date.** D 6.4',
@@ -103,15 +103,15 @@ export const reads = variants(
       ],
     ],
     settings: { reads: 'local' },
-    breaks: true,
+    violatesSafety: true,
   },
   {
     id: 'stale-read-read-index',
     title: 'ReadIndex: ask before you answer',
-    about:
+    description:
       'S1 may answer only after a majority confirms that it still leads. No majority does, so C1 gets its answer from S2 (D 6.4).',
-    watch: 'Watch whether S1 answers.',
-    stops: [
+    watchFor: 'Watch whether S1 answers.',
+    steps: [
       [720, 'S1 asks the others whether it still leads. No answer comes, so **it stays silent**.'],
       [993, 'C1 has asked S2 instead: x is 2. The answer is late, but right. D 6.4', entry(4)],
     ],
@@ -120,10 +120,10 @@ export const reads = variants(
   {
     id: 'stale-read-lease',
     title: 'A lease that has expired',
-    about:
+    description:
       'S1 may answer alone only while its lease lasts. The lease has expired, and S1 has stepped down, so S2 answers (D 6.4.1, 6.2).',
-    watch: 'Watch whether S1 answers.',
-    stops: [
+    watchFor: 'Watch whether S1 answers.',
+    steps: [
       [701, 'The lease of S1 is over, and S1 no longer leads. It sends C1 away.', message(1, 11, 2)],
       [806, 'S2 answers: x is 2. D 6.4.1', entry(4)],
     ],
@@ -132,10 +132,10 @@ export const reads = variants(
   {
     id: 'stale-read-slow-clock',
     title: 'A lease broken by a slow clock',
-    about:
+    description:
       'S1’s clock is four times too slow, so S1 trusts a lease that has expired. Its answer is out of date (D 6.4.1).',
-    watch: 'Watch the lease around S1.',
-    stops: [
+    watchFor: 'Watch the lease around S1.',
+    steps: [
       [
         717,
         'By its own slow clock, the lease of S1 still lasts. It answers that x is 1. **x is 2.** D 6.4.1',
@@ -143,8 +143,8 @@ export const reads = variants(
         entry(4),
       ],
     ],
-    breaks: true,
+    violatesSafety: true,
     settings: { reads: 'lease' },
-    script: deposed(at(395, setClock(1, 250))),
+    script: deposedLeaderScript(at(395, setClock(1, 250))),
   },
 )

@@ -2,10 +2,10 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type Given, scenario } from '../../core/scenario/script-builders.ts'
 import type { SettingKey } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { type Story, withStory } from './story.ts'
+import { type TourDefinition, withTour } from './story.ts'
 
 /** What a scenario is about, in the order in which it is best learned. */
-export const CHAPTERS = [
+export const LIBRARY_CHAPTERS = [
   'Leader election',
   'Log replication',
   'Unreliable networks',
@@ -17,7 +17,7 @@ export const CHAPTERS = [
   'Performance',
   'Faulty disks',
 ] as const
-export type Chapter = (typeof CHAPTERS)[number]
+export type LibraryChapter = (typeof LIBRARY_CHAPTERS)[number]
 
 /** A scenario that comes with the program. */
 export interface LibraryEntry {
@@ -25,56 +25,71 @@ export interface LibraryEntry {
   readonly id: string
   readonly title: string
   /** What to look for. */
-  readonly about: string
-  readonly chapter: Chapter
+  readonly description: string
+  readonly chapter: LibraryChapter
   /** The scenarios to compare it with; `null` if there are none. */
-  readonly pair: Pair | null
+  readonly variantGroup: VariantGroup | null
   /** Whether it is there to show how one of Raft's promises is broken. */
-  readonly breaks: boolean
+  readonly violatesSafety: boolean
   readonly scenario: Scenario
 }
 
 /** Scenarios that differ in one thing, which solves the problem they show. */
-export interface Pair {
+export interface VariantGroup {
   /** The id of the first of them. */
-  readonly of: string
+  readonly baselineId: string
   /** The settings that differ; none if the scripts do. */
   readonly settings: readonly SettingKey[]
 }
 
 /** What a scenario is called, and what it tells. */
-interface Named extends Story {
+interface EntryInfo extends TourDefinition {
   readonly id: string
   readonly title: string
 }
 
 /** How one of several otherwise equal scenarios differs. */
-interface Variant extends Named {
+interface Variant extends EntryInfo {
   readonly settings?: Partial<Settings>
   readonly script?: Given['script']
-  readonly breaks?: true
+  readonly violatesSafety?: true
 }
 
 /** Several variants of one scenario. If they differ in a rule, the first is without it. */
-export function variants(
-  chapter: Chapter,
-  given: Omit<Given, 'name'>,
+export function defineLibraryVariants(
+  chapter: LibraryChapter,
+  base: Omit<Given, 'name'>,
   ...all: readonly [Variant, Variant, ...Variant[]]
 ): readonly LibraryEntry[] {
-  const settings = [...new Set(all.flatMap((one) => Object.keys(one.settings ?? {}) as SettingKey[]))]
+  const settings = [...new Set(all.flatMap((variant) => Object.keys(variant.settings ?? {}) as SettingKey[]))]
   const pair = { of: all[0].id, settings }
-  return all.map((one) => ({ ...single(chapter, given, one), pair }))
+  return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), pair }))
 }
 
-export function single(chapter: Chapter, given: Omit<Given, 'name'>, one: Variant): LibraryEntry {
-  const settings = { ...given.settings, ...one.settings }
-  const script = one.script ?? given.script ?? []
-  const breaks = one.breaks ?? false
-  return { ...alone(chapter, scenario({ ...given, settings, script, name: one.title }), one), breaks }
+export function defineLibraryEntry(
+  chapter: LibraryChapter,
+  base: Omit<Given, 'name'>,
+  variant: Variant,
+): LibraryEntry {
+  const settings = { ...base.settings, ...variant.settings }
+  const script = variant.script ?? base.script ?? []
+  const violatesSafety = variant.violatesSafety ?? false
+  return {
+    ...toLibraryEntry(chapter, scenario({ ...base, settings, script, name: variant.title }), variant),
+    violatesSafety,
+  }
 }
 
 /** A scenario that has none to compare it with. */
-export function alone(chapter: Chapter, scenario: Scenario, one: Named): LibraryEntry {
-  const { id, title, about } = one
-  return { id, title, about, chapter, pair: null, breaks: false, scenario: withStory(scenario, one) }
+export function toLibraryEntry(chapter: LibraryChapter, scenario: Scenario, info: EntryInfo): LibraryEntry {
+  const { id, title, description } = info
+  return {
+    id,
+    title,
+    description,
+    chapter,
+    variantGroup: null,
+    violatesSafety: false,
+    scenario: withTour(scenario, info),
+  }
 }

@@ -12,7 +12,7 @@ import {
   view,
 } from '../../core/scenario/script-builders.ts'
 import { entry, message } from '../../core/scenario/target-builders.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'
 
@@ -26,16 +26,16 @@ const twoCandidates = (...fault: Parameters<typeof at>[1][]) => [
   at(200, heal),
 ]
 
-export const lostVote = variants(
+export const lostVoteExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 18, servers: 3, view: view(72, 50, 3) },
   {
     id: 'kept-vote',
     title: 'A vote that is remembered',
-    about:
+    description:
       'S3 voted for S1, crashed and came back. Its vote is on disk, so it refuses S2 in the same term (§5.1, §5.2).',
-    watch: 'Watch what S3 answers to S2.',
-    stops: [
+    watchFor: 'Watch what S3 answers to S2.',
+    steps: [
       [77, 'S3 has crashed and is back. Its vote for S1 was on disk.'],
       [
         105,
@@ -48,16 +48,16 @@ export const lostVote = variants(
   {
     id: 'lost-vote',
     title: 'A vote that is forgotten',
-    about:
+    description:
       'S3’s disk loses its vote, which Raft assumes never happens. S3 votes again, and term 1 has two leaders (§5.2).',
-    watch: 'Watch what S3 answers to S2.',
-    stops: [
+    watchFor: 'Watch what S3 answers to S2.',
+    steps: [
       [76, 'S3 has crashed and is back. Its disk has lost the vote for S1.'],
       [99, 'S2 asks for a vote in the same term, and **S3 votes again**.', message(3, 2, 1)],
       [110, 'Now term 1 has two leaders: S1 and S2. §5.2'],
     ],
     script: twoCandidates(restartWithout(3, 'vote')),
-    breaks: true,
+    violatesSafety: true,
   },
 )
 
@@ -71,16 +71,16 @@ const onTwoOfThree = (...fault: Parameters<typeof at>[1][]) => [
   at(900, heal),
 ]
 
-export const lostDisk = variants(
+export const lostDiskExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 19, servers: 3, settings: steadfast, view: view(202, 50, 3) },
   {
     id: 'kept-disk',
     title: 'A committed entry survives',
-    about:
+    description:
       'S3 crashed and came back with its log. It does not vote for S2, which lacks the committed entry (§5.4.1).',
-    watch: 'Watch whether S2 gets the vote of S3.',
-    stops: [
+    watchFor: 'Watch whether S2 gets the vote of S3.',
+    steps: [
       [207, 'S3 has crashed and is back. The committed entry was on its disk.', entry(1, 3)],
       [275, 'S2 lacks that entry, so **S3 refuses its vote**.', entry(1, 3), message(3, 2, 1)],
       [447, 'S3 wins instead, and the entry is safe. §5.4.1', entry(1, 3)],
@@ -90,15 +90,15 @@ export const lostDisk = variants(
   {
     id: 'lost-disk',
     title: 'A committed entry is lost',
-    about:
+    description:
       'S3 comes back with an empty disk, which Raft assumes never happens. It helps to elect S2, which lacks a committed entry (§5.4.1).',
-    watch: 'Watch whether S2 gets the vote of S3.',
-    stops: [
+    watchFor: 'Watch whether S2 gets the vote of S3.',
+    steps: [
       [206, 'S3 has crashed and is back, with nothing on its disk.'],
       [274, 'S3 has an empty log now, so it votes for S2.', message(3, 2, 1)],
       [293, 'S2 leads, and **lacks the committed entry**. §5.4.1', entry(1, 1)],
     ],
     script: onTwoOfThree(restartWithout(3, 'disk')),
-    breaks: true,
+    violatesSafety: true,
   },
 )

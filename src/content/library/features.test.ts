@@ -4,38 +4,38 @@ import type { Violation } from '../../core/check/properties.ts'
 import { Watch } from '../../core/check/watch.ts'
 import type { Fact, FactKind } from '../../core/simulation/facts.ts'
 import { World } from '../../core/simulation/world.ts'
-import { LIBRARY } from './library.ts'
+import { SCENARIO_LIBRARY } from './library.ts'
 
 /** What each pair of scenarios shows: without the one setting the trouble, with it the cure. */
 
-type Told<K extends FactKind> = Extract<Fact, { kind: K }> & { readonly at: Micros }
+type TimedFact<K extends FactKind> = Extract<Fact, { kind: K }> & { readonly at: Micros }
 
-class Played {
+class LibraryRun {
   readonly world: World
   readonly violation: Violation | null
   private readonly all: (Fact & { readonly at: Micros })[] = []
 
   constructor(id: string, until: number) {
-    const entry = LIBRARY.find((one) => one.id === id)
+    const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
     if (entry === undefined) throw new Error(`no ${id}`)
     const world = new World(entry.scenario)
     const ignore = () => {}
     const fact = (it: Fact) => this.all.push({ ...it, at: world.now })
     world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
-    const watch = new Watch(world)
+    const checker = new Watch(world)
     let found: Violation | null = null
-    while (found === null && world.nextAt() <= millis(until) && world.advance()) found = watch.after(world)
+    while (found === null && world.nextAt() <= millis(until) && world.advance()) found = checker.after(world)
     this.world = world
     this.violation = found
   }
 
   /** Facts of one kind, from a time in milliseconds on. */
-  told<K extends FactKind>(kind: K, from = 0): Told<K>[] {
-    return this.all.filter((fact): fact is Told<K> => fact.kind === kind && fact.at >= millis(from))
+  facts<K extends FactKind>(kind: K, from = 0): TimedFact<K>[] {
+    return this.all.filter((fact): fact is TimedFact<K> => fact.kind === kind && fact.at >= millis(from))
   }
 
-  first<K extends FactKind>(kind: K, from = 0): Told<K> {
-    const [fact] = this.told(kind, from)
+  first<K extends FactKind>(kind: K, from = 0): TimedFact<K> {
+    const [fact] = this.facts(kind, from)
     if (fact === undefined) throw new Error(`nothing tells ${kind}`)
     return fact
   }
@@ -51,9 +51,10 @@ class Played {
   }
 }
 
-const play = (id: string, until: number) => new Played(id, until)
+const play = (id: string, until: number) => new LibraryRun(id, until)
 /** How long the answers took that clients got, in milliseconds. */
-const waits = (run: Played, from = 0) => run.told('ClientAnswered', from).map(({ took }) => took / 1000)
+const latenciesMs = (run: LibraryRun, from = 0) =>
+  run.facts('ClientAnswered', from).map(({ took }) => took / 1000)
 
 describe('no-op (§8)', () => {
   it('off: the tail of an earlier term waits for the next command', () => {
@@ -76,8 +77,8 @@ describe('no-op (§8)', () => {
 describe('PreVote (D 9.6)', () => {
   it('off: who comes back deposes a leader that was fine', () => {
     const run = play('disruptive-rejoin', 1500)
-    expect(run.told('BecameCandidate', 200).length).toBeGreaterThan(2)
-    expect(run.told('TermAdopted', 980)).toContainEqual(
+    expect(run.facts('BecameCandidate', 200).length).toBeGreaterThan(2)
+    expect(run.facts('TermAdopted', 980)).toContainEqual(
       expect.objectContaining({ server: 1, role: 'leader', from: 2 }),
     )
     expect(run.server(1).currentTerm).toBeGreaterThan(2)
@@ -85,11 +86,11 @@ describe('PreVote (D 9.6)', () => {
 
   it('on: it is refused, and no term changes', () => {
     const run = play('disruptive-rejoin-pre-vote', 5000)
-    const refused = run.told('PreVoteRefused', 980)
+    const refused = run.facts('PreVoteRefused', 980)
     expect(refused.map(({ server }) => server).toSorted()).toEqual([1, 3, 4, 5])
     expect(refused.every(({ candidate, why }) => candidate === 2 && why.kind === 'HearsLeader')).toBe(true)
-    expect(run.told('TermAdopted', 200)).toEqual([])
-    expect(run.told('BecameCandidate', 200)).toEqual([])
+    expect(run.facts('TermAdopted', 200)).toEqual([])
+    expect(run.facts('BecameCandidate', 200)).toEqual([])
     expect(run.leaders).toEqual([1])
   })
 })
@@ -97,11 +98,11 @@ describe('PreVote (D 9.6)', () => {
 describe('CheckQuorum (D 6.2)', () => {
   it('off: the leader that is cut off keeps its client waiting', () => {
     const run = play('lonely-leader', 2350)
-    expect(run.told('SteppedDown')).toEqual([])
+    expect(run.facts('SteppedDown')).toEqual([])
     expect(run.leaders).toContain(1)
     expect(run.first('CommandAppended', 690).server).toBe(1)
     expect(run.first('ClientTimedOut').server).toBe(1)
-    expect(waits(run)[0]).toBeGreaterThan(1200)
+    expect(latenciesMs(run)[0]).toBeGreaterThan(1200)
   })
 
   it('on: it steps down, and the client is sent away at once', () => {
@@ -109,9 +110,9 @@ describe('CheckQuorum (D 6.2)', () => {
     const { at, ...down } = run.first('SteppedDown')
     expect(down).toMatchObject({ server: 1, why: { kind: 'NoQuorum', heard: [] } })
     expect(at).toBeLessThan(millis(700))
-    expect(run.told('ClientTimedOut')).toEqual([])
-    expect(waits(run)[0]).toBeLessThan(300)
-    expect(run.told('TermAdopted', 2400).filter(({ role }) => role === 'leader')).toEqual([])
+    expect(run.facts('ClientTimedOut')).toEqual([])
+    expect(latenciesMs(run)[0]).toBeLessThan(300)
+    expect(run.facts('TermAdopted', 2400).filter(({ role }) => role === 'leader')).toEqual([])
   })
 })
 
@@ -120,16 +121,16 @@ describe('a one-way cut (D 6.2, D 9.6)', () => {
     const run = play(id, 1799)
     expect(run.leaders).toEqual([1])
     expect(run.first('CommandAppended').server).toBe(1)
-    expect(run.told('Committed')).toEqual([])
-    expect(run.told('BecameLeader')).toHaveLength(1)
+    expect(run.facts('Committed')).toEqual([])
+    expect(run.facts('BecameLeader')).toHaveLength(1)
   })
 
   it('CheckQuorum alone: another leads, and is deposed when the cut is mended', () => {
     const run = play('one-way-cut-check-quorum', 3000)
     expect(run.first('SteppedDown').server).toBe(1)
     const second = run.first('BecameLeader', 300)
-    expect(run.told('Committed').some(({ at }) => at < millis(1800))).toBe(true)
-    expect(run.told('TermAdopted', 1800)).toContainEqual(
+    expect(run.facts('Committed').some(({ at }) => at < millis(1800))).toBe(true)
+    expect(run.facts('TermAdopted', 1800)).toContainEqual(
       expect.objectContaining({ server: second.server, role: 'leader', from: 1 }),
     )
   })
@@ -137,8 +138,8 @@ describe('a one-way cut (D 6.2, D 9.6)', () => {
   it('both: another leads, and stays', () => {
     const run = play('one-way-cut-both', 3000)
     const second = run.first('BecameLeader', 300)
-    expect(run.told('Committed').some(({ at }) => at < millis(1800))).toBe(true)
-    expect(run.told('BecameLeader')).toHaveLength(2)
+    expect(run.facts('Committed').some(({ at }) => at < millis(1800))).toBe(true)
+    expect(run.facts('BecameLeader')).toHaveLength(2)
     expect(run.leaders).toEqual([second.server])
     expect(run.server(1).currentTerm).toBe(second.term)
   })
@@ -147,16 +148,16 @@ describe('a one-way cut (D 6.2, D 9.6)', () => {
 describe('log compaction (§7)', () => {
   it('off: the whole log is kept and sent', () => {
     const run = play('long-absent', 1400)
-    expect(run.told('SnapshotTaken')).toEqual([])
-    const sent = run.told('EntriesAppended', 1100).filter(({ server }) => server === 3)
+    expect(run.facts('SnapshotTaken')).toEqual([])
+    const sent = run.facts('EntriesAppended', 1100).filter(({ server }) => server === 3)
     expect(sent.length).toBeGreaterThan(3)
     expect(run.server(3).lastApplied).toBe(run.server(1).lastApplied)
   })
 
   it('on: one InstallSnapshot, then the entries after it', () => {
     const run = play('long-absent-snapshot', 1400)
-    expect(run.told('ChunkReceived')).toEqual([])
-    const installed = run.told('SnapshotInstalled')
+    expect(run.facts('ChunkReceived')).toEqual([])
+    const installed = run.facts('SnapshotInstalled')
     expect(installed).toMatchObject([{ server: 3, lastIncludedIndex: 10 }])
     expect(run.first('EntriesSent', 1120)).toMatchObject({ to: 3, first: 11, why: 'AfterSnapshot' })
     expect(run.server(3).log.base).toBe(10)
@@ -166,9 +167,9 @@ describe('log compaction (§7)', () => {
 
   it('in chunks: nothing changes before the last one', () => {
     const run = play('long-absent-chunks', 1400)
-    const chunks = run.told('ChunkReceived')
+    const chunks = run.facts('ChunkReceived')
     expect(chunks.map(({ received }) => received)).toEqual([16, 32])
-    expect(run.told('SnapshotInstalled')).toMatchObject([{ server: 3, lastIncludedIndex: 10 }])
+    expect(run.facts('SnapshotInstalled')).toMatchObject([{ server: 3, lastIncludedIndex: 10 }])
     expect(run.server(3).lastApplied).toBe(run.server(1).lastApplied)
   })
 })
@@ -176,11 +177,11 @@ describe('log compaction (§7)', () => {
 describe('membership (§6, D 4)', () => {
   it('without catching up, an empty newcomer holds up every commit', () => {
     const [off, on] = [play('new-server', 1500), play('new-server-catch-up', 1500)]
-    const putOf = (run: Played) =>
-      run.told('ClientAnswered').find(({ command }) => command.kind === 'Put')?.took ?? NaN
+    const putOf = (run: LibraryRun) =>
+      run.facts('ClientAnswered').find(({ command }) => command.kind === 'Put')?.took ?? NaN
     expect(putOf(off)).toBeGreaterThan(millis(400))
     expect(putOf(on)).toBeLessThan(millis(80))
-    expect(on.told('CatchUpRoundDone').map(({ fast }) => fast)).toEqual([false, true])
+    expect(on.facts('CatchUpRoundDone').map(({ fast }) => fast)).toEqual([false, true])
     for (const run of [off, on])
       expect(run.server(4).configurations.at(-1)?.configuration.voters).toEqual([1, 2, 3, 4])
   })
@@ -191,7 +192,7 @@ describe('membership (§6, D 4)', () => {
     expect(committed.storedOn).not.toContain(1)
     expect(committed.storedOn).toHaveLength(3)
     expect(run.first('SteppedDown')).toMatchObject({ server: 1, at: committed.at, why: { kind: 'Removed' } })
-    expect(run.told('BecameCandidate', 200).map(({ server }) => server)).not.toContain(1)
+    expect(run.facts('BecameCandidate', 200).map(({ server }) => server)).not.toContain(1)
     expect(run.leaders).toHaveLength(1)
   })
 
@@ -199,7 +200,7 @@ describe('membership (§6, D 4)', () => {
     const single = play('replace-two', 1000)
     expect(single.first('ChangeRefused').why).toBe('NotOneAtATime')
     const joint = play('replace-two-joint', 1000)
-    expect(joint.told('ConfigurationAppended').map(({ configuration }) => configuration)).toEqual([
+    expect(joint.facts('ConfigurationAppended').map(({ configuration }) => configuration)).toEqual([
       { voters: [1, 2, 3], next: [1, 4, 5] },
       { voters: [1, 4, 5], next: null },
     ])
@@ -217,18 +218,18 @@ describe('membership (§6, D 4)', () => {
   it('joint consensus, in the same partition: one leader decides, and the change is rolled back', () => {
     const run = play('disjoint-majorities-joint', 5000)
     expect(run.violation).toBeNull()
-    expect(run.told('Committed', 200).every(({ server }) => server !== 1)).toBe(true)
+    expect(run.facts('Committed', 200).every(({ server }) => server !== 1)).toBe(true)
     expect(run.first('ConfigurationRolledBack')).toMatchObject({
       server: 1,
       was: { next: [1, 4, 5] },
       configuration: { voters: [1, 2, 3], next: null },
     })
-    expect(waits(run, 700)[0]).toBeLessThan(120)
+    expect(latenciesMs(run, 700)[0]).toBeLessThan(120)
   })
 
   it('the bug of 2015: S1 is elected without an entry that is committed', () => {
     const run = play('bug-of-2015', 10_000)
-    const done = run.told('ClientAnswered').filter(({ command }) => command.kind === 'ChangeMembers')
+    const done = run.facts('ClientAnswered').filter(({ command }) => command.kind === 'ChangeMembers')
     expect(done).toMatchObject([{ server: 2, result: { kind: 'Done' } }])
     expect(run.violation).toMatchObject({
       kind: 'LeaderCompleteness',
@@ -245,25 +246,25 @@ describe('membership (§6, D 4)', () => {
     const run = play('bug-of-2015-mended', 10_000)
     expect(run.violation).toBeNull()
     expect(run.first('ChangeHeld')).toMatchObject({ server: 2, why: 'NoOwnEntry' })
-    expect(run.told('ConfigurationAppended', 290).every(({ server }) => server === 1)).toBe(true)
+    expect(run.facts('ConfigurationAppended', 290).every(({ server }) => server === 1)).toBe(true)
     expect(run.first('BecameLeader', 480)).toMatchObject({ server: 1, term: 3 })
   })
 
   it('a removed server deposes one leader after the other', () => {
     const run = play('removed-server', 2499)
-    const deposed = run.told('TermAdopted', 200).filter(({ role, from }) => role === 'leader' && from === 5)
+    const deposed = run.facts('TermAdopted', 200).filter(({ role, from }) => role === 'leader' && from === 5)
     expect(deposed.length).toBeGreaterThanOrEqual(3)
   })
 
   it('unless nobody listens to it', () => {
     const deaf = play('removed-server-check-quorum', 2499)
-    const refused = deaf.told('VoteRefused', 200)
+    const refused = deaf.facts('VoteRefused', 200)
     expect(refused.length).toBeGreaterThan(10)
     expect(refused.every(({ why }) => why.kind === 'HearsLeader')).toBe(true)
     const asked = play('removed-server-pre-vote', 2499)
-    expect(asked.told('BecameCandidate', 200)).toEqual([])
+    expect(asked.facts('BecameCandidate', 200)).toEqual([])
     for (const run of [deaf, asked]) {
-      expect(run.told('TermAdopted', 200)).toEqual([])
+      expect(run.facts('TermAdopted', 200)).toEqual([])
       expect(run.leaders).toEqual([1])
     }
   })
@@ -271,9 +272,9 @@ describe('membership (§6, D 4)', () => {
 
 describe('leadership transfer (D 3.10)', () => {
   /** How long the cluster took to have a leader that is up, from when it began to lack one. */
-  const gap = (run: Played) => {
+  const gap = (run: LibraryRun) => {
     const elected = run.first('BecameLeader', 290).at
-    const lost = run.told('TermAdopted', 290).find(({ role }) => role === 'leader')?.at
+    const lost = run.facts('TermAdopted', 290).find(({ role }) => role === 'leader')?.at
     return elected - (lost ?? run.first('ServerCrashed').at)
   }
 
@@ -287,29 +288,29 @@ describe('leadership transfer (D 3.10)', () => {
 })
 
 describe('sessions (§8, D 6.3)', () => {
-  const gets = (run: Played) =>
-    run.told('ClientAnswered').flatMap(({ result }) => (result.kind === 'Found' ? [result.value] : []))
+  const gets = (run: LibraryRun) =>
+    run.facts('ClientAnswered').flatMap(({ result }) => (result.kind === 'Found' ? [result.value] : []))
 
   it('off: the put is applied again, over a later one', () => {
     const run = play('lost-reply', 1000)
-    expect(run.told('MessageLost').map(({ message }) => message)).toEqual(['ClientReply'])
-    expect(run.told('CommandSkipped')).toEqual([])
+    expect(run.facts('MessageLost').map(({ message }) => message)).toEqual(['ClientReply'])
+    expect(run.facts('CommandSkipped')).toEqual([])
     expect(gets(run)).toEqual(['1', '1'])
   })
 
   it('on: it is applied once, and answered all the same', () => {
     const run = play('lost-reply-session', 1000)
-    expect(run.told('MessageLost').map(({ message }) => message)).toEqual(['ClientReply'])
-    expect(run.told('CommandSkipped')).toMatchObject([{ why: 'Repeated' }])
+    expect(run.facts('MessageLost').map(({ message }) => message)).toEqual(['ClientReply'])
+    expect(run.facts('CommandSkipped')).toMatchObject([{ why: 'Repeated' }])
     expect(gets(run)).toEqual(['1', '2'])
-    expect(run.told('ClientAnswered').filter(({ command }) => command.kind === 'Put')).toHaveLength(3)
+    expect(run.facts('ClientAnswered').filter(({ command }) => command.kind === 'Put')).toHaveLength(3)
   })
 })
 
 describe('reads (§8, D 6.4)', () => {
   const answer = (id: string) =>
     play(id, 1500)
-      .told('ClientAnswered')
+      .facts('ClientAnswered')
       .filter(({ command }) => command.kind === 'Get')
 
   it.each([
@@ -323,17 +324,17 @@ describe('reads (§8, D 6.4)', () => {
   it.each([
     ['stale-read-read-index', { kind: 'ReadsDropped', count: 1 }],
     ['stale-read-lease', { kind: 'SteppedDown', why: { kind: 'NoQuorum' } }],
-  ] as const)('%s: S1 cannot answer, and S2 does', (id, told) => {
+  ] as const)('%s: S1 cannot answer, and S2 does', (id, expected) => {
     expect(answer(id)).toMatchObject([{ server: 2, result: { value: '2' }, stale: false }])
     const run = play(id, 1500)
-    expect(run.told('ReadAnswered').every(({ server }) => server === 2)).toBe(true)
-    expect(run.first(told.kind)).toMatchObject({ server: 1, ...told })
+    expect(run.facts('ReadAnswered').every(({ server }) => server === 2)).toBe(true)
+    expect(run.first(expected.kind)).toMatchObject({ server: 1, ...expected })
   })
 })
 
 describe('performance (D 10.2)', () => {
-  const sent = (run: Played) => run.told('EntriesSent').length
-  const lastCommit = (run: Played) => run.told('Committed').at(-1)?.at ?? NaN
+  const sent = (run: LibraryRun) => run.facts('EntriesSent').length
+  const lastCommit = (run: LibraryRun) => run.facts('Committed').at(-1)?.at ?? NaN
 
   it('batching sends far fewer messages', () => {
     const [each, together] = [play('burst', 400), play('burst-batched', 400)]
@@ -350,7 +351,7 @@ describe('performance (D 10.2)', () => {
       expect(sent(run)).toBe(12)
     }
     expect(lastCommit(stopping) - lastCommit(flowing)).toBeGreaterThan(millis(100))
-    expect(stopping.told('PipelineFull').length).toBeGreaterThan(0)
+    expect(stopping.facts('PipelineFull').length).toBeGreaterThan(0)
   })
 
   it('a disk that writes in parallel commits earlier by one write', () => {

@@ -1,9 +1,9 @@
 import { at, disk, put, scenario, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** Figure 7: S1 is to lead term 8; S2 to S7 are its followers (a) to (f). */
-export const figure7 = scenario({
+export const figure7Scenario = scenario({
   name: 'Figure 7: six logs are repaired',
   seed: 7,
   servers: 7,
@@ -20,12 +20,13 @@ export const figure7 = scenario({
   view: view(30, 50),
 })
 
-export const logRepair = alone('Log replication', figure7, {
+export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
   id: 'figure-7',
   title: 'Log repair (Figure 7)',
-  about: 'Six logs differ from the leader’s log in six ways. Watch the leader find where each one agrees.',
-  watch: 'Watch how far back S1 has to go for S7.',
-  stops: [
+  description:
+    'Six logs differ from the leader’s log in six ways. Watch the leader find where each one agrees.',
+  watchFor: 'Watch how far back S1 has to go for S7.',
+  steps: [
     [42, 'S1 leads term 8. It has to make six logs equal to its own.'],
     [
       62,

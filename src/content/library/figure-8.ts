@@ -15,10 +15,10 @@ import {
 } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** Figure 8 (a) to (c). A candidacy is forced twice where the others have voted in the first one's term before. */
-export const figure8UpToC: readonly ScriptItem[] = [
+export const figure8ScriptPrefix: readonly ScriptItem[] = [
   at(10, timeOut(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
   at(70, partition([1, 2], [3, 4, 5])),
   at(75, tell(1, put('y', '2'))),
@@ -42,19 +42,19 @@ export const figure8Cluster = {
 }
 
 /** Figure 8 (e). */
-export const figure8e = scenario({
+export const figure8eScenario = scenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but not committed',
-  script: [...figure8UpToC, at(370, tell(1, put('z', '4'))), at(425, heal), at(430, restart(5))], // (e) S1 commits both
+  script: [...figure8ScriptPrefix, at(370, tell(1, put('z', '4'))), at(425, heal), at(430, restart(5))], // (e) S1 commits both
   view: view(330, 50),
 })
 
 /** Figure 8 (d). */
-export const figure8d = scenario({
+export const figure8dScenario = scenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but still erased',
   script: [
-    ...figure8UpToC,
+    ...figure8ScriptPrefix,
     at(352, isolate(1)),
     at(353, tell(1, put('z', '4'))),
     at(380, crash(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
@@ -68,14 +68,14 @@ export const figure8d = scenario({
   view: view(475, 50),
 })
 
-export const oldEntry = alone('Log replication', figure8e, {
+export const figure8CommittedExample = toLibraryEntry('Log replication', figure8eScenario, {
   id: 'figure-8',
   title: 'An old entry on a majority (Figure 8)',
-  about:
+  description:
     'Three of five servers have an entry of term 2, but it is not committed. An entry of term 4 commits both.',
-  watch: 'Watch entry 2 in the logs of S1, S2 and S3.',
-  points: [entry(2, 1, 2)],
-  stops: [
+  watchFor: 'Watch entry 2 in the logs of S1, S2 and S3.',
+  targets: [entry(2, 1, 2)],
+  steps: [
     [
       350,
       'Three of five servers have entry 2. S1 **does not commit it**: S5 could still erase it.',
@@ -86,14 +86,14 @@ export const oldEntry = alone('Log replication', figure8e, {
   ],
 })
 
-export const oldEntryErased = alone('Log replication', figure8d, {
+export const figure8OverwrittenExample = toLibraryEntry('Log replication', figure8dScenario, {
   id: 'figure-8-overwritten',
   title: 'Why counting is not enough (Figure 8 d)',
-  about:
+  description:
     'Three of five servers have the same entry of term 2. Still, S5 wins term 5 and erases it everywhere.',
-  watch: 'Watch entry 2 in the logs of S2 and S3.',
-  points: [entry(2, 2, 3)],
-  stops: [
+  watchFor: 'Watch entry 2 in the logs of S2 and S3.',
+  targets: [entry(2, 2, 3)],
+  steps: [
     [
       499,
       'S2 and S3 have taken the entry of S5. **An entry that was on a majority is gone.**',

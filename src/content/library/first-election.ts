@@ -1,16 +1,16 @@
 import { scenario, view } from '../../core/scenario/script-builders.ts'
 import { message } from '../../core/scenario/target-builders.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: the first timer to run out makes a candidate, and a majority of votes makes it a leader. */
-const cluster = scenario({ name: 'The first election', seed: 12, view: view(165, 100) })
+const firstElectionScenario = scenario({ name: 'The first election', seed: 12, view: view(165, 100) })
 
-export const firstElection = alone('Leader election', cluster, {
+export const firstElectionExample = toLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
   title: 'The first election',
-  about: 'S4 times out first and asks for votes. With three of five, it leads.',
-  watch: 'Watch the ring of S4 run out.',
-  stops: [
+  description: 'S4 times out first and asks for votes. With three of five, it leads.',
+  watchFor: 'Watch the ring of S4 run out.',
+  steps: [
     [
       174,
       'No leader was heard, and S4’s time is up first. It votes for itself and asks the others.',

@@ -9,10 +9,10 @@ import {
   view,
 } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: silence is how followers learn that their leader is gone. */
-const cluster = scenario({
+const leaderCrashScenario = scenario({
   name: 'The leader crashes',
   seed: 12,
   script: [
@@ -25,13 +25,13 @@ const cluster = scenario({
   view: view(245, 50),
 })
 
-export const leaderCrash = alone('Leader election', cluster, {
+export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashScenario, {
   id: 'leader-crash',
   title: 'The leader crashes',
-  about:
+  description:
     'S3 leads, then crashes. A follower notices the silence and takes over. S3 comes back as a follower.',
-  watch: 'Watch how long there is no leader.',
-  stops: [
+  watchFor: 'Watch how long there is no leader.',
+  steps: [
     [251, 'S3 has crashed. The others do not know it yet. Its heartbeats just stop.'],
     [419, 'S1 has waited in vain. After 168 ms without a leader, it starts term 2.'],
     [449, 'S1 has three of five votes, and **leads term 2**.'],

@@ -13,37 +13,37 @@ import { runTo } from '../../core/simulation/position.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { CHAPTERS } from './entry.ts'
-import { LIBRARY } from './library.ts'
+import { LIBRARY_CHAPTERS } from './entry.ts'
+import { SCENARIO_LIBRARY } from './library.ts'
 
-type Told = Fact & { readonly at: Micros }
+type TimedFact = Fact & { readonly at: Micros }
 
-function played(scenario: Scenario, until: number): { world: World; told: readonly Told[] } {
+function play(scenario: Scenario, until: number): { world: World; facts: readonly TimedFact[] } {
   const world = new World(scenario)
-  const told: Told[] = []
+  const facts: TimedFact[] = []
   world.trace = {
     event() {},
-    fact: (fact) => told.push({ ...fact, at: world.now }),
+    fact: (fact) => facts.push({ ...fact, at: world.now }),
     sent() {},
     ended() {},
     redirected() {},
   }
   runTo(world, micros(until * 1000), null)
-  return { world, told }
+  return { world, facts }
 }
 
 const get = (id: string): Scenario => {
-  const entry = LIBRARY.find((one) => one.id === id)
+  const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
   if (entry === undefined) throw new Error(`no ${id}`)
   return entry.scenario
 }
 
 /** The facts of some kinds, in the milliseconds after the scenario's view. */
-function soon<K extends FactKind>(id: string, within: number, ...kinds: K[]) {
+function factsAfterOpening<K extends FactKind>(id: string, within: number, ...kinds: K[]) {
   const { at } = get(id).view
-  const { told } = played(get(id), at / 1000 + within)
-  return told.filter(
-    (fact): fact is Told & Extract<Fact, { kind: K }> =>
+  const { facts } = play(get(id), at / 1000 + within)
+  return facts.filter(
+    (fact): fact is TimedFact & Extract<Fact, { kind: K }> =>
       fact.at > at && kinds.some((kind) => kind === fact.kind),
   )
 }
@@ -61,52 +61,54 @@ const leaders = (world: World): number[] =>
   world.hosts.filter(({ up, server }) => up && server.role === 'leader').map(({ id }) => id)
 
 /** Runs until the judge finds a promise broken. */
-function judged(scenario: Scenario, until: number) {
+function playChecked(scenario: Scenario, until: number) {
   const world = new World(scenario)
-  const watch = new Judges(world)
+  const checker = new Judges(world)
   const told: Fact[] = []
   const ignore = () => {}
   const fact = (it: Fact) => told.push(it)
   world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const notes: Note[] = []
-  let violation = watch.atStart
+  let violation = checker.atStart
   while (violation === null && world.nextAt() <= until && world.events < 20_000 && world.advance()) {
-    violation = watch.after(world)
-    notes.push(...watch.noted)
+    violation = checker.after(world)
+    notes.push(...checker.noted)
   }
   return { world, violation, notes, told }
 }
 
-describe.each(LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entry) => {
-  const { title, about, breaks, scenario } = entry
+describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entry) => {
+  const { title, description, violatesSafety, scenario } = entry
 
   it('runs for ten seconds without standing still, or ends where it shall', () => {
-    const { world, violation, notes } = judged(scenario, 10_000_000)
+    const { world, violation, notes } = playChecked(scenario, 10_000_000)
     expect(world.events).toBeLessThan(20_000)
     expect(world.halted).toBeNull()
-    expect(violation !== null || notes.length > 0).toBe(breaks)
+    expect(violation !== null || notes.length > 0).toBe(violatesSafety)
     expect(notes.map(({ kind }) => kind)).not.toContain('Untold')
     if (violation === null) expect(leaders(world).length).toBe(1)
   })
 
   it('opens before it ends', () => {
-    const { violation, notes } = judged(scenario, scenario.view.at)
+    const { violation, notes } = playChecked(scenario, scenario.view.at)
     expect(violation).toBeNull()
     expect(notes).toEqual([])
   })
 
   it('does the same each time', () => {
-    expect(stateHash(judged(scenario, 3_000_000).world)).toBe(stateHash(judged(scenario, 3_000_000).world))
+    expect(stateHash(playChecked(scenario, 3_000_000).world)).toBe(
+      stateHash(playChecked(scenario, 3_000_000).world),
+    )
   })
 
   it('finds something to act on in each line of its script', () => {
-    const { told } = judged(scenario, 3_000_000)
+    const { told } = playChecked(scenario, 3_000_000)
     expect(told.filter(({ kind }) => kind === 'NothingToDo')).toEqual([])
   })
 
   it('is named, and described in two or three sentences', () => {
     expect([title, scenario.name].every((name) => name.length > 0)).toBe(true)
-    const sentences = about.replace(/ \([^)]*\)\.$/, '.').split(/(?<=\.) /)
+    const sentences = description.replace(/ \([^)]*\)\.$/, '.').split(/(?<=\.) /)
     expect(sentences.length).toBeGreaterThanOrEqual(2)
     expect(sentences.length).toBeLessThanOrEqual(3)
     for (const sentence of sentences) {
@@ -120,21 +122,23 @@ describe.each(LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entr
   })
 
   it('has sensible settings, but for the rules that it is about', () => {
-    const about: readonly SettingKey[] = ['sessions', ...(entry.pair?.settings ?? [])]
+    const about: readonly SettingKey[] = ['sessions', ...(entry.variantGroup?.settings ?? [])]
     const odd = warnings(scenario.settings).filter(({ keys }) => !keys.every((key) => about.includes(key)))
     expect(odd).toEqual([])
   })
 })
 
 test('chapters come in their order', () => {
-  const order = LIBRARY.map(({ chapter }) => CHAPTERS.indexOf(chapter))
+  const order = SCENARIO_LIBRARY.map(({ chapter }) => LIBRARY_CHAPTERS.indexOf(chapter))
   expect(order).toEqual(order.toSorted((a, b) => a - b))
-  expect(new Set(order).size).toBe(CHAPTERS.length)
+  expect(new Set(order).size).toBe(LIBRARY_CHAPTERS.length)
 })
 
 describe('pairs', () => {
-  const paired = LIBRARY.flatMap((entry) =>
-    entry.pair === null || entry.pair.of === entry.id ? [] : [[entry.id, entry, entry.pair] as const],
+  const paired = SCENARIO_LIBRARY.flatMap((entry) =>
+    entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
+      ? []
+      : [[entry.id, entry, entry.variantGroup] as const],
   )
 
   it('are there', () => {
@@ -142,9 +146,9 @@ describe('pairs', () => {
   })
 
   it.each(paired)('%s differs from the first of them only in what is named', (_, { scenario }, pair) => {
-    const first = LIBRARY.find(({ id }) => id === pair.of)
-    if (first === undefined) throw new Error(`no ${pair.of}`)
-    expect(first.pair).toEqual(pair)
+    const first = SCENARIO_LIBRARY.find(({ id }) => id === pair.baselineId)
+    if (first === undefined) throw new Error(`no ${pair.baselineId}`)
+    expect(first.variantGroup).toEqual(pair)
     // Each has a story of its own.
     const of = { ...first.scenario, stops: scenario.stops }
     expect({ ...scenario.settings, ...pick(of.settings, pair.settings) }).toEqual(of.settings)
@@ -157,26 +161,26 @@ const pick = (settings: Settings, keys: readonly SettingKey[]): Partial<Settings
   Object.fromEntries(Object.entries(settings).filter(([key]) => keys.includes(key as SettingKey)))
 
 test('ids are unique', () => {
-  expect(new Set(LIBRARY.map(({ id }) => id)).size).toBe(LIBRARY.length)
+  expect(new Set(SCENARIO_LIBRARY.map(({ id }) => id)).size).toBe(SCENARIO_LIBRARY.length)
 })
 
 test('fresh: one candidate, and a leader before 190 ms, that stays', () => {
-  const { told } = played(get('fresh'), 5000)
-  expect(told.filter(({ kind }) => kind === 'BecameCandidate')).toHaveLength(1)
-  const elected = told.filter(({ kind }) => kind === 'BecameLeader')
+  const { facts } = play(get('fresh'), 5000)
+  expect(facts.filter(({ kind }) => kind === 'BecameCandidate')).toHaveLength(1)
+  const elected = facts.filter(({ kind }) => kind === 'BecameLeader')
   expect(elected).toHaveLength(1)
   expect(elected[0]?.at).toBeLessThan(190_000)
 })
 
 test('first-election: S4 stands right after the view and leads', () => {
-  expect(soon('first-election', 50, 'BecameCandidate', 'BecameLeader')).toMatchObject([
+  expect(factsAfterOpening('first-election', 50, 'BecameCandidate', 'BecameLeader')).toMatchObject([
     { kind: 'BecameCandidate', server: 4 },
     { kind: 'BecameLeader', server: 4, term: 1 },
   ])
 })
 
 test('split-vote: three stand at once, nobody wins; then one stands alone', () => {
-  const stood = soon('split-vote', 200, 'BecameCandidate', 'BecameLeader')
+  const stood = factsAfterOpening('split-vote', 200, 'BecameCandidate', 'BecameLeader')
   expect(stood.map(({ kind, term }) => `${kind} ${term}`)).toEqual([
     'BecameCandidate 1',
     'BecameCandidate 1',
@@ -189,32 +193,39 @@ test('split-vote: three stand at once, nobody wins; then one stands alone', () =
 
 test('leader-crash: the leader goes, a new one comes, the old one follows', () => {
   expect(
-    soon('leader-crash', 500, 'ServerCrashed', 'BecameCandidate', 'BecameLeader', 'ServerRestarted'),
+    factsAfterOpening(
+      'leader-crash',
+      500,
+      'ServerCrashed',
+      'BecameCandidate',
+      'BecameLeader',
+      'ServerRestarted',
+    ),
   ).toMatchObject([
     { kind: 'ServerCrashed', server: 3 },
     { kind: 'BecameCandidate', server: 1, term: 2 },
     { kind: 'BecameLeader', server: 1, term: 2 },
     { kind: 'ServerRestarted', server: 3 },
   ])
-  const { world } = played(get('leader-crash'), 1500)
+  const { world } = play(get('leader-crash'), 1500)
   expect([logs(world), commits(world)]).toEqual([Array(5).fill('12'), Array(5).fill(2)])
 })
 
 describe('minority-leader', () => {
   it('has two leaders at its view; the minority’s has entries that are not committed', () => {
-    const { world } = played(get('minority-leader'), get('minority-leader').view.at / 1000)
+    const { world } = play(get('minority-leader'), get('minority-leader').view.at / 1000)
     expect(leaders(world)).toEqual([1, 5])
     expect(logs(world)).toEqual(['111', '111', '12', '12', '12'])
     expect(commits(world)).toEqual([1, 1, 2, 2, 2])
   })
 
   it('heals, and they are erased', () => {
-    expect(soon('minority-leader', 50, 'Healed', 'EntriesErased')).toMatchObject([
+    expect(factsAfterOpening('minority-leader', 50, 'Healed', 'EntriesErased')).toMatchObject([
       { kind: 'Healed' },
       { kind: 'EntriesErased', server: 2, leader: 5, first: 2, last: 3 },
       { kind: 'EntriesErased', server: 1, leader: 5, first: 2, last: 3 },
     ])
-    expect(logs(played(get('minority-leader'), 1000).world)).toEqual(Array(5).fill('12'))
+    expect(logs(play(get('minority-leader'), 1000).world)).toEqual(Array(5).fill('12'))
   })
 })
 
@@ -232,10 +243,10 @@ describe('figure-7', () => {
   })
 
   it('elects S1 for term 8 with the votes of those whose logs are no newer', () => {
-    const votes = soon('figure-7', 20, 'BecameLeader')
+    const votes = factsAfterOpening('figure-7', 20, 'BecameLeader')
     expect(votes).toMatchObject([{ server: 1, term: 8 }])
-    const { told } = played(get('figure-7'), 100)
-    const refused = told.filter(({ kind }) => kind === 'VoteRefused')
+    const { facts } = play(get('figure-7'), 100)
+    const refused = facts.filter(({ kind }) => kind === 'VoteRefused')
     expect(refused).toMatchObject([
       { server: 5, why: { kind: 'LogBehind' } },
       { server: 4, why: { kind: 'LogBehind' } },
@@ -243,58 +254,58 @@ describe('figure-7', () => {
   })
 
   it('makes all logs the leader’s', () => {
-    const { world } = played(get('figure-7'), 300)
+    const { world } = play(get('figure-7'), 300)
     expect([logs(world), commits(world)]).toEqual([Array(7).fill('11144556668'), Array(7).fill(11)])
   })
 })
 
 describe('figure-8', () => {
   it('(a), (b): S1 and S5 have different entries at index 2', () => {
-    const { world } = played(get('figure-8'), 208)
+    const { world } = play(get('figure-8'), 208)
     expect(logs(world)).toEqual(['12', '12', '1', '1', '13'])
     expect(world.hosts.map(({ up }) => up)).toEqual([false, true, true, true, false])
   })
 
   it('(c): the entry of term 2 gets onto a majority right after the view and is held back', () => {
-    const held = soon('figure-8', 30, 'CommitHeld', 'Committed')
+    const held = factsAfterOpening('figure-8', 30, 'CommitHeld', 'Committed')
     expect(held).toMatchObject([{ kind: 'CommitHeld', server: 1, index: 2, entryTerm: 2, term: 4 }])
-    const { world } = played(get('figure-8'), 355)
+    const { world } = play(get('figure-8'), 355)
     expect(logs(world)).toEqual(['12', '12', '12', '1', '13'])
     expect(commits(world)).toEqual([0, 0, 0, 0, 0])
   })
 
   it('(e): an entry of term 4 on a majority commits both', () => {
-    expect(soon('figure-8', 90, 'Committed')).toMatchObject([
+    expect(factsAfterOpening('figure-8', 90, 'Committed')).toMatchObject([
       { server: 1, first: 1, last: 3, storedOn: [1, 2, 3], earlier: 2 },
     ])
-    expect(logs(played(get('figure-8'), 420).world)).toEqual(['124', '124', '124', '1', '13'])
-    const { world } = played(get('figure-8'), 700)
+    expect(logs(play(get('figure-8'), 420).world)).toEqual(['124', '124', '124', '1', '13'])
+    const { world } = play(get('figure-8'), 700)
     expect([logs(world), commits(world)]).toEqual([Array(5).fill('124'), Array(5).fill(3)])
   })
 })
 
 describe('figure-8-overwritten', () => {
   it('(d): the entry of term 2 was on a majority, and S5 erases it', () => {
-    expect(logs(played(get('figure-8-overwritten'), 379).world)).toEqual(['124', '12', '12', '1', '13'])
-    expect(soon('figure-8-overwritten', 30, 'EntriesErased')).toMatchObject([
+    expect(logs(play(get('figure-8-overwritten'), 379).world)).toEqual(['124', '12', '12', '1', '13'])
+    expect(factsAfterOpening('figure-8-overwritten', 30, 'EntriesErased')).toMatchObject([
       { server: 3, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
       { server: 2, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
     ])
-    const { world } = played(get('figure-8-overwritten'), 555)
+    const { world } = play(get('figure-8-overwritten'), 555)
     expect([logs(world), commits(world)]).toEqual([Array(5).fill('13'), Array(5).fill(0)])
   })
 
   it('ends with its own entry committed', () => {
-    const { world } = played(get('figure-8-overwritten'), 800)
+    const { world } = play(get('figure-8-overwritten'), 800)
     expect([logs(world), commits(world)]).toEqual([Array(5).fill('135'), Array(5).fill(3)])
   })
 })
 
 test('lossy-network: entries are lost, sent again, and committed', () => {
-  const lost = soon('lossy-network', 20, 'MessageLost')
+  const lost = factsAfterOpening('lossy-network', 20, 'MessageLost')
   expect(lost.filter(({ message }) => message === 'AppendEntries').length).toBeGreaterThanOrEqual(2)
-  const { world, told } = played(get('lossy-network'), 5000)
-  const kinds = new Set(told.map(({ kind }) => kind))
+  const { world, facts } = play(get('lossy-network'), 5000)
+  const kinds = new Set(facts.map(({ kind }) => kind))
   expect(kinds.has('MessageDuplicated') && kinds.has('EntriesKnown')).toBe(true)
   expect(Math.min(...commits(world))).toBeGreaterThan(25)
   for (const { server } of world.hosts) expect(lastTerm(server.log)).toBe(server.currentTerm)

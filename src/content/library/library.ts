@@ -1,68 +1,73 @@
 import { fresh } from '../../core/scenario/fresh.ts'
-import { checkQuorum, oneWayCut } from './check-quorum.ts'
-import { reads, sessions } from './clients.ts'
+import { checkQuorumExamples, oneWayCutExamples } from './check-quorum.ts'
+import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import type { LibraryEntry } from './entry.ts'
-import { lostDisk, lostVote } from './faulty-disks.ts'
-import { logRepair } from './figure-7.ts'
-import { oldEntry, oldEntryErased } from './figure-8.ts'
-import { firstElection } from './first-election.ts'
-import { leaderCrash } from './leader-crash.ts'
-import { lossyNetwork } from './lossy-network.ts'
+import { lostDiskExamples, lostVoteExamples } from './faulty-disks.ts'
+import { logRepairExample } from './figure-7.ts'
+import { figure8CommittedExample, figure8OverwrittenExample } from './figure-8.ts'
+import { firstElectionExample } from './first-election.ts'
+import { leaderCrashExample } from './leader-crash.ts'
+import { lossyNetworkExample } from './lossy-network.ts'
 import {
-  addServer,
-  bugOf2015,
-  disjointMajorities,
-  jointConsensus,
-  removedServer,
-  removeLeader,
+  addServerExamples,
+  disjointMajoritiesExamples,
+  jointConsensusExamples,
+  removedServerExamples,
+  removeLeaderExample,
+  singleServerChangeBugExamples,
 } from './members.ts'
-import { minorityLeader } from './minority-leader.ts'
-import { noOp } from './no-op.ts'
-import { batching, parallelWrite, pipelining, unwritten } from './performance.ts'
-import { preVote } from './pre-vote.ts'
-import { snapshots } from './snapshots.ts'
-import { splitVoteStory } from './split-vote.ts'
-import { transfer } from './transfer.ts'
+import { minorityLeaderExample } from './minority-leader.ts'
+import { noOpEntryExamples } from './no-op.ts'
+import {
+  batchingExamples,
+  crashBeforeWriteExample,
+  parallelWriteExamples,
+  pipeliningExamples,
+} from './performance.ts'
+import { preVoteExamples } from './pre-vote.ts'
+import { snapshotExamples } from './snapshots.ts'
+import { splitVoteExample } from './split-vote.ts'
+import { leadershipTransferExamples } from './transfer.ts'
 
 export type { LibraryEntry }
 
 /** All of them, by chapter, the easiest first. */
-export const LIBRARY: readonly LibraryEntry[] = [
+export const SCENARIO_LIBRARY: readonly LibraryEntry[] = [
   {
     id: 'fresh',
     title: 'Fresh cluster',
-    about: 'Five servers have just started. Wait for a leader, or interfere.',
+    description: 'Five servers have just started. Wait for a leader, or interfere.',
     chapter: 'Leader election',
-    pair: null,
-    breaks: false,
+    variantGroup: null,
+    violatesSafety: false,
     scenario: fresh,
   },
-  firstElection,
-  splitVoteStory,
-  leaderCrash,
-  minorityLeader,
-  logRepair,
-  oldEntry,
-  oldEntryErased,
-  ...noOp,
-  lossyNetwork,
-  ...preVote,
-  ...checkQuorum,
-  ...oneWayCut,
-  ...snapshots,
-  ...addServer,
-  removeLeader,
-  ...jointConsensus,
-  ...disjointMajorities,
-  ...bugOf2015,
-  ...removedServer,
-  ...transfer,
-  ...sessions,
-  ...reads,
-  ...batching,
-  ...pipelining,
-  ...parallelWrite,
-  unwritten,
-  ...lostVote,
-  ...lostDisk,
+  firstElectionExample,
+  splitVoteExample,
+  leaderCrashExample,
+  minorityLeaderExample,
+  logRepairExample,
+  figure8CommittedExample,
+  figure8OverwrittenExample,
+  ...noOpEntryExamples,
+  lossyNetworkExample,
+  ...preVoteExamples,
+  ...checkQuorumExamples,
+  ...oneWayCutExamples,
+  ...snapshotExamples,
+  ...addServerExamples,
+  removeLeaderExample,
+  ...jointConsensusExamples,
+  ...disjointMajoritiesExamples,
+  ...singleServerChangeBugExamples,
+  ...removedServerExamples,
+  ...leadershipTransferExamples,
+  ...clientSessionExamples,
+  ...staleReadExamples,
+  ...batchingExamples,
+  ...pipeliningExamples,
+  ...parallelWriteExamples,
+  crashBeforeWriteExample,
+  ...lostVoteExamples,
+  ...lostDiskExamples,
 ]

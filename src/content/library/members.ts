@@ -15,12 +15,12 @@ import {
   view,
 } from '../../core/scenario/script-builders.ts'
 import { entry, message } from '../../core/scenario/target-builders.ts'
-import { single, variants } from './entry.ts'
+import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Membership changes'
 
 /** D 4.2.1, Figure 4.4: one of three servers is down when an empty fourth one comes. */
-export const addServer = variants(
+export const addServerExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 3,
@@ -38,10 +38,10 @@ export const addServer = variants(
   {
     id: 'new-server',
     title: 'A new server stops all commits',
-    about:
+    description:
       'S4 is empty, but has a vote at once. With S3 down, nothing is committed until S4 has the whole log (D 4.2.1).',
-    watch: 'Watch how long C1 waits for an answer.',
-    stops: [
+    watchFor: 'Watch how long C1 waits for an answer.',
+    steps: [
       [215, 'S4 is a member at once, so three of four servers are needed. But S3 is down, and S4 is empty.'],
       [294, 'C1 has sent a command. S1 and S2 have it. **Two of four are no majority.**', entry(15, 1, 2)],
       [743, 'S4 has the whole log at last, and C1 its answer, after 482 ms. D 4.2.1'],
@@ -51,10 +51,10 @@ export const addServer = variants(
   {
     id: 'new-server-catch-up',
     title: 'A new server catches up first',
-    about:
+    description:
       'S4 receives the log before it gets a vote. Commits go on, and S4 becomes a member afterwards (D 4.2.1).',
-    watch: 'Watch how long C1 waits for an answer.',
-    stops: [
+    watchFor: 'Watch how long C1 waits for an answer.',
+    steps: [
       [215, 'S4 gets the log first, but no vote yet. Two of three servers are still enough.'],
       [323, 'C1 has its answer after 63 ms, while S4 is still catching up.'],
       [695, 'S4 has the log. **Only now it becomes a member.** D 4.2.1'],
@@ -64,7 +64,7 @@ export const addServer = variants(
 )
 
 /** D 4.2.2, §6: the third issue of membership changes. */
-export const removeLeader = single(
+export const removeLeaderExample = defineLibraryEntry(
   CHAPTER,
   {
     seed: 6,
@@ -80,10 +80,10 @@ export const removeLeader = single(
   {
     id: 'remove-leader',
     title: 'A leader removes itself',
-    about:
+    description:
       'S1 commits a configuration without itself, and does not count its own copy. Then it steps down, and another server takes over (§6, D 4.2.2).',
-    watch: 'Watch whose copies count.',
-    stops: [
+    watchFor: 'Watch whose copies count.',
+    steps: [
       [215, 'S1 is no longer a member, but still leads until the change is committed.', entry(3, 1)],
       [
         247,
@@ -96,7 +96,7 @@ export const removeLeader = single(
 )
 
 /** §6: three of five servers are replaced in one change. */
-export const jointConsensus = variants(
+export const jointConsensusExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 8,
@@ -113,10 +113,10 @@ export const jointConsensus = variants(
   {
     id: 'replace-two',
     title: 'Two servers at once are refused',
-    about:
+    description:
       'S4 and S5 are to replace S2 and S3. Where one server changes at a time, the leader refuses (D 4.1).',
-    watch: 'Watch what S1 answers.',
-    stops: [
+    watchFor: 'Watch what S1 answers.',
+    steps: [
       [214, 'S1 refuses: only one server may join or leave at a time.', message(1, 11, 2)],
       [659, 'Nothing has changed. S1, S2 and S3 go on as before. D 4.1'],
     ],
@@ -125,10 +125,10 @@ export const jointConsensus = variants(
   {
     id: 'replace-two-joint',
     title: 'Joint consensus',
-    about:
+    description:
       'First, the old and the new members decide together, with a majority of each. Then the new members decide alone (§6).',
-    watch: 'Watch which majorities S1 needs.',
-    stops: [
+    watchFor: 'Watch which majorities S1 needs.',
+    steps: [
       [
         273,
         'S4 and S5 have the log. From now on, S1 needs a majority of the old members **and** one of the new.',
@@ -142,7 +142,7 @@ export const jointConsensus = variants(
 )
 
 /** §6, Figure 10: S2 and S3 know nothing of the change yet. */
-export const disjointMajorities = variants(
+export const disjointMajoritiesExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 8,
@@ -161,10 +161,10 @@ export const disjointMajorities = variants(
   {
     id: 'disjoint-majorities',
     title: 'Two majorities without overlap (Figure 10)',
-    about:
+    description:
       'All members change in one jump. Two leaders decide without each other, and a committed entry is lost (§6).',
-    watch: 'Watch the two groups: S1, S4, S5 and S2, S3.',
-    stops: [
+    watchFor: 'Watch the two groups: S1, S4, S5 and S2, S3.',
+    steps: [
       [
         273,
         'S1 counts S1, S4 and S5 as members. S2 and S3 have not heard of it: they still count S1, S2 and S3.',
@@ -178,15 +178,15 @@ export const disjointMajorities = variants(
       ],
     ],
     settings: { membership: 'jump' },
-    breaks: true,
+    violatesSafety: true,
   },
   {
     id: 'disjoint-majorities-joint',
     title: 'The same partition, with joint consensus',
-    about:
+    description:
       'S1 cannot commit anything without the old members. They elect another leader, and S1’s change is rolled back (§6).',
-    watch: 'Watch whether S1 can commit its change.',
-    stops: [
+    watchFor: 'Watch whether S1 can commit its change.',
+    steps: [
       [273, 'S1 needs a majority of the old members as well. It cannot reach one.', entry(3, 1)],
       [443, 'S2 and S3 elect S3. **Now only one group can commit.**'],
       [1210, 'The network is repaired. S1 steps down, and its change is erased. §6'],
@@ -196,7 +196,7 @@ export const disjointMajorities = variants(
 )
 
 /** The bug that D. Ongaro reported in July 2015: D 4.1's changes of one server, under different leaders. */
-export const bugOf2015 = variants(
+export const singleServerChangeBugExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 9,
@@ -223,10 +223,10 @@ export const bugOf2015 = variants(
   {
     id: 'bug-of-2015',
     title: 'The bug of 2015',
-    about:
+    description:
       'S2 changes the members before it has committed an entry of its own term. An older change returns, and a committed entry is lost (D 4.1).',
-    watch: 'Watch whom each leader counts as members.',
-    stops: [
+    watchFor: 'Watch whom each leader counts as members.',
+    steps: [
       [321, 'S1 added S5, and only these two know of it. Then S1 crashed.', entry(2, 1, 5)],
       [
         430,
@@ -240,15 +240,15 @@ export const bugOf2015 = variants(
       ],
     ],
     settings: { changeAfterOwnEntry: false },
-    breaks: true,
+    violatesSafety: true,
   },
   {
     id: 'bug-of-2015-mended',
     title: 'The bug of 2015, fixed',
-    about:
+    description:
       'S2 must first commit an entry of its own term, so it postpones its change. The two changes no longer collide (D 4.1).',
-    watch: 'Watch whether S2 may change the members.',
-    stops: [
+    watchFor: 'Watch whether S2 may change the members.',
+    steps: [
       [400, 'S2 leads, but has committed nothing in its own term. So it **may not change the members yet**.'],
       [553, 'S1 is back, and wins with S4 and S5. Nothing was committed without it.'],
       [
@@ -262,7 +262,7 @@ export const bugOf2015 = variants(
 )
 
 /** D 4.2.3: S5 has not been told that it is out. */
-export const removedServer = variants(
+export const removedServerExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 10,
@@ -278,10 +278,10 @@ export const removedServer = variants(
   {
     id: 'removed-server',
     title: 'A removed server causes trouble',
-    about:
+    description:
       'S5 is no longer a member, but does not know it. It starts one election after another, and deposes each leader (D 4.2.3).',
-    watch: 'Watch S5, which is no longer a member.',
-    stops: [
+    watchFor: 'Watch S5, which is no longer a member.',
+    steps: [
       [405, 'S5 hears no heartbeats, since it is no member. It starts term 2.'],
       [418, 'S1 hears of the later term, and **steps down**.'],
       [584, 'S4 leads now.'],
@@ -291,10 +291,10 @@ export const removedServer = variants(
   {
     id: 'removed-server-check-quorum',
     title: 'A removed server is ignored',
-    about:
+    description:
       'Servers that hear a leader refuse S5’s vote requests and ignore its term. The leader stays (D 4.2.3).',
-    watch: 'Watch what the others answer to S5.',
-    stops: [
+    watchFor: 'Watch what the others answer to S5.',
+    steps: [
       [420, 'S5 asks for votes. The others have just heard from S1, so **they ignore it**.'],
       [870, 'S5 is in term 4 by now. S1 still leads term 1. D 4.2.3'],
     ],
@@ -303,10 +303,10 @@ export const removedServer = variants(
   {
     id: 'removed-server-pre-vote',
     title: 'A removed server only asks',
-    about:
+    description:
       'S5 first asks whether it could win. All servers say no, so it never raises its term (PreVote, D 9.6).',
-    watch: 'Watch the term of S5.',
-    stops: [
+    watchFor: 'Watch the term of S5.',
+    steps: [
       [
         410,
         'S5 hears no heartbeats. It asks whether it could win.',

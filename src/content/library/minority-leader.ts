@@ -10,10 +10,10 @@ import {
   view,
 } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** §5.2, §5.3, §5.4: a leader without a majority can take commands, but never commit them. */
-const cluster = scenario({
+const minorityLeaderScenario = scenario({
   name: 'A leader in the minority',
   seed: 3,
   settings: steadfast,
@@ -29,14 +29,14 @@ const cluster = scenario({
   view: view(690, 50),
 })
 
-export const minorityLeader = alone('Log replication', cluster, {
+export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
   id: 'minority-leader',
   title: 'A leader in the minority',
-  about:
+  description:
     'The network splits, and S1 leads the smaller side. It cannot commit anything. Later, its extra entries are erased.',
-  watch: 'Watch the logs of S1 and S2.',
-  points: [entry(2, 1, 2), entry(3, 1, 2)],
-  stops: [
+  watchFor: 'Watch the logs of S1 and S2.',
+  targets: [entry(2, 1, 2), entry(3, 1, 2)],
+  steps: [
     [
       701,
       'The network is repaired. S1 still believes that it leads, with two entries that S5 never saw.',

@@ -1,9 +1,9 @@
 import { at, crash, put, steadfast, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 /** §8: a client has its answer, but the leader that knew why is gone. */
-export const noOp = variants(
+export const noOpEntryExamples = defineLibraryVariants(
   'Log replication',
   {
     seed: 2,
@@ -20,11 +20,11 @@ export const noOp = variants(
   {
     id: 'old-tail',
     title: 'An old entry has to wait',
-    about:
+    description:
       'C1’s put was committed, but the next leader cannot know that. The entry waits until a client writes again (§5.4.2, §8).',
-    watch: 'Watch entry 1: it stays dashed.',
-    points: [entry(1)],
-    stops: [
+    watchFor: 'Watch entry 1: it stays dashed.',
+    targets: [entry(1)],
+    steps: [
       [311, 'S2 leads term 2. It has entry 1, but cannot know that S1 had committed it.', entry(1, 2)],
       [
         339,
@@ -41,10 +41,10 @@ export const noOp = variants(
   {
     id: 'old-tail-no-op',
     title: 'A no-op commits the old entry',
-    about:
+    description:
       'After the same crash, the next leader adds an empty entry. That commits the old entry at once (§8, D 6.4).',
-    watch: 'Watch the empty entry that S2 adds.',
-    stops: [
+    watchFor: 'Watch the empty entry that S2 adds.',
+    steps: [
       [311, 'S2 leads term 2. At once it adds an empty entry, a no-op.', entry(3, 2)],
       [
         339,

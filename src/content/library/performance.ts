@@ -1,7 +1,7 @@
 import { millis } from '../../core/base/ids.ts'
 import { at, crash, put, restart, setDisk, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
 import { entry, message } from '../../core/scenario/target-builders.ts'
-import { single, variants } from './entry.ts'
+import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Performance'
 /** Six commands, two milliseconds apart. */
@@ -9,7 +9,7 @@ const burst = (start: number) =>
   [1, 2, 3, 4, 5, 6].map((i) => at(start + 2 * i, tell(1, put('x', String(i)))))
 
 /** D 10.2.2: many commands, one message. */
-export const batching = variants(
+export const batchingExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 14,
@@ -20,10 +20,10 @@ export const batching = variants(
   {
     id: 'burst',
     title: 'A message for each command',
-    about:
+    description:
       'Six commands arrive within a few milliseconds. The leader sends each one in a message of its own (D 10.2.2).',
-    watch: 'Count the messages that S1 sends.',
-    stops: [
+    watchFor: 'Count the messages that S1 sends.',
+    steps: [
       [201, 'Six commands have arrived. For each one, S1 has sent a message to each of the others.'],
       [249, 'All six are answered, after 54 to 70 ms. D 10.2.2'],
     ],
@@ -31,10 +31,10 @@ export const batching = variants(
   {
     id: 'burst-batched',
     title: 'One message for many commands',
-    about:
+    description:
       'The leader collects commands for 20 ms, then sends them together. It needs far fewer messages, but a little more time (D 10.2.2).',
-    watch: 'Count the messages that S1 sends.',
-    stops: [
+    watchFor: 'Count the messages that S1 sends.',
+    steps: [
       [201, 'Six commands have arrived. S1 has sent none of them yet: it collects.'],
       [235, 'One message to each server was enough. All six are committed at once.'],
       [254, 'All six are answered, after 72 to 77 ms. D 10.2.2'],
@@ -44,7 +44,7 @@ export const batching = variants(
 )
 
 /** D 10.2.2: one message at a time, or several in flight. */
-export const pipelining = variants(
+export const pipeliningExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 15,
@@ -56,10 +56,10 @@ export const pipelining = variants(
   {
     id: 'pipeline',
     title: 'One request at a time',
-    about:
+    description:
       'Each AppendEntries waits for the answer to the one before. Six entries take six round trips (D 10.2.2).',
-    watch: 'Watch how S1 waits for each answer.',
-    stops: [
+    watchFor: 'Watch how S1 waits for each answer.',
+    steps: [
       [242, 'The first entry is committed. Only now S1 sends the next one.', entry(1), message(1, 2, 7)],
       [414, 'The last command is answered after 204 ms. D 10.2.2'],
     ],
@@ -68,10 +68,10 @@ export const pipelining = variants(
   {
     id: 'pipeline-open',
     title: 'A pipeline of requests',
-    about:
+    description:
       'Up to eight requests are in flight at once. Six entries take little more than one round trip (D 10.2.2).',
-    watch: 'Watch how many messages are in flight.',
-    stops: [
+    watchFor: 'Watch how many messages are in flight.',
+    steps: [
       [229, 'S1 has sent six messages to each of the others, and waits for none of them.'],
       [261, 'All six entries are committed. One at a time, that took 136 ms longer. D 10.2.2'],
     ],
@@ -80,7 +80,7 @@ export const pipelining = variants(
 )
 
 /** D 10.2.1: the leader's disk and the network work one after the other, or side by side. */
-export const parallelWrite = variants(
+export const parallelWriteExamples = defineLibraryVariants(
   CHAPTER,
   {
     seed: 16,
@@ -92,10 +92,10 @@ export const parallelWrite = variants(
   {
     id: 'slow-disks',
     title: 'First to disk, then to the others',
-    about:
+    description:
       'The leader writes an entry to its disk before it sends it. The command waits for two writes, one after the other (D 10.2.1).',
-    watch: 'Watch the bar under S1: it writes to its disk.',
-    stops: [
+    watchFor: 'Watch the bar under S1: it writes to its disk.',
+    steps: [
       [
         350,
         'S1 has written the entry to its disk. **Only now it sends it.**',
@@ -111,10 +111,10 @@ export const parallelWrite = variants(
   {
     id: 'slow-disks-parallel',
     title: 'To disk and to the others at once',
-    about:
+    description:
       'The leader sends an entry while its own disk is still writing it. The entry is committed earlier (D 10.2.1).',
-    watch: 'Watch the bar under S1: it writes to its disk.',
-    stops: [
+    watchFor: 'Watch the bar under S1: it writes to its disk.',
+    steps: [
       [
         320,
         'S1 has sent the entry already, while its disk still writes.',
@@ -129,7 +129,7 @@ export const parallelWrite = variants(
 )
 
 /** D 10.2.1: what was not durable is gone, and was never counted. */
-export const unwritten = single(
+export const crashBeforeWriteExample = defineLibraryEntry(
   CHAPTER,
   {
     seed: 17,
@@ -146,10 +146,10 @@ export const unwritten = single(
   {
     id: 'unwritten',
     title: 'Lost before it was written',
-    about:
+    description:
       'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has it, and gets it back later (D 10.2.1).',
-    watch: 'Watch the dashed entry under S1.',
-    stops: [
+    watchFor: 'Watch the dashed entry under S1.',
+    steps: [
       [
         256,
         'S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**',

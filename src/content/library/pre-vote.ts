@@ -1,9 +1,9 @@
 import { at, heal, isolate, put, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
 import { message } from '../../core/scenario/target-builders.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 /** D 9.6: who was cut off has raised its term all the while. */
-export const preVote = variants(
+export const preVoteExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
     seed: 17,
@@ -13,10 +13,10 @@ export const preVote = variants(
   {
     id: 'disruptive-rejoin',
     title: 'A returning server causes trouble',
-    about:
+    description:
       'S2 was cut off and started one election after another. Now it is back, and its high term deposes a healthy leader (D 9.6).',
-    watch: 'Watch the term of S2.',
-    stops: [
+    watchFor: 'Watch the term of S2.',
+    steps: [
       [981, 'S2 is back. It has reached term 4; all the others are in term 1.'],
       [1049, 'S1 hears of term 4 and **steps down**, although nothing was wrong with it.'],
       [
@@ -33,10 +33,10 @@ export const preVote = variants(
   {
     id: 'disruptive-rejoin-pre-vote',
     title: 'A returning server just follows',
-    about:
+    description:
       'S2 only asked whether it could win, and kept its term. When it is back, it follows the leader again (PreVote, D 9.6).',
-    watch: 'Watch the term of S2.',
-    stops: [
+    watchFor: 'Watch the term of S2.',
+    steps: [
       [
         1008,
         'S2 asks whether it could win. All say no: they have a leader. **The term of S2 stays 1.**',

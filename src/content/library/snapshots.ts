@@ -1,9 +1,9 @@
 import { at, change, crash, restart, timeOut, view } from '../../core/scenario/script-builders.ts'
 import { entry } from '../../core/scenario/target-builders.ts'
-import { variants } from './entry.ts'
+import { defineLibraryVariants } from './entry.ts'
 
 /** §7: S3 was down while the others went on. */
-export const snapshots = variants(
+export const snapshotExamples = defineLibraryVariants(
   'Log compaction',
   {
     seed: 5,
@@ -20,10 +20,10 @@ export const snapshots = variants(
   {
     id: 'long-absent',
     title: 'Catching up, entry by entry',
-    about:
+    description:
       'S3 was down for a long time. The leader still has its whole log, and sends a few entries at a time (§5.3, §7).',
-    watch: 'Watch the log of S3 grow.',
-    stops: [
+    watchFor: 'Watch the log of S3 grow.',
+    steps: [
       [1101, 'S3 is back, with one entry. S1 has fifteen.', entry(1, 3)],
       [1134, 'S1 sends four entries at a time.', entry(2, 3), entry(3, 3), entry(4, 3), entry(5, 3)],
       [1228, 'After four messages, S3 has all of them. §5.3'],
@@ -32,10 +32,10 @@ export const snapshots = variants(
   {
     id: 'long-absent-snapshot',
     title: 'Catching up with a snapshot',
-    about:
+    description:
       'The other servers have shortened their logs. S3 gets the leader’s snapshot, then the few entries after it (§7).',
-    watch: 'Watch what S1 sends to S3.',
-    stops: [
+    watchFor: 'Watch what S1 sends to S3.',
+    steps: [
       [1101, 'S3 is back, with one entry. The others no longer have the entries it needs.', entry(1, 3)],
       [1143, 'S3 has installed **a snapshot of the data**, in place of the first ten entries. §7'],
     ],
@@ -44,10 +44,10 @@ export const snapshots = variants(
   {
     id: 'long-absent-chunks',
     title: 'A snapshot in parts',
-    about:
+    description:
       'The same snapshot arrives in parts of 16 bytes. S3 installs it only after the last part (§7, Figure 13).',
-    watch: 'Watch the block fill, part by part.',
-    stops: [
+    watchFor: 'Watch the block fill, part by part.',
+    steps: [
       [1101, 'S3 is back, with one entry. The snapshot for it is too large for one message.', entry(1, 3)],
       [1204, 'The last part has arrived, and S3 installs the snapshot. §7'],
     ],

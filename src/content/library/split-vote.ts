@@ -1,23 +1,23 @@
 import { millis } from '../../core/base/ids.ts'
 import { scenario, view } from '../../core/scenario/script-builders.ts'
 import { message } from '../../core/scenario/target-builders.ts'
-import { alone } from './entry.ts'
+import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: three of five start an election almost at once, and none gets three votes; the next timeouts decide. */
-export const splitVote = scenario({
+export const splitVoteScenario = scenario({
   name: 'A split vote',
   seed: 1936,
   settings: { electionTimeoutMax: millis(180) },
   view: view(148, 100),
 })
 
-export const splitVoteStory = alone('Leader election', splitVote, {
+export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScenario, {
   id: 'split-vote',
   title: 'A split vote',
-  about:
+  description:
     'Three servers start an election almost at once, and none gets three votes. New random timeouts decide.',
-  watch: 'Watch the colours: each vote has the colour of its candidate.',
-  stops: [
+  watchFor: 'Watch the colours: each vote has the colour of its candidate.',
+  steps: [
     [152, 'S2, S4 and S5 have started an election within two milliseconds. Each has voted for itself.'],
     [
       171,

@@ -3,33 +3,34 @@ import type { Target } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { MessageName } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { tell } from '../narration/facts/tell.ts'
-import { plain } from '../narration/sentence.ts'
-import { LIBRARY } from './library.ts'
+import { describeFact } from '../narration/facts/tell.ts'
+import { toPlainText } from '../narration/sentence.ts'
+import { SCENARIO_LIBRARY } from './library.ts'
 
 /*
  * stories.txt has the words of every story beside what the run itself tells of that moment, to be compared by a reader.
  * `npx vitest run stories --update` writes it anew.
  */
 
-const told = LIBRARY.filter(({ id }) => id !== 'fresh')
+const entriesWithTours = SCENARIO_LIBRARY.filter(({ id }) => id !== 'fresh')
 
 it('every story is as it was read beside its run', async () => {
-  const text = `${told.map(written).join('\n\n')}\n`
+  const text = `${entriesWithTours.map(formatTour).join('\n\n')}\n`
   await expect(text).toMatchFileSnapshot('testing/stories.txt')
 })
 
-function written({ id, scenario }: (typeof LIBRARY)[number]): string {
+function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string {
   const world = new World(scenario)
   let last = { at: 0, fact: null as Fact | null }
   const ignore = () => {}
   const fact = (it: Fact) => {
-    if (tell(it).weight === 'beat') last = { at: world.now, fact: it }
+    if (describeFact(it).weight === 'beat') last = { at: world.now, fact: it }
   }
   world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {
     while (world.nextAt() <= at && world.advance());
-    const what = last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${plain(tell(last.fact))}`
+    const what =
+      last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${toPlainText(describeFact(last.fact))}`
     return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${what}`
   })
   return [id, ...lines].join('\n')
@@ -38,7 +39,7 @@ function written({ id, scenario }: (typeof LIBRARY)[number]): string {
 const ms = (time: number): string => (time / 1000).toFixed(1)
 
 /** What a stop points at and what is not there at that moment. */
-function missing({ network, hosts }: World, targets: readonly Target[]): readonly Target[] {
+function missingTargets({ network, hosts }: World, targets: readonly Target[]): readonly Target[] {
   const hasEntry = (id: number, index: number) => {
     const log = hosts[id - 1]?.server.log
     return log !== undefined && index > log.base && index <= log.length
@@ -58,22 +59,22 @@ function missing({ network, hosts }: World, targets: readonly Target[]): readonl
 const isSame = (a: MessageName, b: MessageName): boolean =>
   a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
 
-describe.each(told.map((entry) => [entry.id, entry.scenario] as const))('%s', (_, scenario) => {
+describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as const))('%s', (_, scenario) => {
   const { stops, view } = scenario
 
   it('begins where it opens, says what to watch for, and has an end', () => {
     expect(stops[0]).toMatchObject({ at: view.at, text: expect.stringMatching(/\*\*(Watch|Count) .*\*\*$/) })
     expect(stops.length).toBeGreaterThanOrEqual(2)
     expect(stops.length).toBeLessThanOrEqual(9)
-    const moments = stops.map(({ at }) => at)
-    expect(moments).toEqual([...new Set(moments)].toSorted((a, b) => a - b))
+    const times = stops.map(({ at }) => at)
+    expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
   })
 
   it('points only at what is there', () => {
     const world = new World(scenario)
     for (const { at, text, targets } of stops) {
       while (world.nextAt() <= at && world.advance());
-      expect(missing(world, targets), text).toEqual([])
+      expect(missingTargets(world, targets), text).toEqual([])
     }
   })
 

@@ -4,28 +4,34 @@ import type { Stop, Target } from '../../core/scenario/stops.ts'
 import { servers } from '../../core/scenario/target-builders.ts'
 
 /** What a scenario of the library tells. The events and their times: `npm run sim -- ID`. */
-export interface Story {
+export interface TourDefinition {
   /** What it is about. */
-  readonly about: string
+  readonly description: string
   /** What to watch for, and what of it is there already, beside the servers that these words name. */
-  readonly watch: string
-  readonly points?: readonly Points[]
+  readonly watchFor: string
+  readonly targets?: readonly Targets[]
   /** What has happened by later moments. */
-  readonly stops: readonly Told[]
+  readonly steps: readonly StepDefinition[]
 }
 
 /** The moment in ms, the words, and what they speak of beside the servers that they name. */
-type Told = readonly [ms: number, text: string, ...points: readonly Points[]]
-type Points = readonly Target[]
+type StepDefinition = readonly [ms: number, text: string, ...points: readonly Targets[]]
+type Targets = readonly Target[]
 
 /** The scenario with its story: it begins with what it is about, and rests where something has happened. */
-export function withStory(scenario: Scenario, { about, watch, points = [], stops }: Story): Scenario {
-  const begin = stopAt(scenario.view.at / 1000, `${about} **${watch}**`, [serversIn(watch), ...points])
-  const later = stops.map(([ms, text, ...points]) => stopAt(ms, text, [serversIn(text), ...points]))
+export function withTour(
+  scenario: Scenario,
+  { description, watchFor, targets = [], steps }: TourDefinition,
+): Scenario {
+  const begin = stepAt(scenario.view.at / 1000, `${description} **${watchFor}**`, [
+    serversMentionedIn(watchFor),
+    ...targets,
+  ])
+  const later = steps.map(([ms, text, ...points]) => stepAt(ms, text, [serversMentionedIn(text), ...points]))
   return { ...scenario, stops: [begin, ...later] }
 }
 
-const stopAt = (ms: number, text: string, points: readonly Points[]): Stop => ({
+const stepAt = (ms: number, text: string, points: readonly Targets[]): Stop => ({
   at: millis(ms),
   skip: null,
   text,
@@ -35,5 +41,5 @@ const stopAt = (ms: number, text: string, points: readonly Points[]): Stop => ({
   notes: '',
 })
 
-const serversIn = (text: string): Points =>
+const serversMentionedIn = (text: string): Targets =>
   servers(...new Set(Array.from(text.matchAll(/\bS(\d)/g), ([, id]) => Number(id))))

@@ -1,12 +1,12 @@
 import type { Board } from '../../analysis/log-board/board.ts'
-import { MAX_BOARD_TEXT_LENGTH, type Parsed, parseBoard } from './parse.ts'
+import { type BoardParseResult, MAX_BOARD_TEXT_LENGTH, parseBoard } from './parse.ts'
 
 /**
  * Logs as part of an address, short enough to be read out: `1124.112.0.113d` are four logs, the third one empty and S4
  * down. After the terms there can be a server's own term and its vote, `113t4v2`, and `v0` for no vote. A log with a term
  * above 9 has a dash before each: `-9-10-11`.
  */
-export function addressOf(board: Board): string {
+export function encodeBoardForUrl(board: Board): string {
   return board
     .map(({ log, currentTerm, votedFor, up }) => {
       const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
@@ -21,10 +21,10 @@ export function addressOf(board: Board): string {
 }
 
 /** The logs in an address, or a sentence about what is wrong with it. */
-export function readAddress(address: string): Parsed {
-  if (address.length > MAX_BOARD_TEXT_LENGTH)
+export function decodeBoardFromUrl(encoded: string): BoardParseResult {
+  if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: 'The address of these logs is too long.' }
-  const lines = address.split('.').map((part) => {
+  const lines = encoded.split('.').map((part) => {
     const [, terms, currentTerm, vote, down] = /^([\d-]+)(?:t(\d+))?(?:v(\d))?(d)?$/.exec(part) ?? []
     if (terms === undefined) return null
     return [

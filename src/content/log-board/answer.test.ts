@@ -7,9 +7,14 @@ import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
-import { tellCandidate, tellImpossible, tellPast, tellWay } from '../narration/board.ts'
+import {
+  describeBoardCandidate,
+  describeLeaderHistory,
+  describeRunToLogs,
+  explainUnreachableLogs,
+} from '../narration/board.ts'
 import { parseBoard } from './parse.ts'
-import { boardHistoryScenario, boardStartScenario } from './scenarios.ts'
+import { buildBoardHistoryScenario, buildBoardStartScenario } from './scenarios.ts'
 
 function answerTo(text: string): BoardAnswer {
   const parsed = parseBoard(text)
@@ -24,7 +29,7 @@ function possible(answer: BoardAnswer): Possible {
 
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
   const answer = possible(answerTo('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
-  expect(answer.candidates.map((one) => tellCandidate(one, 5))).toEqual([
+  expect(answer.candidates.map((one) => describeBoardCandidate(one, 5))).toEqual([
     'wins with S2, S3 and S4',
     'wins with S3 and S4',
     'wins with S2 and S4',
@@ -38,17 +43,17 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe',
     'maybe maybe no',
   ])
-  expect(tellPast(answer.past)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(tellWay(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
-  expect(boardHistoryScenario(answer.played).script.length).toBeLessThanOrEqual(15)
-  expect(boardHistoryScenario(answer.played).stops.map(({ text }) => text)).toEqual([
+  expect(describeLeaderHistory(answer.past)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(describeRunToLogs(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
+  expect(buildBoardHistoryScenario(answer.played).script.length).toBeLessThanOrEqual(15)
+  expect(buildBoardHistoryScenario(answer.played).stops.map(({ text }) => text)).toEqual([
     '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
     '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
     '**S5 leads term 3.** It adds entry 3.',
     '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
   ])
-  const link = await decodeLink(await encodeLink(boardHistoryScenario(answer.played), null))
-  expect(link.ok && link.scenario).toEqual(boardHistoryScenario(answer.played))
+  const link = await decodeLink(await encodeLink(buildBoardHistoryScenario(answer.played), null))
+  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(answer.played))
 })
 
 test.each([
@@ -95,7 +100,7 @@ test.each([
 ])('%j cannot occur: %s', (text, reason) => {
   const answer = answerTo(text)
   if (answer.kind !== 'impossible') throw new Error(`the logs are ${answer.kind}`)
-  expect(Object.values(tellImpossible(answer.why)).filter(Boolean).join(' ')).toBe(reason)
+  expect(Object.values(explainUnreachableLogs(answer.why)).filter(Boolean).join(' ')).toBe(reason)
 })
 
 test('the cluster that begins with a board is valid, and agrees on who can win', () => {
@@ -107,8 +112,8 @@ test('the cluster that begins with a board is valid, and agrees on who can win',
     const answer = answerBoard(board)
     if (answer.kind !== 'possible') continue
     const { played, candidates } = answer
-    const start = boardStartScenario(board, played)
-    const run = boardHistoryScenario(played)
+    const start = buildBoardStartScenario(board, played)
+    const run = buildBoardHistoryScenario(played)
     expect(validate(start)).toEqual({ ok: true, scenario: start })
     expect(validate(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)

@@ -8,8 +8,8 @@ import { boardIn, boardOf, combinations, logsUpTo } from '../../analysis/log-boa
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'
-import { tellSafety } from '../narration/board.ts'
-import { boardStartScenario, entryLossScenario } from './scenarios.ts'
+import { describeEntrySafety } from '../narration/board.ts'
+import { buildBoardStartScenario, buildEntryLossScenario } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: Board, ...ids: number[]): Board =>
@@ -21,10 +21,15 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   const loss = findLoss(figure8c, entry(1, 3))
   const answer = answerBoard(figure8c)
   if (loss === null || answer.kind !== 'possible') throw new Error('it can be lost')
-  expect(tellSafety('no', 3, 5, loss)).toBe(
+  expect(describeEntrySafety('no', 3, 5, loss)).toBe(
     'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
   )
-  const run = entryLossScenario(figure8c, boardStartScenario(figure8c, answer.played), loss, entry(1, 3))
+  const run = buildEntryLossScenario(
+    figure8c,
+    buildBoardStartScenario(figure8c, answer.played),
+    loss,
+    entry(1, 3),
+  )
   expect(validate(run)).toEqual({ ok: true, scenario: run })
   const world = new World(run)
   while (world.now < 1_000_000 && world.advance());
@@ -46,7 +51,7 @@ test.each([
 ])('%#', (board, cell, sentence) => {
   const loss = findLoss(board, cell)
   const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
-  expect(loss && tellSafety('no', holders, board.length, loss)).toBe(sentence)
+  expect(loss && describeEntrySafety('no', holders, board.length, loss)).toBe(sentence)
 })
 
 test('an entry that can be lost was never committed', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { boardOf } from '../../analysis/log-board/testing/test-kit.ts'
-import { parseBoard, textOf } from './parse.ts'
+import { formatBoard, parseBoard } from './parse.ts'
 
 test.each([
   '1 1 2\n1 1\n-',
@@ -24,7 +24,7 @@ test('terms, votes, and which servers are down', () => {
       { log: [], currentTerm: null, votedFor: null, up: false },
     ],
   })
-  expect(parsed.ok && textOf(parsed.board)).toBe(text)
+  expect(parsed.ok && formatBoard(parsed.board)).toBe(text)
 })
 
 test.each([

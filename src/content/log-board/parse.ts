@@ -1,42 +1,42 @@
 import type { Board, BoardServer } from '../../analysis/log-board/board.ts'
 import { MOST_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
-export const MOST_ENTRIES = 30
-export const LATEST_TERM = 99
+export const MAX_BOARD_LOG_ENTRIES = 30
+export const MAX_BOARD_TERM = 99
 /** In characters. The largest board takes about 1,000, so this leaves room for any spacing. */
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 
-export type Parsed =
+export type BoardParseResult =
   { readonly ok: true; readonly board: Board } | { readonly ok: false; readonly sentence: string }
 
 /**
  * Logs as somebody types them, one line a server: `1 1 2`, `1,1,2`, `S3: 1 1 2`, and `-` for an empty one. After the
  * entries there can be `term 4`, `vote S2`, `vote none` and `down`.
  */
-export function parseBoard(text: string): Parsed {
+export function parseBoard(text: string): BoardParseResult {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
-    return no(
-      `This text is too long. The board holds at most ${MOST_SERVERS} logs of ${MOST_ENTRIES} entries each.`,
+    return failure(
+      `This text is too long. The board holds at most ${MOST_SERVERS} logs of ${MAX_BOARD_LOG_ENTRIES} entries each.`,
     )
   const lines = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
-  if (lines.length === 0) return no('Type the logs, one line for each server, such as 1 1 2.')
+  if (lines.length === 0) return failure('Type the logs, one line for each server, such as 1 1 2.')
   if (lines.length > MOST_SERVERS)
-    return no(`There are ${lines.length} logs, but a cluster has at most ${MOST_SERVERS} servers.`)
+    return failure(`There are ${lines.length} logs, but a cluster has at most ${MOST_SERVERS} servers.`)
   const servers: (BoardServer | undefined)[] = lines.map(() => undefined)
   for (const [i, line] of lines.entries()) {
     const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/is.exec(line) ?? []
     const id = label === undefined ? i + 1 : Number(label)
     if (id < 1 || id > lines.length)
-      return no(`There is a log for S${id}, but there are only ${lines.length} logs.`)
-    if (servers[id - 1] !== undefined) return no(`There are two logs for S${id}.`)
+      return failure(`There is a log for S${id}, but there are only ${lines.length} logs.`)
+    if (servers[id - 1] !== undefined) return failure(`There are two logs for S${id}.`)
     const server = parseServer(rest, lines.length)
-    if (typeof server === 'string') return no(`S${id}: ${server}`)
+    if (typeof server === 'string') return failure(`S${id}: ${server}`)
     servers[id - 1] = server
   }
   return { ok: true, board: servers.filter((server) => server !== undefined) }
 }
 
-const no = (sentence: string): Parsed => ({ ok: false, sentence })
+const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence })
 
 /** One server, or what is wrong with it. */
 function parseServer(text: string, servers: number): BoardServer | string {
@@ -66,17 +66,18 @@ function parseServer(text: string, servers: number): BoardServer | string {
       log.push(found)
     }
   }
-  if (log.length > MOST_ENTRIES) return `the log has ${log.length} entries. At most ${MOST_ENTRIES} fit.`
+  if (log.length > MAX_BOARD_LOG_ENTRIES)
+    return `the log has ${log.length} entries. At most ${MAX_BOARD_LOG_ENTRIES} fit.`
   if (votedFor !== null && currentTerm === null)
     return 'a vote belongs to a term. Add the term too, such as “term 4”.'
   if (currentTerm !== 0 || votedFor === null) return { log, currentTerm, votedFor, up }
   return votedFor === 'nobody' ? { log, currentTerm, votedFor: null, up } : 'there are no votes in term 0.'
 }
 
-function parseTerm(word: string, least: number): Term | string {
+function parseTerm(word: string, min: number): Term | string {
   if (!/^\d+$/.test(word)) return `“${word}” is not a term. Terms are numbers, such as 1 1 2.`
-  if (Number(word) < least) return 'terms of entries begin at 1.'
-  if (Number(word) <= LATEST_TERM) return term(Number(word))
+  if (Number(word) < min) return 'terms of entries begin at 1.'
+  if (Number(word) <= MAX_BOARD_TERM) return term(Number(word))
   return `term ${word} is too high. Put spaces between the terms: ${[...word].slice(0, 6).join(' ')}.`
 }
 
@@ -87,7 +88,7 @@ function parseVote(word: string, servers: number): ServerId | 'nobody' | null {
 }
 
 /** The same text for the same board. */
-export function textOf(board: Board): string {
+export function formatBoard(board: Board): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {
       const vote = votedFor === 'nobody' ? 'none' : `S${votedFor}`

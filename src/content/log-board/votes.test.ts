@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { disagreementsWithVotes } from '../../analysis/log-board/testing/everywhere-kit.ts'
 import { boardOf, mistakesAbout } from '../../analysis/log-board/testing/wander-kit.ts'
-import { addressOf, readAddress } from './address.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from './address.ts'
 
-const answerTo = (address: string) => {
-  const read = readAddress(address)
+const answerTo = (encoded: string) => {
+  const read = decodeBoardFromUrl(encoded)
   if (!read.ok) throw new Error(read.sentence)
   return answerBoard(read.board).kind
 }
@@ -26,7 +26,7 @@ test.for([
 )
 
 test('an entry that a majority has may have come to it in a later term, and so be not committed', () => {
-  const read = readAddress('0t1v2.12t3v3.12t3v3')
+  const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
   const answer = answerBoard(read.ok ? read.board : [])
   expect(answer.kind === 'possible' && answer.fates[1]).toEqual(['yes', 'maybe'])
 })
@@ -37,9 +37,9 @@ test.for([
   [21355, '5t5v3.6t6v4.6t6v0.6t6v4.6t6v4', 'S3 won S1’s vote, and its log then came from S4'],
   [23, '0t3v2.0t4v0.0t4v3.0t3v2.0t4v5', 'S2 heard of term 4 in reply to its own request'],
   [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
-] as const)('seed %i, %s, can occur: %s', ([seed, address]) => {
-  expect(addressOf(boardOf(seed))).toBe(address)
-  expect(answerTo(address)).toBe('possible')
+] as const)('seed %i, %s, can occur: %s', ([seed, encoded]) => {
+  expect(encodeBoardForUrl(boardOf(seed))).toBe(encoded)
+  expect(answerTo(encoded)).toBe('possible')
 })
 
 test.for([
@@ -53,8 +53,8 @@ test.for([
   ['11t3v0.112t3v2', 'S1 led term 1, and the reply to it came from term 3 (seed 95064)'],
   ['1t5.0', 'two servers can go on to any term'],
   ['1t5', 'and so can a single one, which wins each time'],
-] as const)('%s can occur: %s', ([address]) => {
-  expect(answerTo(address)).toBe('possible')
+] as const)('%s can occur: %s', ([encoded]) => {
+  expect(answerTo(encoded)).toBe('possible')
 })
 
 test.for([
@@ -62,12 +62,12 @@ test.for([
   ['1t1v1.1t1v2.1t1v3', 'nobody can have led term 1'],
   ['1t2v2.0t2v2.1', 'S1 refuses a candidate without its entry'],
   ['1t3v0', 'a single server votes for itself'],
-] as const)('%s cannot occur: %s', ([address]) => {
-  expect(answerTo(address)).toBe('impossible')
+] as const)('%s cannot occur: %s', ([encoded]) => {
+  expect(answerTo(encoded)).toBe('impossible')
 })
 
 test('two cells show why a vote cannot be: the voter, and who needed its vote', () => {
-  const read = readAddress('2.0t2v2.0t2v3')
+  const read = decodeBoardFromUrl('2.0t2v2.0t2v3')
   const answer = answerBoard(read.ok ? read.board : [])
   expect(answer.kind === 'impossible' && answer.why.cells).toEqual([
     { server: 3, index: 0 },

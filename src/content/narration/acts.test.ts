@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Loose } from '../../core/raft/testing/test-kit.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { actAhead, actText } from './acts.ts'
+import { describeIntervention, formatInterventionLabel } from './acts.ts'
 
 const message = { from: 1, to: 2, n: 7, copy: 0 }
 
@@ -41,7 +41,7 @@ it.each<[Loose<Intervention>, string]>([
   [{ kind: 'Change', settings: { preVote: true, loss: 0 } }, 'Settings'],
   [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'S1→S2 settings'],
 ])('%j', (act, text) => {
-  expect(actText(act as Intervention)).toBe(text)
+  expect(formatInterventionLabel(act as Intervention)).toBe(text)
   expect(text.length).toBeLessThanOrEqual(20)
 })
 
@@ -56,5 +56,5 @@ it.each<[Loose<Intervention>, string]>([
   [{ kind: 'Deliver', message }, 'a message S1→S2 is delivered'],
   [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'the link S1→S2 gets the cluster’s settings'],
 ])('%j, still to come', (act, text) => {
-  expect(actAhead(act as Intervention)).toBe(text)
+  expect(describeIntervention(act as Intervention)).toBe(text)
 })

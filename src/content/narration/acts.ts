@@ -2,26 +2,29 @@ import { type Address, nameOf } from '../../core/base/ids.ts'
 import { commandWords } from '../../core/raft/format-command.ts'
 import type { Intervention, MessageName } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { groupsText } from './sentence.ts'
-import { changeText, diskText, rateText } from './settings.ts'
+import { formatPartitionGroups } from './sentence.ts'
+import { describeDiskLatency, describeSettingsChange, formatClockRate } from './settings.ts'
 
-const MOST = 20
+const MAX_LABEL_LENGTH = 20
 
 /** The label of an intervention's mark on the timeline: `S4 crashed`, at most 20 characters. */
-export function actText(act: Intervention): string {
-  const [text] = wordsOf(act)
-  return text.length <= MOST ? text : `${text.slice(0, MOST - 1)}…`
+export function formatInterventionLabel(intervention: Intervention): string {
+  const [text] = textsFor(intervention)
+  return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }
 
 /** An intervention that is still to come: `S4 crashes` */
-export const actAhead = (act: Intervention): string => wordsOf(act)[1]
+export const describeIntervention = (intervention: Intervention): string => textsFor(intervention)[1]
 
-const wordsOf = (act: Intervention): Words => (WORDS[act.kind] as (act: Intervention) => Words)(act)
+const textsFor = (intervention: Intervention): InterventionTexts =>
+  (FORMATTERS[intervention.kind] as (intervention: Intervention) => InterventionTexts)(intervention)
 
-type Words = readonly [done: string, ahead: string]
+type InterventionTexts = readonly [done: string, ahead: string]
 
-const WORDS: {
-  readonly [Kind in Intervention['kind']]: (act: Extract<Intervention, { kind: Kind }>) => Words
+const FORMATTERS: {
+  readonly [Kind in Intervention['kind']]: (
+    intervention: Extract<Intervention, { kind: Kind }>,
+  ) => InterventionTexts
 } = {
   Crash: ({ server }) => [`${nameOf(server)} crashed`, `${nameOf(server)} crashes`],
   Restart: ({ server }) => [`${nameOf(server)} restarted`, `${nameOf(server)} restarts`],
@@ -42,21 +45,24 @@ const WORDS: {
     `${nameOf(server)} hands leadership over to ${nameOf(to)}`,
   ],
   SetClock: ({ server, rate }) => [
-    `${nameOf(server)} clock ${rateText(rate)}`,
-    `${nameOf(server)}’s clock runs at ${rateText(rate)}`,
+    `${nameOf(server)} clock ${formatClockRate(rate)}`,
+    `${nameOf(server)}’s clock runs at ${formatClockRate(rate)}`,
   ],
   SetDisk: ({ server, latency }) => [
     `${nameOf(server)} disk${latency === null ? '' : ` ${latency / 1000} ms`}`,
-    `${nameOf(server)}’s disk ${diskText(latency)}`,
+    `${nameOf(server)}’s disk ${describeDiskLatency(latency)}`,
   ],
-  ChangeMembers: (act) => [
-    [...act.add.map((id) => `+${nameOf(id)}`), ...act.remove.map((id) => `−${nameOf(id)}`)].join(' '),
-    `C1 asks to ${commandWords(act)}`,
+  ChangeMembers: (intervention) => [
+    [
+      ...intervention.add.map((id) => `+${nameOf(id)}`),
+      ...intervention.remove.map((id) => `−${nameOf(id)}`),
+    ].join(' '),
+    `C1 asks to ${commandWords(intervention)}`,
   ],
   Partition: ({ groups }) => [
     'Partition',
     // Servers in no group form one more. Which they are depends on how many there are by then.
-    `the network splits: ${groupsText(groups)}${groups.length < 2 ? ' | all others' : ''}`,
+    `the network splits: ${formatPartitionGroups(groups)}${groups.length < 2 ? ' | all others' : ''}`,
   ],
   Isolate: ({ server }) => [`${nameOf(server)} isolated`, `${nameOf(server)} is isolated`],
   Cut: ({ from, to }) => [`${arrow(from, to)} cut`, `the link ${arrow(from, to)} is cut`],
@@ -64,11 +70,11 @@ const WORDS: {
   Heal: () => ['Healed', 'the network heals'],
   Command: ({ command }) => [commandWords(command), `C1 sends ${commandWords(command)}`],
   ClientTimeOut: ({ client }) => [`${nameOf(client)} timed out`, `${nameOf(client)} stops waiting`],
-  Drop: ({ message }) => messageWords(message, 'dropped'),
-  Delay: ({ message }) => messageWords(message, 'delayed'),
-  Duplicate: ({ message }) => messageWords(message, 'duplicated'),
-  Deliver: ({ message }) => messageWords(message, 'delivered'),
-  Change: ({ settings }) => [changeWords(settings), `settings change: ${changeText(settings)}`],
+  Drop: ({ message }) => messageTexts(message, 'dropped'),
+  Delay: ({ message }) => messageTexts(message, 'delayed'),
+  Duplicate: ({ message }) => messageTexts(message, 'duplicated'),
+  Deliver: ({ message }) => messageTexts(message, 'delivered'),
+  Change: ({ settings }) => [settingsLabel(settings), `settings change: ${describeSettingsChange(settings)}`],
   SetLink: ({ from, to, settings }) => [
     `${arrow(from, to)} settings`,
     `the link ${arrow(from, to)} gets ${settings === null ? 'the cluster’s settings' : 'its own settings'}`,
@@ -77,13 +83,13 @@ const WORDS: {
 
 const arrow = (from: Address, to: Address): string => `${nameOf(from)}→${nameOf(to)}`
 
-function messageWords({ from, to }: MessageName, done: string): Words {
-  const way = arrow(from as Address, to as Address)
-  return [`${way} ${done}`, `a message ${way} is ${done}`]
+function messageTexts({ from, to }: MessageName, done: string): InterventionTexts {
+  const link = arrow(from as Address, to as Address)
+  return [`${link} ${done}`, `a message ${link} is ${done}`]
 }
 
 /** One setting by its name and value, if there is room. */
-function changeWords(settings: Partial<Settings>): string {
-  const text = changeText(settings)
-  return Object.keys(settings).length === 1 && text.length <= MOST ? text : 'Settings'
+function settingsLabel(settings: Partial<Settings>): string {
+  const text = describeSettingsChange(settings)
+  return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : 'Settings'
 }

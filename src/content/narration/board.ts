@@ -7,22 +7,31 @@ import type { Past, Reign } from '../../analysis/log-board/reign.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { logIndex, nameOf } from '../../core/base/ids.ts'
 import type { Rule } from '../../core/raft/facts.ts'
-import { capital, entries, formatList, inWords, many, names, of, pluralForm } from './sentence.ts'
+import {
+  capitalize,
+  formatEntryRange,
+  formatList,
+  formatNodeList,
+  pluralForm,
+  pluralize,
+  possessive,
+  spellOutNumber,
+} from './sentence.ts'
 
 /** Why something is as it is: in plain words, then what the paper calls it, if it has a name, and where. */
-export interface Reason {
+export interface RuleExplanation {
   readonly text: string
   readonly name: string | null
   readonly rule: Rule
 }
 
 /** Why no correct cluster can come to these logs. */
-export function tellImpossible(why: Impossibility): Reason {
+export function explainUnreachableLogs(why: Impossibility): RuleExplanation {
   const [one, other] = why.cells
   switch (why.kind) {
     case 'TermsFall': {
       const [before, after] = why.terms
-      const text = `In ${of(one.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
+      const text = `In ${possessive(one.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
       return { text, name: null, rule: '§5.3' }
     }
     case 'TermAhead': {
@@ -49,20 +58,20 @@ export function tellImpossible(why: Impossibility): Reason {
       return { text, name: null, rule: '§5.2' }
     }
     case 'WrongVote':
-      return wrongVote(why)
+      return explainWrongVote(why)
     case 'NoMajority':
-      return { text: noMajority(why), name: null, rule: why.newer.length > 0 ? '§5.4.1' : '§5.2' }
+      return { text: explainNoMajority(why), name: null, rule: why.newer.length > 0 ? '§5.4.1' : '§5.2' }
     default:
       return unreachable(why)
   }
 }
 
-function wrongVote({
+function explainWrongVote({
   cells: [{ server }],
   term,
   votedFor,
   hasEntries,
-}: Impossibility & { kind: 'WrongVote' }): Reason {
+}: Impossibility & { kind: 'WrongVote' }): RuleExplanation {
   const name = nameOf(server)
   if (votedFor === 'nobody')
     return {
@@ -78,32 +87,38 @@ function wrongVote({
   return { text, name: null, rule: '§5.4.1' }
 }
 
-function noMajority({ leader, term, from, newer, absent }: Impossibility & { kind: 'NoMajority' }): string {
+function explainNoMajority({
+  leader,
+  term,
+  from,
+  newer,
+  absent,
+}: Impossibility & { kind: 'NoMajority' }): string {
   const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
   const servers = newer.map(({ server }) => server)
-  const refused = `${log}, and ${names(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
+  const refused = `${log}, and ${formatNodeList(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
   return [
     `${nameOf(leader)} cannot have won term ${term}.`,
     ...(servers.length > 0 ? [refused] : []),
-    ...(absent.length > 0 ? [`${names(absent)} never reached that term.`] : []),
+    ...(absent.length > 0 ? [`${formatNodeList(absent)} never reached that term.`] : []),
   ].join(' ')
 }
 
 /** `S1 led terms 2 and 4. S5 led term 3.` */
-export function tellPast(past: Past): string {
+export function describeLeaderHistory(past: Past): string {
   if (past.length === 0) return 'Every cluster starts with empty logs.'
   const leaders = [...new Set(past.map(({ leader }) => leader))]
   return leaders
     .map((leader) => {
-      const terms = past.filter((reign) => reign.leader === leader).map(({ term }) => `${term}`)
+      const terms = past.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
       return `${nameOf(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
     })
     .join(' ')
 }
 
 /** What one leader did. */
-export function tellReign({ leader, term, from, to, takers }: Reign): string {
-  const added = to > from ? ` It adds ${entries(logIndex(from + 1), logIndex(to))}.` : ''
+export function describeLeaderTerm({ leader, term, from, to, takers }: Reign): string {
+  const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
   const lengths = [...new Set(takers.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
     const servers = takers
@@ -111,26 +126,31 @@ export function tellReign({ leader, term, from, to, takers }: Reign): string {
       .map(({ server }) => server)
       .sort((a, b) => a - b)
     const part = length === to ? '' : ` up to entry ${length}`
-    return ` ${names(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
+    return ` ${formatNodeList(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
   })
   return `**${nameOf(leader)} leads term ${term}.**${added}${copied.join('')}`
 }
 
 /** How a server would fare in an election: `wins with S2 and S3` */
-export function tellCandidate({ up, wins, voters, newer }: Candidate, servers: number): string {
+export function describeBoardCandidate({ up, wins, voters, newer }: Candidate, servers: number): string {
   if (!up) return 'is down, so it cannot ask for votes'
-  if (wins) return voters.length === 0 ? 'wins' : `wins with ${names(voters)}`
+  if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatNodeList(voters)}`
   if ((voters.length + newer.length + 1) * 2 <= servers)
-    return `loses: ${tooFew(voters.length + newer.length + 1, servers)}`
-  return `loses: ${names(newer)} ${pluralForm(newer.length, 'has a newer log', 'have newer logs')}`
+    return `loses: ${describeTooFewUp(voters.length + newer.length + 1, servers)}`
+  return `loses: ${formatNodeList(newer)} ${pluralForm(newer.length, 'has a newer log', 'have newer logs')}`
 }
 
 /** Whether an entry is safe: `No. Three of five servers have it, but S5 can win with S2 and S3 and erase it.` */
-export function tellSafety(fate: Fate | null, holders: number, servers: number, loss: Loss | null): string {
+export function describeEntrySafety(
+  fate: Fate | null,
+  holders: number,
+  servers: number,
+  loss: Loss | null,
+): string {
   if (fate === 'yes') return 'Yes. It is committed, so every later leader has it.'
   if (loss === null) return 'Every server that can win now has it.'
   const has = pluralForm(holders, 'has', 'have')
-  const count = `${capital(inWords(holders))} of ${many(servers, 'server')} ${has} it.`
+  const count = `${capitalize(spellOutNumber(holders))} of ${pluralize(servers, 'server')} ${has} it.`
   const { winner, voters, comesBack, needsOthers } = loss
   const back = needsOthers
     ? 'If all servers come back, '
@@ -138,30 +158,30 @@ export function tellSafety(fate: Fate | null, holders: number, servers: number, 
       ? `If ${nameOf(winner)} comes back, `
       : ''
   const subject = comesBack && !needsOthers ? 'it' : nameOf(winner)
-  const votes = voters.length === 0 ? '' : ` with ${names(voters)}`
+  const votes = voters.length === 0 ? '' : ` with ${formatNodeList(voters)}`
   return `No. ${count} ${back}${subject} can win${votes} and erase it.`
 }
 
-const tooFew = (up: number, servers: number): string =>
-  `only ${inWords(up)} of ${inWords(servers)} servers ${pluralForm(up, 'is', 'are')} up`
+const describeTooFewUp = (up: number, servers: number): string =>
+  `only ${spellOutNumber(up)} of ${spellOutNumber(servers)} servers ${pluralForm(up, 'is', 'are')} up`
 
 /** How a correct cluster comes to some logs. A step is what changes a log, or who leads. */
-export function tellWay({ past }: Possible): string {
-  if (past.length === 0) return tellPast(past)
+export function describeRunToLogs({ past }: Possible): string {
+  if (past.length === 0) return describeLeaderHistory(past)
   const written = past.reduce((sum, { from, to }) => sum + to - from, 0)
   const steps = past.length + written
   const elections = `${past.length} ${pluralForm(past.length, 'election')}`
   const entries = written === 0 ? '' : ` and ${written} new ${pluralForm(written, 'entry', 'entries')}`
-  return `${tellPast(past)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
+  return `${describeLeaderHistory(past)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
 }
 
 /** Whether a correct cluster can come to some logs, and how, or why not. */
-export function tellAnswer(answer: BoardAnswer): string {
+export function describeLogReachability(answer: BoardAnswer): string {
   switch (answer.kind) {
     case 'possible':
-      return `A correct cluster can get here. ${tellWay(answer)}`
+      return `A correct cluster can get here. ${describeRunToLogs(answer)}`
     case 'impossible': {
-      const { text, name, rule } = tellImpossible(answer.why)
+      const { text, name, rule } = explainUnreachableLogs(answer.why)
       return [
         'A correct cluster cannot get here.',
         text,

@@ -7,7 +7,7 @@ test('each form belongs to one word, and the word is one of its forms', () => {
   expect(GLOSSARY.filter(({ word, forms }) => !forms.includes(word))).toEqual([])
 })
 
-test.for(GLOSSARY)('$word is explained in one sentence, without itself', ({ forms, sentence }) => {
-  expect(sentence).toMatch(/^[A-Z][^.]*\.$/)
-  for (const form of forms) expect(sentence).not.toMatch(new RegExp(`\\b${form}\\b`))
+test.for(GLOSSARY)('$word is explained in one sentence, without itself', ({ forms, definition }) => {
+  expect(definition).toMatch(/^[A-Z][^.]*\.$/)
+  for (const form of forms) expect(definition).not.toMatch(new RegExp(`\\b${form}\\b`))
 })

@@ -1,108 +1,108 @@
 /** A word that every page explains. */
-export interface Explained {
+export interface GlossaryEntry {
   readonly word: string
   /** As it appears in texts, the word itself included; lower case where it is not the paper's own name. */
   readonly forms: readonly string[]
   /** One sentence for a reader who has never heard of Raft. */
-  readonly sentence: string
+  readonly definition: string
 }
 
 /** In the order in which a newcomer meets them. */
-export const GLOSSARY: readonly Explained[] = [
+export const GLOSSARY: readonly GlossaryEntry[] = [
   {
     word: 'leader',
     forms: ['leader', 'leaders'],
-    sentence: 'The server that takes commands; the others copy its log.',
+    definition: 'The server that takes commands; the others copy its log.',
   },
   {
     word: 'follower',
     forms: ['follower', 'followers'],
-    sentence: 'A server that copies the leader’s log.',
+    definition: 'A server that copies the leader’s log.',
   },
   {
     word: 'candidate',
     forms: ['candidate', 'candidates'],
-    sentence: 'A server that asks the others for their votes.',
+    definition: 'A server that asks the others for their votes.',
   },
   {
     word: 'term',
     forms: ['term', 'terms'],
-    sentence: 'A numbered period with at most one leader; the numbers only go up.',
+    definition: 'A numbered period with at most one leader; the numbers only go up.',
   },
   {
     word: 'election timeout',
     forms: ['election timeout', 'election timeouts', 'election timer', 'time out', 'times out', 'timed out'],
-    sentence: 'How long a server waits to hear from a leader before it starts an election.',
+    definition: 'How long a server waits to hear from a leader before it starts an election.',
   },
   {
     word: 'heartbeat',
     forms: ['heartbeat', 'heartbeats'],
-    sentence: 'A message from the leader that says: I am still here.',
+    definition: 'A message from the leader that says: I am still here.',
   },
   {
     word: 'majority',
     forms: ['majority', 'majorities'],
-    sentence: 'More than half of the servers; any two such groups share at least one server.',
+    definition: 'More than half of the servers; any two such groups share at least one server.',
   },
   {
     word: 'log',
     forms: ['log', 'logs'],
-    sentence: 'The list of commands that a server has stored, in order.',
+    definition: 'The list of commands that a server has stored, in order.',
   },
   {
     word: 'entry',
     forms: ['entry', 'entries'],
-    sentence: 'One item in a log, usually a command, with an index and a term.',
+    definition: 'One item in a log, usually a command, with an index and a term.',
   },
   {
     word: 'committed',
     forms: ['committed', 'commit', 'commits'],
-    sentence: 'Stored where it can no longer be lost; now it may take effect.',
+    definition: 'Stored where it can no longer be lost; now it may take effect.',
   },
   {
     word: 'applied',
     forms: ['applied', 'apply', 'applies'],
-    sentence: 'Carried out on this server’s copy of the data.',
+    definition: 'Carried out on this server’s copy of the data.',
   },
   {
     word: 'no-op',
     forms: ['no-op', 'no-ops'],
-    sentence: 'An empty entry: when a new leader commits it, everything before it is committed too.',
+    definition: 'An empty entry: when a new leader commits it, everything before it is committed too.',
   },
   {
     word: 'nextIndex',
     forms: ['nextIndex'],
-    sentence: 'The index of the next entry that the leader will send to a follower.',
+    definition: 'The index of the next entry that the leader will send to a follower.',
   },
   {
     word: 'matchIndex',
     forms: ['matchIndex'],
-    sentence: 'The highest index up to which a follower’s log is known to match the leader’s.',
+    definition: 'The highest index up to which a follower’s log is known to match the leader’s.',
   },
   {
     word: 'partition',
     forms: ['partition', 'partitions'],
-    sentence: 'A broken network: servers on one side cannot reach the other side.',
+    definition: 'A broken network: servers on one side cannot reach the other side.',
   },
   {
     word: 'snapshot',
     forms: ['snapshot', 'snapshots'],
-    sentence: 'A copy of the data, kept instead of the entries that led to it.',
+    definition: 'A copy of the data, kept instead of the entries that led to it.',
   },
   {
     word: 'pre-vote',
     forms: ['pre-vote', 'pre-votes', 'PreVote'],
-    sentence: 'A server asks whether the others would vote for it, before it starts an election.',
+    definition: 'A server asks whether the others would vote for it, before it starts an election.',
   },
   {
     word: 'session',
     forms: ['session', 'sessions'],
-    sentence: 'It numbers a client’s commands, so that a repeated one is carried out only once.',
+    definition: 'It numbers a client’s commands, so that a repeated one is carried out only once.',
   },
   {
     word: 'lease',
     forms: ['lease', 'leases'],
-    sentence:
+    definition:
       'A period in which the leader may answer reads alone because followers withhold their votes, provided the clocks run at nearly the same speed.',
   },
 ]

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { MessageKind } from '../../core/raft/messages.ts'
-import { messageText, messageTitle } from './messages.ts'
+import { describeMessageKind, formatMessageTitle } from './messages.ts'
 
 it.each<[MessageKind, string, string]>([
   ['RequestVote', 'vote request', 'RequestVote'],
@@ -10,5 +10,5 @@ it.each<[MessageKind, string, string]>([
   ['ClientRequest', 'command', 'Client request'],
   ['ClientReply', 'answer', 'Client reply'],
 ])('%s in a sentence, and as a title', (kind, text, title) => {
-  expect([messageText(kind), messageTitle(kind)]).toEqual([text, title])
+  expect([describeMessageKind(kind), formatMessageTitle(kind)]).toEqual([text, title])
 })

@@ -2,9 +2,9 @@ import { unreachable } from '../../core/base/assert.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import { commandWords } from '../../core/raft/format-command.ts'
 import type { ClientReply, Message, MessageKind } from '../../core/raft/messages.ts'
-import { entries } from './sentence.ts'
+import { formatEntryRange } from './sentence.ts'
 
-const TEXTS: Readonly<Record<MessageKind, string>> = {
+const NOUNS: Readonly<Record<MessageKind, string>> = {
   RequestVote: 'vote request',
   RequestVoteReply: 'vote reply',
   AppendEntries: 'AppendEntries',
@@ -19,7 +19,7 @@ const TEXTS: Readonly<Record<MessageKind, string>> = {
 }
 
 /** What a message of this kind is called in a sentence. */
-export const messageText = (kind: MessageKind): string => TEXTS[kind]
+export const describeMessageKind = (kind: MessageKind): string => NOUNS[kind]
 
 const TITLES: Readonly<Record<MessageKind, string>> = {
   RequestVote: 'RequestVote',
@@ -36,58 +36,58 @@ const TITLES: Readonly<Record<MessageKind, string>> = {
 }
 
 /** What a message of this kind is called over its fields: the paper's name. */
-export const messageTitle = (kind: MessageKind): string => TITLES[kind]
+export const formatMessageTitle = (kind: MessageKind): string => TITLES[kind]
 
 /** A message in a few words: what it is, and the one thing to know about it. */
-export interface Gist {
-  readonly what: string
+export interface MessageSynopsis {
+  readonly label: string
   /** Begins with a space, or is empty. */
   readonly detail: string
 }
 
-export function gistOf(message: Message): Gist {
+export function summarizeMessage(message: Message): MessageSynopsis {
   switch (message.kind) {
     case 'RequestVote':
-      return { what: 'RequestVote', detail: ` for term ${message.term}` }
+      return { label: 'RequestVote', detail: ` for term ${message.term}` }
     case 'RequestVoteReply':
       return message.voteGranted
-        ? { what: 'Vote', detail: ` for term ${message.requestTerm}` }
-        : { what: 'Refused vote', detail: ` for term ${message.requestTerm}` }
+        ? { label: 'Vote', detail: ` for term ${message.requestTerm}` }
+        : { label: 'Refused vote', detail: ` for term ${message.requestTerm}` }
     case 'PreVote':
-      return { what: 'PreVote', detail: ` for term ${message.term}` }
+      return { label: 'PreVote', detail: ` for term ${message.term}` }
     case 'PreVoteReply':
       return {
-        what: message.voteGranted ? 'PreVote grant' : 'PreVote refusal',
+        label: message.voteGranted ? 'PreVote grant' : 'PreVote refusal',
         detail: ` for term ${message.requestTerm}`,
       }
     case 'InstallSnapshot':
-      return { what: 'InstallSnapshot', detail: ` up to entry ${message.lastIncludedIndex}` }
+      return { label: 'InstallSnapshot', detail: ` up to entry ${message.lastIncludedIndex}` }
     case 'InstallSnapshotReply':
-      return { what: 'Snapshot reply', detail: `: ${message.received} bytes` }
+      return { label: 'Snapshot reply', detail: `: ${message.received} bytes` }
     case 'TimeoutNow':
-      return { what: 'TimeoutNow', detail: ` in term ${message.term}` }
+      return { label: 'TimeoutNow', detail: ` in term ${message.term}` }
     case 'AppendEntries': {
       const first = message.entries[0]
       const last = message.entries.at(-1)
-      if (first === undefined || last === undefined) return { what: 'Heartbeat', detail: '' }
-      return { what: 'AppendEntries', detail: ` with ${entries(first.index, last.index)}` }
+      if (first === undefined || last === undefined) return { label: 'Heartbeat', detail: '' }
+      return { label: 'AppendEntries', detail: ` with ${formatEntryRange(first.index, last.index)}` }
     }
     case 'AppendEntriesReply':
       return message.success
-        ? { what: 'Acceptance', detail: ` up to ${message.lastVouchedIndex}` }
-        : { what: 'Refusal', detail: ` of entries after ${message.prevLogIndex}` }
+        ? { label: 'Acceptance', detail: ` up to ${message.lastVouchedIndex}` }
+        : { label: 'Refusal', detail: ` of entries after ${message.prevLogIndex}` }
     case 'ClientRequest':
-      return { what: 'Command', detail: ` ${commandWords(message.command)}` }
+      return { label: 'Command', detail: ` ${commandWords(message.command)}` }
     case 'ClientReply':
-      return replyGist(message)
+      return summarizeClientReply(message)
     default:
       return unreachable(message)
   }
 }
 
-function replyGist({ from, result, leader }: ClientReply): Gist {
-  if (result !== null) return { what: 'Answer', detail: '' }
-  if (leader === from) return { what: 'Answer', detail: ': not now' }
-  if (leader !== null) return { what: 'Redirect', detail: ` to ${nameOf(leader)}` }
-  return { what: 'Redirect', detail: ': no leader known' }
+function summarizeClientReply({ from, result, leader }: ClientReply): MessageSynopsis {
+  if (result !== null) return { label: 'Answer', detail: '' }
+  if (leader === from) return { label: 'Answer', detail: ': not now' }
+  if (leader !== null) return { label: 'Redirect', detail: ` to ${nameOf(leader)}` }
+  return { label: 'Redirect', detail: ': no leader known' }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { commandWords } from '../../core/raft/format-command.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import { validate } from '../../core/scenario/validate.ts'
-import { parseCommand } from './parse-command.ts'
+import { parseClientCommand } from './parse-command.ts'
 
 describe('what somebody types', () => {
   it.each([
@@ -26,7 +26,7 @@ describe('what somebody types', () => {
     ['put कुंजी ❤️', 'put कुंजी ❤️'],
     ['put می‌خواهم 👩‍👩‍👧', 'put می‌خواهم 👩‍👩‍👧'],
   ])('%s', (text, words) => {
-    const parsed = parseCommand(text)
+    const parsed = parseClientCommand(text)
     expect(parsed.ok && commandWords(parsed.command)).toBe(words)
   })
 
@@ -48,12 +48,12 @@ describe('what somebody types', () => {
     ['get a\u202eb', '“a�b” contains an invisible character.'],
     ['get \u3164', '“�” contains an invisible character.'],
   ])('%j is refused with a sentence', (text, sentence) => {
-    expect(parseCommand(text)).toEqual({ ok: false, sentence })
+    expect(parseClientCommand(text)).toEqual({ ok: false, sentence })
   })
 })
 
 it('an oversized command is rejected by its length, before it is parsed', () => {
-  expect(parseCommand(`${'<-'.repeat(100_000)} a b`)).toEqual({
+  expect(parseClientCommand(`${'<-'.repeat(100_000)} a b`)).toEqual({
     ok: false,
     sentence: expect.stringMatching(/^This command is too long/),
   })
@@ -62,7 +62,7 @@ it('an oversized command is rejected by its length, before it is parsed', () => 
 it.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍👩‍👧', 'put कुंजी می‌خواهم'])(
   'what can be typed can be opened again: %s',
   (text) => {
-    const parsed = parseCommand(text)
+    const parsed = parseClientCommand(text)
     if (!parsed.ok) throw new Error(parsed.sentence)
     const script = [{ at: 0, skip: 0, act: { kind: 'Command', server: null, command: parsed.command } }]
     expect(validate({ ...fresh, script })).toMatchObject({ ok: true })

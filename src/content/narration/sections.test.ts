@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sectionAddress, sectionTitle } from './sections.ts'
+import { formatPaperSectionTitle, paperSectionUrl } from './sections.ts'
 
 test.for([
   ['§5.2', 'Raft paper, §5.2: electing a leader', 'https://raft.github.io/raft.pdf#page=5'],
@@ -15,6 +15,6 @@ test.for([
     'https://github.com/ongardie/dissertation/blob/master/stanford.pdf',
   ],
   ['§9', 'Raft paper, §9', 'https://raft.github.io/raft.pdf'],
-] as const)('%s has a title and a place to read it', ([rule, title, address]) => {
-  expect([sectionTitle(rule), sectionAddress(rule)]).toEqual([title, address])
+] as const)('%s has a title and a place to read it', ([rule, title, url]) => {
+  expect([formatPaperSectionTitle(rule), paperSectionUrl(rule)]).toEqual([title, url])
 })

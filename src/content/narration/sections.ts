@@ -1,13 +1,13 @@
 import type { Rule } from '../../core/raft/facts.ts'
 
 /** The extended version of the paper; its sections have the same numbers in the shorter one, but not the same pages. */
-export const PAPER = 'https://raft.github.io/raft.pdf'
-const DISSERTATION = 'https://github.com/ongardie/dissertation/blob/master/stanford.pdf'
+export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'
+const DISSERTATION_URL = 'https://github.com/ongardie/dissertation/blob/master/stanford.pdf'
 
-type InDissertation = `D ${string}`
+type DissertationSection = `D ${string}`
 
 /** The page of the paper's file on which each begins. */
-const PAGES: Readonly<Record<Exclude<Rule, InDissertation>, number>> = {
+const PAGES: Readonly<Record<Exclude<Rule, DissertationSection>, number>> = {
   '§5.1': 5,
   '§5.2': 5,
   '§5.3': 6,
@@ -46,16 +46,18 @@ const TITLES: Readonly<Record<Rule, string>> = {
 }
 
 /** What a section is about: `Raft paper, §5.3: replicating the log`, or `Raft dissertation, 9.6: when a server rejoins` */
-export function sectionTitle(rule: string): string {
+export function formatPaperSectionTitle(rule: string): string {
   const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as Rule] : undefined
-  const place = isInDissertation(rule) ? `Raft dissertation, ${rule.slice(2)}` : `Raft paper, ${rule}`
-  return title === undefined ? place : `${place}: ${title}`
+  const citation = isInDissertation(rule) ? `Raft dissertation, ${rule.slice(2)}` : `Raft paper, ${rule}`
+  return title === undefined ? citation : `${citation}: ${title}`
 }
 
 /** Where it can be read. */
-export function sectionAddress(rule: string): string {
-  if (isInDissertation(rule)) return DISSERTATION
-  return Object.hasOwn(PAGES, rule) ? `${PAPER}#page=${PAGES[rule as keyof typeof PAGES]}` : PAPER
+export function paperSectionUrl(rule: string): string {
+  if (isInDissertation(rule)) return DISSERTATION_URL
+  return Object.hasOwn(PAGES, rule)
+    ? `${RAFT_PAPER_URL}#page=${PAGES[rule as keyof typeof PAGES]}`
+    : RAFT_PAPER_URL
 }
 
-const isInDissertation = (rule: string): rule is InDissertation => rule.startsWith('D ')
+const isInDissertation = (rule: string): rule is DissertationSection => rule.startsWith('D ')

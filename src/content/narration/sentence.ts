@@ -2,22 +2,22 @@ import { type Address, type LogIndex, type Micros, nameOf } from '../../core/bas
 import type { Weight } from '../../core/simulation/notable.ts'
 
 /** A piece of a sentence; what happened is strong, the rest says why. */
-export interface Part {
+export interface SentencePart {
   readonly text: string
   readonly strong?: boolean
 }
 
 /** One thing that happened: first in plain words, then in the paper's terms. */
-export interface Sentence {
+export interface EventSentence {
   /**
    * One or two short statements, each with its own subject: `S3 leads now.`, `Three of five servers voted for it.`
    * Empty where the parts are plain enough by themselves.
    */
-  readonly meaning: readonly string[]
+  readonly summary: readonly string[]
   /** `S3` or `C1`; empty for what happens to the network or the whole cluster. The subject of the parts. */
-  readonly who: string
+  readonly subject: string
   /** In the paper's terms: `was elected leader of term 1`, ` with votes from S1 and S5`. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly SentencePart[]
   /** Where the paper says so. */
   readonly rule: string | null
   /** A `beat` is what a lecture stops at, `minor` what a list of events shows too, `quiet` the rest. */
@@ -25,19 +25,19 @@ export interface Sentence {
 }
 
 /** The paper's terms as one line of text: `S1 stepped down: … . §5.1` */
-export function plain({ who, parts, rule }: Pick<Sentence, 'who' | 'parts' | 'rule'>): string {
+export function toPlainText({ subject, parts, rule }: Pick<EventSentence, 'who' | 'parts' | 'rule'>): string {
   const text = parts.map((part) => part.text).join('')
   const ended = /[.!?]$/.test(text) ? text : `${text}.`
-  return [who, ended, rule].filter(Boolean).join(' ')
+  return [subject, ended, rule].filter(Boolean).join(' ')
 }
 
-export type Piece = string | Part
+export type SentencePartInput = string | SentencePart
 
 /** Marks a piece as strong. */
-export const strong = (text: string): Part => ({ text, strong: true })
+export const emphasize = (text: string): SentencePart => ({ text, strong: true })
 
 /** Pieces as parts, without the empty ones. */
-export const partsOf = (pieces: readonly Piece[]): readonly Part[] =>
+export const toSentenceParts = (pieces: readonly SentencePartInput[]): readonly SentencePart[] =>
   pieces
     .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
     .filter(({ text }) => text !== '')
@@ -54,35 +54,37 @@ export const pluralForm = (count: number, one: string, other = `${one}s`): strin
   PLURAL_RULES.select(count) === 'one' ? one : other
 
 /** `S1, S2 and S3` */
-export const names = (addresses: readonly Address[]): string => formatList(addresses.map(nameOf))
+export const formatNodeList = (addresses: readonly Address[]): string => formatList(addresses.map(nameOf))
 
 /** Servers in groups that are apart: `S1, S2 | S3, S4` */
-export const groupsText = (groups: readonly (readonly Address[])[]): string =>
+export const formatPartitionGroups = (groups: readonly (readonly Address[])[]): string =>
   groups
     .filter((group) => group.length > 0)
     .map((group) => group.map(nameOf).join(', '))
     .join(' | ')
 
 /** `S1’s` */
-export const of = (address: Address): string => `${nameOf(address)}’s`
+export const possessive = (address: Address): string => `${nameOf(address)}’s`
 
 /** `entry 5`, or `entries 5–7` */
-export const entries = (first: LogIndex, last: LogIndex): string =>
+export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
 /** `three`, and `12` */
-export const inWords = (count: number): string => NUMBERS[count] ?? `${count}`
+export const spellOutNumber = (count: number): string => NUMBER_WORDS[count] ?? `${count}`
 
 /** `one server`, `three servers` */
-export const many = (count: number, what: string): string => `${inWords(count)} ${pluralForm(count, what)}`
+export const pluralize = (count: number, noun: string): string =>
+  `${spellOutNumber(count)} ${pluralForm(count, noun)}`
 
 /** `Three servers`: a sentence begins with it. */
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** `212.4 ms` */
-export const ms = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
+export const describeDuration = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
 
 /** ` after 212.4 ms`; empty if nobody knows. */
-export const after = (time: Micros | null): string => (time === null ? '' : ` after ${ms(time)}`)
+export const formatElapsedSuffix = (time: Micros | null): string =>
+  time === null ? '' : ` after ${describeDuration(time)}`

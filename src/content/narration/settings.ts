@@ -2,14 +2,14 @@ import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { BreakableRule } from '../../core/raft/settings.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
-import { ms } from './sentence.ts'
+import { describeDuration } from './sentence.ts'
 
 type Name = keyof Settings
 
 type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
 /** What each setting is called; a rule that can be broken as it is called in the code. */
-const NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
+const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
   electionTimeoutMin: 'shortest election timeout',
   electionTimeoutMax: 'longest election timeout',
   heartbeatInterval: 'heartbeat interval',
@@ -42,24 +42,24 @@ const NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
   diskLatency: 'disk latency',
 }
 
-const isNamed = (name: Name): name is keyof typeof NAMES => Object.hasOwn(NAMES, name)
+const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
 
 /** `vote without comparing` */
-const nameText = (name: Name): string =>
-  isNamed(name) ? NAMES[name] : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+const formatSettingName = (name: Name): string =>
+  isNamed(name) ? SETTING_NAMES[name] : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
 /** `loss 5 %, heartbeat interval 50.0 ms` */
-export function changeText(settings: Partial<Settings>): string {
+export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return 'nothing'
-  return names.map((name) => `${nameText(name)} ${valueText(name, settings)}`).join(', ')
+  return names.map((name) => `${formatSettingName(name)} ${formatValue(name, settings)}`).join(', ')
 }
 
-export function linkText(settings: LinkSettings | null): string {
-  return settings === null ? 'it has the cluster’s settings again' : changeText(settings)
+export function describeLinkSettings(settings: LinkSettings | null): string {
+  return settings === null ? 'it has the cluster’s settings again' : describeSettingsChange(settings)
 }
 
-function valueText(name: Name, settings: Partial<Settings>): string {
+function formatValue(name: Name, settings: Partial<Settings>): string {
   const value = settings[name]
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   const kind = name as Exclude<Name, SwitchName>
@@ -75,7 +75,7 @@ function valueText(name: Name, settings: Partial<Settings>): string {
     case 'clientPatience':
     case 'batchDelay':
     case 'diskLatency':
-      return ms(value as Micros)
+      return describeDuration(value as Micros)
     case 'loss':
     case 'duplicate':
     case 'reorder':
@@ -92,9 +92,9 @@ function valueText(name: Name, settings: Partial<Settings>): string {
     case 'pipeline':
       return settings.pipeline === 0 ? 'off' : `${settings.pipeline} in flight`
     case 'membership':
-      return CHANGES[settings.membership as Settings['membership']]
+      return MEMBERSHIP_MODE_TEXT[settings.membership as Settings['membership']]
     case 'reads':
-      return READS[settings.reads as Settings['reads']]
+      return READ_MODE_TEXT[settings.reads as Settings['reads']]
     case 'backUp':
       return settings.backUp === 'one' ? 'one entry at a time' : 'a term at a time'
     default:
@@ -102,13 +102,13 @@ function valueText(name: Name, settings: Partial<Settings>): string {
   }
 }
 
-const CHANGES: Readonly<Record<Settings['membership'], string>> = {
+const MEMBERSHIP_MODE_TEXT: Readonly<Record<Settings['membership'], string>> = {
   single: 'one at a time',
   joint: 'by joint consensus',
   jump: 'at once',
 }
 
-const READS: Readonly<Record<Settings['reads'], string>> = {
+const READ_MODE_TEXT: Readonly<Record<Settings['reads'], string>> = {
   log: 'through the log',
   readIndex: 'by ReadIndex',
   lease: 'by lease',
@@ -116,10 +116,10 @@ const READS: Readonly<Record<Settings['reads'], string>> = {
 }
 
 /** What a disk does: `takes 20.0 ms to write`. */
-export function diskText(latency: Micros | null): string {
+export function describeDiskLatency(latency: Micros | null): string {
   if (latency === null) return 'is as fast as the settings say'
-  return latency === 0 ? 'writes at once' : `takes ${ms(latency)} to write`
+  return latency === 0 ? 'writes at once' : `takes ${describeDuration(latency)} to write`
 }
 
 /** A clock's rate in thousandths, as a factor: `1.5×` */
-export const rateText = (rate: number): string => `${rate / 1000}×`
+export const formatClockRate = (rate: number): string => `${rate / 1000}×`

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clusterOf } from '../../analysis/queries/world.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { standstill } from './standstill.ts'
+import { describeQuorumLoss } from './standstill.ts'
 
 /** One letter for each server: up, paused, down or leader. */
 function cluster(states: string, countMinority = false) {
@@ -25,9 +25,9 @@ test.for([
   ['ppd', 'No leader possible: none of three servers is up, and two are needed.'],
   ['d', 'No leader possible: every server is down.'],
 ] as const)('%s: %s', ([states, sentence]) => {
-  expect(standstill(cluster(states))).toBe(sentence)
+  expect(describeQuorumLoss(cluster(states))).toBe(sentence)
 })
 
 test('a minority is no standstill if the rules accept a minority', () => {
-  expect(standstill(cluster('uuddd', true))).toBeNull()
+  expect(describeQuorumLoss(cluster('uuddd', true))).toBeNull()
 })

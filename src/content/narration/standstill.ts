@@ -4,29 +4,29 @@ import {
   type QuorumCount,
   quorumShortage,
 } from '../../analysis/queries/cluster.ts'
-import { inWords, many, pluralForm } from './sentence.ts'
+import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
 
 /**
  * The status line for a cluster in which too few members are running; otherwise `null`. It says "No leader possible"
  * only if that is proven: a leader can outlast its majority, and a vote can outlast its voter.
  */
-export function standstill(cluster: Cluster): string | null {
+export function describeQuorumLoss(cluster: Cluster): string | null {
   const shortage = quorumShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
     return 'No leader possible: every server is down.'
-  const count = describeShortage(shortage, cluster.servers.length)
+  const count = describeQuorumShortage(shortage, cluster.servers.length)
   return isLeaderRuledOut(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
 }
 
 /** `two of five servers are up, and three are needed`; `servers` includes those that are not members. */
-export function describeShortage(running: QuorumCount, servers: number): string {
+export function describeQuorumShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return `${describeCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${inWords(needed)} ${pluralForm(needed, 'is', 'are')} needed`
+  return `${describeQuorumCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${spellOutNumber(needed)} ${pluralForm(needed, 'is', 'are')} needed`
 }
 
 /** `two of five servers`, `none of three members` or `one of three new members`. */
-export function describeCount({ set, count, size }: QuorumCount, servers: number): string {
+export function describeQuorumCount({ set, count, size }: QuorumCount, servers: number): string {
   const noun = set !== 'only' ? `${set} member` : size === servers ? 'server' : 'member'
-  return `${count === 0 ? 'none' : inWords(count)} of ${many(size, noun)}`
+  return `${count === 0 ? 'none' : spellOutNumber(count)} of ${pluralize(size, noun)}`
 }

@@ -3,21 +3,21 @@ import type { Target } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 
 /** The fields of facts that name a server. */
-const SERVERS = ['server', 'candidate', 'voter', 'leader', 'follower', 'from', 'to'] as const
+const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower', 'from', 'to'] as const
 
 /** More entries than this are not pointed at one by one. */
-const MOST_ENTRIES = 12
+const MAX_HIGHLIGHTED_ENTRIES = 12
 
 /** What the sentence about a fact speaks of, so that the page can point at it. */
-export function targetsOf(fact: Fact): readonly Target[] {
-  const named: Readonly<Record<string, unknown>> = { ...fact }
+export function findHighlightTargets(fact: Fact): readonly Target[] {
+  const fields: Readonly<Record<string, unknown>> = { ...fact }
   const servers = new Set(
-    SERVERS.map((field) => named[field]).filter(
+    SERVER_FIELDS.map((field) => fields[field]).filter(
       (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
     ),
   )
   const on = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
-  const entries = entriesIn(named).flatMap((index) =>
+  const entries = entriesIn(fields).flatMap((index) =>
     on.map((server): Target => ({ kind: 'entry', server, index })),
   )
   return [...[...servers].map((server): Target => ({ kind: 'server', server })), ...entries]
@@ -26,6 +26,6 @@ export function targetsOf(fact: Fact): readonly Target[] {
 function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {
   if (typeof index === 'number' && index > 0) return [logIndex(index)]
   if (typeof first !== 'number' || typeof last !== 'number' || last < first) return []
-  const from = Math.max(first, last - MOST_ENTRIES + 1)
+  const from = Math.max(first, last - MAX_HIGHLIGHTED_ENTRIES + 1)
   return Array.from({ length: last - from + 1 }, (_, i) => logIndex(from + i))
 }

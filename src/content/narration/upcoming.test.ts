@@ -3,8 +3,8 @@ import { clientId, logIndex, type Micros, serverId, term } from '../../core/base
 import type { Message } from '../../core/raft/messages.ts'
 import type { Operation } from '../../core/simulation/clients.ts'
 import type { Flight } from '../../core/simulation/flight.ts'
-import { plain } from './sentence.ts'
-import { type Ahead, aheadText, foretell } from './upcoming.ts'
+import { toPlainText } from './sentence.ts'
+import { describeUpcomingEvent, formatUpcomingEventLine, type UpcomingEventInfo } from './upcoming.ts'
 
 const [s2, s3, s5] = [serverId(2), serverId(3), serverId(5)]
 
@@ -41,13 +41,13 @@ const flight = (message: Message, lost: Flight['lost'] = null): Flight => ({
   lost,
 })
 
-const wait = (state: Operation['state']): Ahead => ({
+const wait = (state: Operation['state']): UpcomingEventInfo => ({
   kind: 'ClientWait',
   client: clientId(11),
   operation: { server: s2, state } as Operation,
 })
 
-const cases: readonly (readonly [Ahead, string])[] = [
+const cases: readonly (readonly [UpcomingEventInfo, string])[] = [
   [{ kind: 'Arrival', flight: flight(append(5, 6)) }, 'S5 will get S3’s AppendEntries with entries 5–6.'],
   [{ kind: 'Loss', flight: flight(append(), 'Cut') }, 'S5 will not get S3’s heartbeat: the link is cut.'],
   [
@@ -82,13 +82,13 @@ const cases: readonly (readonly [Ahead, string])[] = [
   [{ kind: 'Act', act: { kind: 'Crash', server: s5 } }, 'Script: S5 crashes.'],
 ]
 
-test.for(cases)('%#: $1', ([ahead, sentence]) => {
-  expect(plain(foretell(ahead))).toBe(sentence)
+test.for(cases)('%#: $1', ([event, sentence]) => {
+  expect(toPlainText(describeUpcomingEvent(event))).toBe(sentence)
 })
 
 test('what is due reads the same as one line, with its subject', () => {
-  const line = (ahead: Ahead) =>
-    aheadText(ahead)
+  const line = (event: UpcomingEventInfo) =>
+    formatUpcomingEventLine(event)
       .map(({ text }) => text)
       .join('')
   expect(line({ kind: 'Heartbeat', server: s3, to: [s2] })).toBe('S3 will send heartbeats to S2')

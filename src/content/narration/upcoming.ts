@@ -3,12 +3,21 @@ import { type Address, type ClientId, nameOf, type ServerId } from '../../core/b
 import type { Operation } from '../../core/simulation/clients.ts'
 import type { Flight } from '../../core/simulation/flight.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { actAhead } from './acts.ts'
-import { gistOf } from './messages.ts'
-import { names, of, type Part, type Piece, partsOf, pluralForm, type Sentence, strong } from './sentence.ts'
+import { describeIntervention } from './acts.ts'
+import { summarizeMessage } from './messages.ts'
+import {
+  type EventSentence,
+  emphasize,
+  formatNodeList,
+  pluralForm,
+  possessive,
+  type SentencePart,
+  type SentencePartInput,
+  toSentenceParts,
+} from './sentence.ts'
 
 /** Something that is due, as far as words need to know it. */
-export type Ahead = { readonly mayWaitForDisk?: boolean } & (
+export type UpcomingEventInfo = { readonly mayWaitForDisk?: boolean } & (
   | { readonly kind: 'Arrival'; readonly flight: Flight }
   | { readonly kind: 'Loss'; readonly flight: Flight }
   | { readonly kind: 'Election'; readonly server: ServerId }
@@ -23,82 +32,107 @@ export type Ahead = { readonly mayWaitForDisk?: boolean } & (
 )
 
 /** What is due, as a sentence about who will do it: `S2 will time out …` */
-export function foretell(ahead: Ahead): Sentence {
-  switch (ahead.kind) {
+export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
+  switch (event.kind) {
     case 'Arrival':
-      return due(ahead.flight.message.to, strong('will get'), ` ${objectOf(ahead.flight)}`)
+      return upcomingSentence(
+        event.flight.message.to,
+        emphasize('will get'),
+        ` ${describeInFlightMessage(event.flight)}`,
+      )
     case 'Loss': {
-      const why = ahead.flight.lost === 'Cut' ? 'the link is cut' : 'it is lost on the way'
-      return due(ahead.flight.message.to, strong('will not get'), ` ${objectOf(ahead.flight)}: ${why}`)
+      const why = event.flight.lost === 'Cut' ? 'the link is cut' : 'it is lost on the way'
+      return upcomingSentence(
+        event.flight.message.to,
+        emphasize('will not get'),
+        ` ${describeInFlightMessage(event.flight)}: ${why}`,
+      )
     }
     case 'Election':
-      return due(ahead.server, strong('will time out'), ', unless it hears from a leader')
+      return upcomingSentence(event.server, emphasize('will time out'), ', unless it hears from a leader')
     case 'Heartbeat':
-      if (ahead.mayWaitForDisk)
-        return due(
-          ahead.server,
-          strong('will prepare heartbeats'),
-          ` for ${names(ahead.to)}, which may wait for its disk`,
+      if (event.mayWaitForDisk)
+        return upcomingSentence(
+          event.server,
+          emphasize('will prepare heartbeats'),
+          ` for ${formatNodeList(event.to)}, which may wait for its disk`,
         )
-      return due(ahead.server, strong('will send heartbeats'), ` to ${names(ahead.to)}`)
+      return upcomingSentence(
+        event.server,
+        emphasize('will send heartbeats'),
+        ` to ${formatNodeList(event.to)}`,
+      )
     case 'Retry':
-      if (ahead.mayWaitForDisk)
-        return due(
-          ahead.server,
-          strong('will prepare a retry'),
-          ` for ${nameOf(ahead.peer)}, which may wait for its disk`,
+      if (event.mayWaitForDisk)
+        return upcomingSentence(
+          event.server,
+          emphasize('will prepare a retry'),
+          ` for ${nameOf(event.peer)}, which may wait for its disk`,
         )
-      return due(ahead.server, strong('will send again'), ` to ${nameOf(ahead.peer)}: no answer yet`)
+      return upcomingSentence(
+        event.server,
+        emphasize('will send again'),
+        ` to ${nameOf(event.peer)}: no answer yet`,
+      )
     case 'Written':
-      return due(ahead.server, strong('will finish writing'), ' to disk')
+      return upcomingSentence(event.server, emphasize('will finish writing'), ' to disk')
     case 'Snapshot':
-      return due(ahead.server, strong('will take a snapshot'), ': its log is long enough')
+      return upcomingSentence(event.server, emphasize('will take a snapshot'), ': its log is long enough')
     case 'QuorumCheck':
-      return due(ahead.server, strong('will check'), ' whether a majority still answers')
+      return upcomingSentence(event.server, emphasize('will check'), ' whether a majority still answers')
     case 'Batch':
-      if (ahead.mayWaitForDisk)
-        return due(ahead.server, strong('will prepare a batch'), ' of commands, which may wait for its disk')
-      return due(ahead.server, strong('will send'), ' the commands it has collected')
+      if (event.mayWaitForDisk)
+        return upcomingSentence(
+          event.server,
+          emphasize('will prepare a batch'),
+          ' of commands, which may wait for its disk',
+        )
+      return upcomingSentence(event.server, emphasize('will send'), ' the commands it has collected')
     case 'TransferEnd':
-      return due(ahead.server, strong('will abandon the transfer'), `, unless ${nameOf(ahead.to)} takes over`)
+      return upcomingSentence(
+        event.server,
+        emphasize('will abandon the transfer'),
+        `, unless ${nameOf(event.to)} takes over`,
+      )
     case 'CatchUpEnd': {
-      const { server, learners } = ahead
-      const unless = `, unless ${names(learners)} ${pluralForm(learners.length, 'catches', 'catch')} up`
-      return due(server, strong(`will give up adding ${names(learners)}`), unless)
+      const { server, learners } = event
+      const unless = `, unless ${formatNodeList(learners)} ${pluralForm(learners.length, 'catches', 'catch')} up`
+      return upcomingSentence(server, emphasize(`will give up adding ${formatNodeList(learners)}`), unless)
     }
     case 'ClientWait': {
-      const { server, state } = ahead.operation
-      if (state === 'backing off') return due(ahead.client, strong('will try again'), ': it was told to wait')
+      const { server, state } = event.operation
+      if (state === 'backing off')
+        return upcomingSentence(event.client, emphasize('will try again'), ': it was told to wait')
       const what = state === 'no session' ? 'a session' : nameOf(server)
-      return due(ahead.client, strong('will stop waiting'), ` for ${what}`)
+      return upcomingSentence(event.client, emphasize('will stop waiting'), ` for ${what}`)
     }
     case 'ClientCommand':
-      return due(ahead.client, strong('will send'), ' its next command')
+      return upcomingSentence(event.client, emphasize('will send'), ' its next command')
     case 'Act':
-      return due(null, 'Script: ', strong(actAhead(ahead.act)))
+      return upcomingSentence(null, 'Script: ', emphasize(describeIntervention(event.act)))
     default:
-      return unreachable(ahead)
+      return unreachable(event)
   }
 }
 
 /** The same as one line, with its subject. */
-export function aheadText(ahead: Ahead): readonly Part[] {
-  const { who, parts } = foretell(ahead)
-  return who === '' ? parts : [strong(`${who} `), ...parts]
+export function formatUpcomingEventLine(event: UpcomingEventInfo): readonly SentencePart[] {
+  const { subject, parts } = describeUpcomingEvent(event)
+  return subject === '' ? parts : [emphasize(`${subject} `), ...parts]
 }
 
-const due = (who: Address | null, ...pieces: readonly Piece[]): Sentence => ({
-  meaning: [],
-  who: who === null ? '' : nameOf(who),
-  parts: partsOf(pieces),
+const upcomingSentence = (who: Address | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({
+  summary: [],
+  subject: who === null ? '' : nameOf(who),
+  parts: toSentenceParts(pieces),
   rule: null,
   weight: 'minor',
 })
 
 /** `S3’s AppendEntries with entries 5–6` */
-function objectOf({ message }: Flight): string {
-  const { what, detail } = gistOf(message)
+function describeInFlightMessage({ message }: Flight): string {
+  const { label, detail } = summarizeMessage(message)
   // The paper's names stay as they are.
-  const noun = /[a-z][A-Z]/.test(what) ? what : what.toLowerCase()
-  return `${of(message.from)} ${noun}${detail}`
+  const noun = /[a-z][A-Z]/.test(label) ? label : label.toLowerCase()
+  return `${possessive(message.from)} ${noun}${detail}`
 }

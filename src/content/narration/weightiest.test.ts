@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Loose } from '../../core/raft/testing/test-kit.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { weightiest } from './weightiest.ts'
+import { findMostImportantFact } from './weightiest.ts'
 
 const of = { server: 3, rule: '§5.2', term: 4 } as const
 const became = { ...of, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
@@ -19,5 +19,5 @@ test.for<[string, readonly Loose<Fact>[], string | undefined]>([
   ['a beat outweighs the routine before it', [applied, noOp], 'NoOpAppended'],
   ['an event without facts has none', [], undefined],
 ])('%s', ([, facts, kind]) => {
-  expect(weightiest(facts as Fact[])?.kind).toBe(kind)
+  expect(findMostImportantFact(facts as Fact[])?.kind).toBe(kind)
 })

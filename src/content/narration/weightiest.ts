@@ -2,7 +2,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import { weightOf } from '../../core/simulation/notable.ts'
 
 /** Where several facts are beats, these come before all others, in this order: a broken rule, who leads, what is committed. */
-const FIRST: readonly Fact['kind'][] = [
+const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'RuleBroken',
   'BecameLeader',
@@ -17,26 +17,26 @@ const FIRST: readonly Fact['kind'][] = [
  * The fact to tell of an event where there is room for one sentence. A beat outweighs a minor fact, and that a quiet one.
  * Of equals the first counts: it caused the others.
  */
-export function weightiest(facts: readonly Fact[]): Fact | undefined {
+export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined {
   let found: Fact | undefined
-  let least = Infinity
+  let bestRank = Infinity
   for (const fact of facts) {
     const rank = rankOf(fact)
-    if (rank >= least) continue
-    least = rank
+    if (rank >= bestRank) continue
+    bestRank = rank
     found = fact
   }
   return found
 }
 
 /** Whether a fact is worth breaking off the sentence about another: a broken rule or a new leader, and nothing less. */
-export const interrupts = (fact: Fact, other: Fact): boolean =>
-  rankOf(fact) <= FIRST.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)
+export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
+  rankOf(fact) <= PRIORITY_ORDER.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)
 
 /** 0 weighs most. */
 function rankOf(fact: Fact): number {
   const weight = weightOf(fact)
-  if (weight !== 'beat') return FIRST.length + (weight === 'minor' ? 1 : 2)
-  const place = FIRST.indexOf(fact.kind)
-  return place === -1 ? FIRST.length : place
+  if (weight !== 'beat') return PRIORITY_ORDER.length + (weight === 'minor' ? 1 : 2)
+  const index = PRIORITY_ORDER.indexOf(fact.kind)
+  return index === -1 ? PRIORITY_ORDER.length : index
 }

@@ -2,24 +2,30 @@ import { expect, test } from 'vitest'
 import type { Difference } from '../../analysis/compare/moment.ts'
 import { millis, serverId, term } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { changeWords, detailWords, type Outcome, outcomeWords, questionWords } from './what-if.ts'
+import {
+  type ComparedRunOutcome,
+  describeMinorDifference,
+  describeRunOutcome,
+  describeWhatIfChanges,
+  formatWhatIfQuestion,
+} from './what-if.ts'
 
 const [S1, S2] = [serverId(1), serverId(2)]
 const none = { added: [], left: [], settings: {} }
-const calm: Outcome = {
-  parted: true,
+const stable: ComparedRunOutcome = {
+  hasDiverged: true,
   first: { server: S1, term: 1 },
   last: { server: S1, term: 1 },
   without: 0,
-  why: null,
-  unaware: false,
+  leaderLossCause: null,
+  isOldLeaderUnaware: false,
   committed: [2, 2],
   deposed: null,
   term: null,
   state: null,
   log: null,
   lag: null,
-  broken: [],
+  violations: [],
 }
 const crashed: Fact = { kind: 'ServerCrashed', server: S1, lastIndex: 0 as never, unwritten: 0 }
 const newer: Fact = {
@@ -33,8 +39,8 @@ const newer: Fact = {
   message: 'AppendEntriesReply',
 }
 
-test.for<readonly [string, Partial<Outcome>]>([
-  ['No difference yet.', { parted: false }],
+test.for<readonly [string, Partial<ComparedRunOutcome>]>([
+  ['No difference yet.', { hasDiverged: false }],
   ['S1 goes on leading.', {}],
   ['S1 goes on leading. S2 is in term 4.', { term: { server: S2, here: 4, there: 1 } }],
   ['S1 goes on leading. S2 is still in term 1.', { term: { server: S2, here: 1, there: 4 } }],
@@ -49,23 +55,26 @@ test.for<readonly [string, Partial<Outcome>]>([
   ['S1 goes on leading. Only one entry is committed.', { committed: [1, 2] }],
   [
     'S2 brings term 5, so S1 steps down. The cluster has had no leader for 190 ms.',
-    { last: null, why: newer, without: 190_000 },
+    { last: null, leaderLossCause: newer, without: 190_000 },
   ],
   [
     'S1 crashes, and S2 leads in term 2. The cluster had no leader for 182 ms.',
-    { last: { server: S2, term: 2 }, why: crashed, without: 182_400 },
+    { last: { server: S2, term: 2 }, leaderLossCause: crashed, without: 182_400 },
   ],
-  ['S2 leads in term 2, and S1 does not know it.', { last: { server: S2, term: 2 }, unaware: true }],
-  ['S2 wins term 5, so S1 steps down.', { last: { server: S2, term: 5 }, why: newer }],
+  [
+    'S2 leads in term 2, and S1 does not know it.',
+    { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
+  ],
+  ['S2 wins term 5, so S1 steps down.', { last: { server: S2, term: 5 }, leaderLossCause: newer }],
   [
     'S1 leads again, in term 6. The cluster had no leader for 20 ms.',
     { last: { server: S1, term: 6 }, without: 20_000 },
   ],
   ['Only one entry is committed. No server leads now.', { first: null, last: null, committed: [1, 2] }],
-  ['Election Safety is violated. S1 goes on leading.', { broken: ['Election Safety'] }],
+  ['Election Safety is violated. S1 goes on leading.', { violations: ['Election Safety'] }],
 ])('%s', ([text, outcome]) => {
   expect(
-    outcomeWords({ ...calm, ...outcome })
+    describeRunOutcome({ ...stable, ...outcome })
       .filter(Boolean)
       .join(' '),
   ).toBe(text)
@@ -73,25 +82,29 @@ test.for<readonly [string, Partial<Outcome>]>([
 
 test('where nothing else is to be told, it says in what the two differ', () => {
   const same: Difference = { servers: [], entries: [], messages: [[], []], links: [] }
-  expect(detailWords(same)).toBe('Now both sides are the same.')
-  expect(detailWords({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
+  expect(describeMinorDifference(same)).toBe('Now both sides are the same.')
+  expect(describeMinorDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
     'Only details differ, such as votes.',
   )
-  expect(detailWords({ ...same, links: [[S1, S2]] })).toBe('Only details differ, such as cut links.')
+  expect(describeMinorDifference({ ...same, links: [[S1, S2]] })).toBe(
+    'Only details differ, such as cut links.',
+  )
 })
 
 test('a change is asked about, and told', () => {
   const added = [{ at: millis(300), skip: 0, act: { kind: 'Crash', server: S1 } as const }]
-  expect(questionWords({ ...none, added })).toBe('What if S1 crashes?')
-  expect(changeWords({ ...none, added })).toBe('S1 crashes at 300.0 ms')
-  expect(questionWords({ ...none, settings: { preVote: true } })).toBe('What if PreVote is on?')
-  expect(changeWords({ ...none, settings: { preVote: true } })).toBe('PreVote on, from the start')
+  expect(formatWhatIfQuestion({ ...none, added })).toBe('What if S1 crashes?')
+  expect(describeWhatIfChanges({ ...none, added })).toBe('S1 crashes at 300.0 ms')
+  expect(formatWhatIfQuestion({ ...none, settings: { preVote: true } })).toBe('What if PreVote is on?')
+  expect(describeWhatIfChanges({ ...none, settings: { preVote: true } })).toBe('PreVote on, from the start')
   const switched = [
     { at: millis(300), skip: 0, act: { kind: 'Change', settings: { preVote: true } } as const },
   ]
-  expect(questionWords({ ...none, added: switched })).toBe('What if PreVote is on?')
-  expect(changeWords({ ...none, added: switched })).toBe('PreVote on, from 300.0 ms')
-  expect(questionWords({ ...none, added, settings: { sessions: true } })).toBe('What if: sessions on?')
-  expect(questionWords({ ...none, settings: { reads: 'readIndex' } })).toBe('What if: reads by ReadIndex?')
-  expect(questionWords(none)).toBe('What if …?')
+  expect(formatWhatIfQuestion({ ...none, added: switched })).toBe('What if PreVote is on?')
+  expect(describeWhatIfChanges({ ...none, added: switched })).toBe('PreVote on, from 300.0 ms')
+  expect(formatWhatIfQuestion({ ...none, added, settings: { sessions: true } })).toBe('What if: sessions on?')
+  expect(formatWhatIfQuestion({ ...none, settings: { reads: 'readIndex' } })).toBe(
+    'What if: reads by ReadIndex?',
+  )
+  expect(formatWhatIfQuestion(none)).toBe('What if …?')
 })

@@ -4,28 +4,28 @@ import { type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { actAhead } from './acts.ts'
-import { capital, inWords, ms, pluralForm } from './sentence.ts'
-import { changeText } from './settings.ts'
+import { describeIntervention } from './acts.ts'
+import { capitalize, describeDuration, pluralForm, spellOutNumber } from './sentence.ts'
+import { describeSettingsChange } from './settings.ts'
 
 /** What became of one of two runs since they parted. */
-export interface Outcome extends Leadership {
+export interface ComparedRunOutcome extends Leadership {
   /** Whether the two differ by now. */
-  readonly parted: boolean
+  readonly hasDiverged: boolean
   /** Why the first leader no longer leads, where that is on record. */
-  readonly why: Fact | null
+  readonly leaderLossCause: Fact | null
   /** Whether it still believes that it leads. */
-  readonly unaware: boolean
+  readonly isOldLeaderUnaware: boolean
   /** How many entries are committed here, and in the other run. */
   readonly committed: readonly [here: number, there: number]
   /** A server that was deposed, and knows it in one of the two runs only. */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
   /** The server whose terms differ most. */
-  readonly term: Apart | null
+  readonly term: ServerValueDifference | null
   /** A server that is not in this state in the other run. */
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
   /** The server whose logs differ most in length. */
-  readonly log: Apart | null
+  readonly log: ServerValueDifference | null
   /** Set while one run is about to catch up with the other. */
   readonly lag: {
     /** The delay of an election or commit in µs, positive if this run is behind; `null` if only a term or log lags. */
@@ -33,27 +33,27 @@ export interface Outcome extends Leadership {
     readonly affectsLeader: boolean
   } | null
   /** Names of promises that are broken. */
-  readonly broken: readonly string[]
+  readonly violations: readonly string[]
 }
 
 /** A number that differs on one server. */
-export interface Apart {
+export interface ServerValueDifference {
   readonly server: ServerId
   readonly here: number
   readonly there: number
 }
 
 /** One or two short sentences; the first says the most. */
-export function outcomeWords(outcome: Outcome): readonly [string, string] {
-  const { parted, broken, first, last, without, lag } = outcome
-  if (!parted) return ['No difference yet.', '']
-  const lead = leaderWords(outcome)
-  const [violated] = broken
+export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
+  const { hasDiverged, violations, first, last, without, lag } = outcome
+  if (!hasDiverged) return ['No difference yet.', '']
+  const lead = describeLeadership(outcome)
+  const [violated] = violations
   if (violated !== undefined) return [`${violated} is violated.`, lead]
-  const other = differenceWords(outcome)
+  const other = describeMainDifference(outcome)
   if (other === '' && lag !== null) {
     if (lag.delay === null) return [lead, 'So far, only the timing differs.']
-    const gap = ms(Math.abs(lag.delay) as Micros)
+    const gap = describeDuration(Math.abs(lag.delay) as Micros)
     const same =
       lag.delay > 0
         ? `The outcome so far is the same, ${gap} later.`
@@ -69,9 +69,15 @@ export function outcomeWords(outcome: Outcome): readonly [string, string] {
 }
 
 /** What differs apart from who leads: the first of these that does. */
-function differenceWords({ committed: [here, there], deposed, term, state, log }: Outcome): string {
+function describeMainDifference({
+  committed: [here, there],
+  deposed,
+  term,
+  state,
+  log,
+}: ComparedRunOutcome): string {
   if (here !== there)
-    return `${capital(entriesWords(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
+    return `${capitalize(describeEntryCount(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
   if (deposed !== null)
     return `${nameOf(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
   // A server whose disk was emptied is in term 0 again.
@@ -79,17 +85,17 @@ function differenceWords({ committed: [here, there], deposed, term, state, log }
     return `${nameOf(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
   if (state?.is === 'missing') return `There is no ${nameOf(state.server)}.`
   if (state !== null) return `${nameOf(state.server)} is ${state.is}.`
-  return log === null ? '' : `${nameOf(log.server)} has ${entriesWords(log.here, log.there)}.`
+  return log === null ? '' : `${nameOf(log.server)} has ${describeEntryCount(log.here, log.there)}.`
 }
 
 /** `only three entries`, where the other run has many more. */
-function entriesWords(here: number, there: number): string {
-  const count = here === 1 ? 'one entry' : `${inWords(here)} entries`
+function describeEntryCount(here: number, there: number): string {
+  const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`
   return here > 0 && here <= 0.9 * there ? `only ${count}` : count
 }
 
 /** What differs where all that `outcomeWords` tells is alike. */
-export function detailWords({ servers, entries, messages, links }: Difference): string {
+export function describeMinorDifference({ servers, entries, messages, links }: Difference): string {
   if (entries.length > 0) return 'The logs differ.'
   const aspects = new Set<string>(servers.flatMap((one) => one.in))
   if (links.length > 0) aspects.add('links')
@@ -113,8 +119,14 @@ const DETAILS: readonly (readonly [Aspect | 'links' | 'messages', string])[] = [
   ['messages', 'messages'],
 ]
 
-function leaderWords({ first, last, why, unaware }: Outcome): string {
-  if (last === null) return first === null ? 'No server leads now.' : `${lossWords(first.server, why)}.`
+function describeLeadership({
+  first,
+  last,
+  leaderLossCause,
+  isOldLeaderUnaware,
+}: ComparedRunOutcome): string {
+  if (last === null)
+    return first === null ? 'No server leads now.' : `${describeLeaderLoss(first.server, leaderLossCause)}.`
   const name = nameOf(last.server)
   if (first === null) return `${name} becomes leader in term ${last.term}.`
   if (first.server === last.server)
@@ -122,14 +134,18 @@ function leaderWords({ first, last, why, unaware }: Outcome): string {
       ? `${name} goes on leading.`
       : `${name} leads again, in term ${last.term}.`
   const deposed = nameOf(first.server)
-  if (unaware) return `${name} leads in term ${last.term}, and ${deposed} does not know it.`
-  if (why?.kind === 'TermAdopted' && why.from === last.server && why.term === last.term)
+  if (isOldLeaderUnaware) return `${name} leads in term ${last.term}, and ${deposed} does not know it.`
+  if (
+    leaderLossCause?.kind === 'TermAdopted' &&
+    leaderLossCause.from === last.server &&
+    leaderLossCause.term === last.term
+  )
     return `${name} wins term ${last.term}, so ${deposed} steps down.`
-  return `${lossWords(first.server, why)}, and ${name} leads in term ${last.term}.`
+  return `${describeLeaderLoss(first.server, leaderLossCause)}, and ${name} leads in term ${last.term}.`
 }
 
 /** `S2 brings term 5 and S1 steps down` */
-function lossWords(server: Parameters<typeof nameOf>[0], why: Fact | null): string {
+function describeLeaderLoss(server: Parameters<typeof nameOf>[0], why: Fact | null): string {
   const name = nameOf(server)
   switch (why?.kind) {
     case 'TermAdopted':
@@ -145,7 +161,7 @@ function lossWords(server: Parameters<typeof nameOf>[0], why: Fact | null): stri
   }
 }
 
-const ASPECTS: Readonly<Record<Aspect, string>> = {
+const ASPECT_LABELS: Readonly<Record<Aspect, string>> = {
   presence: 'only one of the two has this server',
   state: 'whether it is up',
   role: 'role',
@@ -162,23 +178,24 @@ const ASPECTS: Readonly<Record<Aspect, string>> = {
 }
 
 /** `Differs: term, vote` */
-export const aspectsText = (aspects: readonly Aspect[]): string =>
-  `Differs: ${aspects.map((one) => ASPECTS[one]).join(', ')}`
+export const describeServerDifferences = (aspects: readonly Aspect[]): string =>
+  `Differs: ${aspects.map((one) => ASPECT_LABELS[one]).join(', ')}`
 
 /** How one scenario differs from another. */
-export interface ChangeInWords {
+export interface WhatIfChangeSet {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
   readonly settings: Partial<Settings>
 }
 
 /** `What if S1 crashes?` What differs from the start comes before what is done later. */
-export function questionWords({ added, settings }: ChangeInWords): string {
+export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): string {
   const act = added[0]?.act
   const isFromStart = Object.keys(settings).length > 0
   if (!isFromStart && act === undefined) return 'What if …?'
-  if (!isFromStart && act !== undefined && act.kind !== 'Change') return `What if ${actAhead(act)}?`
-  const text = changeText(!isFromStart && act?.kind === 'Change' ? act.settings : settings)
+  if (!isFromStart && act !== undefined && act.kind !== 'Change')
+    return `What if ${describeIntervention(act)}?`
+  const text = describeSettingsChange(!isFromStart && act?.kind === 'Change' ? act.settings : settings)
   // Only a rule with a name of one word makes a sentence: `PreVote is on`.
   return /^\S*[^s\s] (on|off)$/.test(text)
     ? `What if ${text.replace(/ (on|off)$/, ' is $1')}?`
@@ -186,17 +203,19 @@ export function questionWords({ added, settings }: ChangeInWords): string {
 }
 
 /** `PreVote off`; empty where no settings differ from the start. */
-export const wereWords = (were: Partial<Settings>): string =>
-  Object.keys(were).length === 0 ? '' : changeText(were)
+export const describeOriginalSettings = (original: Partial<Settings>): string =>
+  Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
 /** `S1 crashes at 300.0 ms` */
-export function changeWords({ added, left, settings }: ChangeInWords): string {
+export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
   const all = [
-    ...(Object.keys(settings).length === 0 ? [] : [`${changeText(settings)}, from the start`]),
+    ...(Object.keys(settings).length === 0 ? [] : [`${describeSettingsChange(settings)}, from the start`]),
     ...added.map(({ at, act }) =>
-      act.kind === 'Change' ? `${changeText(act.settings)}, from ${ms(at)}` : `${actAhead(act)} at ${ms(at)}`,
+      act.kind === 'Change'
+        ? `${describeSettingsChange(act.settings)}, from ${describeDuration(at)}`
+        : `${describeIntervention(act)} at ${describeDuration(at)}`,
     ),
-    ...left.map(({ at, act }) => `Without: ${actAhead(act)} at ${ms(at)}`),
+    ...left.map(({ at, act }) => `Without: ${describeIntervention(act)} at ${describeDuration(at)}`),
   ]
-  return all.length > 2 ? `${all.length} changes` : all.map(capital).join(' · ')
+  return all.length > 2 ? `${all.length} changes` : all.map(capitalize).join(' · ')
 }

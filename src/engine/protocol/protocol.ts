@@ -1,7 +1,7 @@
 import type { Answered, Asked } from '../../analysis/ask/ask.ts'
 import type { RunDifferences } from '../../analysis/compare/course.ts'
 import type { Candidacy } from '../../analysis/search/elections.ts'
-import type { Caption } from '../../content/counterexample/chain.ts'
+import type { EventCaption } from '../../content/counterexample/chain.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type { Note, PropertyId, Violation } from '../../core/check/properties.ts'
 import type { Entry } from '../../core/raft/log.ts'
@@ -34,7 +34,7 @@ export interface FrameSource {
   /** The event that gave a server the entry it has at `index` after `events` events; −1 if it had it from the start. */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /** The causal chain of the violation in an event, oldest first; empty if it is unknown. */
-  causes(request: { event: number }): { links: readonly Caption[]; stops: readonly Stop[] }
+  causes(request: { event: number }): { links: readonly EventCaption[]; stops: readonly Stop[] }
 }
 
 /** A history that is computed from a scenario, so it can be edited and forked. `load` must be the first request. */

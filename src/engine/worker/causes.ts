@@ -1,20 +1,20 @@
-import { type Caption, captionsOf } from '../../content/counterexample/chain.ts'
-import { stopsOf } from '../../content/counterexample/stops.ts'
+import { captionCounterexample, type EventCaption } from '../../content/counterexample/chain.ts'
+import { captionsToTourSteps } from '../../content/counterexample/stops.ts'
 import type { Answers } from '../protocol/protocol.ts'
 import { type Judged, violationIn } from './safety-frame.ts'
 
 /** How what was broken in an event came about, as a chain and as stops; nothing if nothing was. */
 export function causesOf(history: Judged, event: number): Answers['causes'] {
   const links = linksTo(history, event)
-  return { links, stops: stopsOf(links) }
+  return { links, stops: captionsToTourSteps(links) }
 }
 
-function linksTo(history: Judged, event: number): readonly Caption[] {
+function linksTo(history: Judged, event: number): readonly EventCaption[] {
   const violation = violationIn(history, event)
-  if (violation !== null) return captionsOf(history, { ...violation, violation })
+  if (violation !== null) return captionCounterexample(history, { ...violation, violation })
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
   const { server, what } = end.fact
-  return captionsOf(history, { kind: what.kind, at, event, servers: [server], violation: null })
+  return captionCounterexample(history, { kind: what.kind, at, event, servers: [server], violation: null })
 }

@@ -1,15 +1,15 @@
 import { Check, Play, X } from 'lucide-react'
 import type { Candidacy } from '../../analysis/search/elections.ts'
 import {
-  type AnswerWords,
-  commitWords,
-  futureTitle,
-  lossWords,
-  progressWords,
-  triedWords,
-  winnersWords,
+  describeCommitAnswer,
+  describeElectionWinners,
+  describeEntryLossAnswer,
+  describeProgressAnswer,
+  type ExplainedAnswer,
+  formatFuturesTried,
+  formatFutureTitle,
 } from '../../content/narration/futures/asking.ts'
-import { tellCandidacy } from '../../content/narration/futures/candidacy.ts'
+import { describeCandidacy } from '../../content/narration/futures/candidacy.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
@@ -23,39 +23,39 @@ export function AnswerView({ answer }: { answer: Answer | null }) {
     case 'winners':
       return <Winners candidacies={answer.candidacies} />
     case 'loss':
-      return <Words words={lossWords(answer)} answer={answer} />
+      return <Words words={describeEntryLossAnswer(answer)} answer={answer} />
     case 'commit':
-      return <Words words={commitWords(answer)} answer={answer} />
+      return <Words words={describeCommitAnswer(answer)} answer={answer} />
     case 'progress':
-      return <Words words={progressWords(answer)} answer={answer} />
+      return <Words words={describeProgressAnswer(answer)} answer={answer} />
     default:
       return <p className="asking-answer">Trying futures…</p>
   }
 }
 
 interface WordsProps {
-  readonly words: AnswerWords
+  readonly words: ExplainedAnswer
   readonly answer: Exclude<Answer, { kind: 'winners' | 'election' }>
 }
 
 function Words({ words, answer }: WordsProps) {
   const run = useRun()
   const { tried, found } = answer
-  const { why, rule } = words
+  const { reasons, rule } = words
   return (
     <div className="asking-answer" ref={bringIntoView}>
       <p>
-        <b>{words.answer}</b> {why.join(' ')} {rule !== null && <Section rule={rule} />}
+        <b>{words.answer}</b> {reasons.join(' ')} {rule !== null && <Section rule={rule} />}
       </p>
       {tried > 0 && (
         <p className="asking-foot">
           {found !== null && isSlotFilled('comparisonView') && (
-            <Button small onClick={() => watch(run, found.future, futureTitle(answer))}>
+            <Button small onClick={() => watch(run, found.future, formatFutureTitle(answer))}>
               <Play aria-hidden="true" />
               Watch it
             </Button>
           )}
-          <span>{triedWords(tried)}</span>
+          <span>{formatFuturesTried(tried)}</span>
         </p>
       )}
     </div>
@@ -68,7 +68,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
   return (
     <div className="asking-answer" ref={bringIntoView}>
       <p>
-        <b>{winnersWords(candidacies)}</b>
+        <b>{describeElectionWinners(candidacies)}</b>
       </p>
       <ul className="asking-servers">
         {candidacies.map((candidacy) => {
@@ -80,7 +80,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
                 {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
               </span>
               <span>
-                <b>{name}</b> {tellCandidacy(candidacy)}
+                <b>{name}</b> {describeCandidacy(candidacy)}
               </span>
               {(instead === null || instead === 'waits') && isSlotFilled('comparisonView') && (
                 <Button
@@ -97,7 +97,7 @@ function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
         })}
       </ul>
       <p className="asking-foot">
-        <span>{triedWords(tried.length)}</span>
+        <span>{formatFuturesTried(tried.length)}</span>
       </p>
     </div>
   )

@@ -1,6 +1,6 @@
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
-import { PROPERTY_WORDS } from '../../content/narration/safety/safety.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import type { PropertyId } from '../../core/check/properties.ts'
 import { brokenNow } from '../../services/actions/unsafe.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -12,8 +12,8 @@ import { Outcome } from './Outcome.tsx'
 import { useFinder } from './use-finder.ts'
 import './find.css'
 
-const IDS = Object.keys(PROPERTY_WORDS) as PropertyId[]
-const PROMISES = IDS.filter((id) => PROPERTY_WORDS[id].section === 'Fig. 3')
+const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
+const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const OTHERS = IDS.filter((id) => !PROMISES.includes(id))
 
 /** Looks for a scenario in which this cluster breaks a promise, and opens it. */
@@ -115,7 +115,7 @@ function LookFor({ value, anyBroken, fixed, onChange }: LookForProps) {
   const options = (ids: readonly PropertyId[]) =>
     ids.map((one) => (
       <option key={one} value={one}>
-        {PROPERTY_WORDS[one].name}
+        {SAFETY_PROPERTY_TEXT[one].name}
       </option>
     ))
   return (

@@ -1,4 +1,4 @@
-import { PROPERTY_WORDS } from '../../content/narration/safety/safety.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { PropertyId } from '../../core/check/properties.ts'
 import type { Finder } from './find.ts'
@@ -26,7 +26,9 @@ export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boo
 /** Where a rule is broken, what is looked for is what comes of it. */
 function LooksFor({ kind, looksFor }: Finder) {
   if (kind === 'idle' || looksFor === null) return null
-  const names = looksFor.map((one) => (one in PROPERTY_WORDS ? PROPERTY_WORDS[one as PropertyId].name : one))
+  const names = looksFor.map((one) =>
+    one in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[one as PropertyId].name : one,
+  )
   return <p className="find-looks">Looks for a breach of {names.join(' or ')}.</p>
 }
 

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import type { FoundScenario } from '../../content/counterexample/found-scenario.ts'
+import type { CounterexampleScenario } from '../../content/counterexample/found-scenario.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -33,7 +33,7 @@ vi.stubGlobal('history', {
   },
 })
 
-const found: FoundScenario = {
+const found: CounterexampleScenario = {
   scenario: {
     ...run.state.getState().scenario,
     name: 'Two leaders',

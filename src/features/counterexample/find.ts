@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla'
 import type { FoundKind } from '../../analysis/search/finding.ts'
-import type { FoundScenario } from '../../content/counterexample/found-scenario.ts'
-import { many } from '../../content/narration/sentence.ts'
-import { changeText } from '../../content/narration/settings.ts'
+import type { CounterexampleScenario } from '../../content/counterexample/found-scenario.ts'
+import { pluralize } from '../../content/narration/sentence.ts'
+import { describeSettingsChange } from '../../content/narration/settings.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import { differences } from '../../core/scenario/differences.ts'
@@ -241,9 +241,9 @@ function subjectNow(run: Run, wanted: Wanted): Subject {
 }
 
 /** `no-op off, 3 servers` */
-function differenceText({ servers, settings }: Subject, found: FoundScenario['scenario']): string {
+function differenceText({ servers, settings }: Subject, found: CounterexampleScenario['scenario']): string {
   const other = differences(settings, found.settings)
-  const changed = Object.keys(other).length === 0 ? [] : [changeText(other)]
+  const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
   const size = found.servers === 1 ? 'one server' : `${found.servers} servers`
   return [...changed, ...(found.servers === servers ? [] : [size])].join(', ')
 }
@@ -263,7 +263,7 @@ export function leaveFinder(run: Run): void {
 }
 
 /** Opens what was found, at its start, with a stop at each step. The viewer's own work is kept. */
-function open(run: Run, { scenario }: FoundScenario, link: string | null): Promise<void> {
+function open(run: Run, { scenario }: CounterexampleScenario, link: string | null): Promise<void> {
   const { tried, found, subject } = finderOf(run).getState()
   const differs = subject === null ? '' : differenceText(subject, scenario)
   const start = { at: 0 as Micros, skip: 0 }
@@ -276,7 +276,7 @@ function open(run: Run, { scenario }: FoundScenario, link: string | null): Promi
 
 const openingText = ({ scenarios, seconds }: Tried, { from, to }: Found, differs: string): string =>
   [
-    `Found after ${many(scenarios, 'scenario')} in ${seconds.toFixed(1)} s.`,
+    `Found after ${pluralize(scenarios, 'scenario')} in ${seconds.toFixed(1)} s.`,
     `Made simpler: ${from} → ${to} interventions.`,
     differs === '' ? '' : `Unlike the cluster before: ${differs}.`,
     'This is how it comes about.',

@@ -3,8 +3,8 @@ import { useId, useState } from 'react'
 import { useStore } from 'zustand'
 import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
 import { COURSE } from '../../content/lessons/course/course.ts'
-import { CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
-import { QUESTIONS } from '../../content/lessons/questions.ts'
+import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
+import { RAFT_FAQ } from '../../content/lessons/questions.ts'
 import { progress } from '../../services/persistence/progress.ts'
 import { handoutAddress, lessonAddress } from '../../services/routing/routes.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
@@ -77,15 +77,15 @@ function Lessons({ done }: { done: readonly string[] }) {
       {wanted.trim() !== '' && <Answers wanted={wanted} />}
       {first !== undefined && (
         <a className="learn-first" href={lessonAddress(first.id)}>
-          <Vignette picture={first.picture} />
+          <Vignette picture={first.thumbnail} />
           <span>
             <b>{first.title}</b>
-            <span>{first.about}</span>
+            <span>{first.description}</span>
           </span>
           <span className="learn-start">{done.includes(first.id) ? 'Again' : 'Start'}</span>
         </a>
       )}
-      {CHAPTERS.map((chapter) => (
+      {LESSON_CHAPTERS.map((chapter) => (
         <Chapter
           key={chapter}
           name={chapter}
@@ -116,9 +116,9 @@ function Chapter({ name, lessons, done }: ChapterProps) {
         {lessons.map((lesson) => (
           <div key={lesson.id} className="learn-lesson">
             <a className="learn-card" href={lessonAddress(lesson.id)}>
-              <Vignette picture={lesson.picture} />
+              <Vignette picture={lesson.thumbnail} />
               <b>{lesson.title}</b>
-              <span>{lesson.about}</span>
+              <span>{lesson.description}</span>
               <span className="learn-foot">
                 {done.includes(lesson.id) ? (
                   <>
@@ -147,16 +147,16 @@ function Chapter({ name, lessons, done }: ChapterProps) {
 /** The questions that have all the words, each with the stop that answers it. */
 function Answers({ wanted }: { wanted: string }) {
   const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
-  const found = QUESTIONS.filter(({ text, lesson }) => {
+  const found = RAFT_FAQ.filter(({ text, lesson }) => {
     const all = `${text} ${COURSE.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
     return words.every((word) => all.includes(word))
   })
   return (
     <ul className="learn-answers" aria-label="Answers" aria-live="polite">
       {found.length === 0 && <li>No question has these words. Try fewer.</li>}
-      {found.map(({ text, lesson, stop }) => (
+      {found.map(({ text, lesson, step }) => (
         <li key={text}>
-          <a href={lessonAddress(lesson, stop)}>{text}</a>
+          <a href={lessonAddress(lesson, step)}>{text}</a>
         </li>
       ))}
     </ul>

@@ -1,6 +1,6 @@
-import { tell } from '../../content/narration/facts/tell.ts'
-import { tellViolation } from '../../content/narration/safety/safety.ts'
-import { plain } from '../../content/narration/sentence.ts'
+import { describeFact } from '../../content/narration/facts/tell.ts'
+import { describeViolation } from '../../content/narration/safety/safety.ts'
+import { toPlainText } from '../../content/narration/sentence.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
@@ -45,11 +45,16 @@ function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: T
   if (before === null || before.epoch !== frame.epoch || frame.events <= before.events) return
   const facts = records.facts.slice(records.factsUpTo(before.events), records.factsUpTo(frame.events))
   for (const { at, fact } of facts.slice(-MOST_EVENTS)) {
-    const sentence = tell(fact)
-    say('event', { ms: at / 1000, who: sentence.who, sentence: plain(sentence), section: sentence.rule })
+    const sentence = describeFact(fact)
+    say('event', {
+      ms: at / 1000,
+      who: sentence.subject,
+      sentence: toPlainText(sentence),
+      section: sentence.rule,
+    })
   }
   if (frame.violation !== null)
-    say('violation', { ms: frame.at / 1000, sentence: tellViolation(frame.violation)[0] })
+    say('violation', { ms: frame.at / 1000, sentence: describeViolation(frame.violation)[0] })
   if (frame.end !== null && before.end === null) say('ended', { ms: frame.end.at / 1000 })
 }
 

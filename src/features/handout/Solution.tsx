@@ -1,5 +1,5 @@
 import type { Candidacy } from '../../analysis/search/elections.ts'
-import { tellCandidacy, winnersHeading } from '../../content/narration/futures/candidacy.ts'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
 import type { Question } from '../../core/scenario/stops.ts'
 import { serverName } from '../../ui/components/format.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
@@ -28,7 +28,7 @@ export function Solution({ stop: { question }, candidacies, tried }: Pictured) {
           ?.filter(({ instead }) => instead !== 'down')
           .map((candidacy) => (
             <li key={candidacy.server}>
-              <b>{serverName(candidacy.server)}</b> {tellCandidacy(candidacy)}
+              <b>{serverName(candidacy.server)}</b> {describeCandidacy(candidacy)}
             </li>
           ))}
       </ul>
@@ -44,7 +44,7 @@ function rightIn(question: Question, candidacies: readonly Candidacy[]): string 
     case 'servers':
       return namesOf(question.right)
     case 'winners':
-      if (!candidacies.some(({ wins }) => wins)) return winnersHeading(candidacies)
+      if (!candidacies.some(({ wins }) => wins)) return formatWinnersHeading(candidacies)
       return namesOf(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
     case 'number':
       return `${question.right}`

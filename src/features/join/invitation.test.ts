@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import { encodeLink } from '../../core/scenario/link.ts'
 import { type Invitation, invitationTo } from './invitation.ts'
@@ -30,7 +30,7 @@ test('to a stop of the library', async () => {
 })
 
 test('to a scenario’s link, with a story and without', async () => {
-  const told = LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? fresh
+  const told = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? fresh
   expect(await invited(await encodeLink({ ...told, name: 'My talk' }, null))).toMatchObject({
     title: 'My talk',
     step: { at: 1, of: 5 },
@@ -42,7 +42,7 @@ test('to a scenario’s link, with a story and without', async () => {
 })
 
 test('the words are plain: no marks, no sections of the paper, and short', async () => {
-  for (const { id } of LIBRARY) {
+  for (const { id } of SCENARIO_LIBRARY) {
     const words = (await invited(`#/scenario/${id}`)).about.join(' ')
     expect(words).not.toMatch(/\*\*|§|\bD \d/)
     expect(words.length).toBeLessThan(330)

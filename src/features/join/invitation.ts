@@ -42,10 +42,11 @@ const TO_BOARD: Invitation = {
   start: null,
 }
 
-const describeLesson = ({ title, chapter, about, picture }: Lesson) => ({
+const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => ({
   title,
-  about: chapter === null ? [about] : [RAFT, 'This lesson answers one question about it, step by step.'],
-  picture,
+  about:
+    chapter === null ? [description] : [RAFT, 'This lesson answers one question about it, step by step.'],
+  picture: thumbnail,
 })
 
 const describeLecture = (lecture: Lecture) => ({

@@ -1,4 +1,4 @@
-import { sharePhrase } from '../../content/narration/futures/likely.ts'
+import { describeOutcomeProbability } from '../../content/narration/futures/likely.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useCalm } from '../../ui/hooks/run-context.ts'
 import { intervalOf } from './interval.ts'
@@ -20,7 +20,7 @@ export function FromHere() {
       </p>
     )
   const { low, high } = intervalOf(point.hits, point.tried)
-  const [many, become] = sharePhrase({ ...point, low, high }, outcome)
+  const [many, become] = describeOutcomeProbability({ ...point, low, high }, outcome)
   const isHere = point.events === events
   const isBeyond = point === last && !isHere && time > point.at
   return (

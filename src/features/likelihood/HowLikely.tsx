@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { Outcome } from '../../analysis/search/outcome.ts'
-import { OUTCOME_WORDS } from '../../content/narration/futures/likely.ts'
+import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped, msText } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
@@ -11,7 +11,7 @@ import { TurnWords } from './TurnWords.tsx'
 import { useLikely } from './use-likely.ts'
 import './likely.css'
 
-const OUTCOMES = Object.keys(OUTCOME_WORDS) as Outcome[]
+const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as Outcome[]
 /** While the viewer steps through moments, not each of them is tried. */
 const STILL_MS = 250
 
@@ -38,12 +38,12 @@ export function HowLikely() {
         >
           {OUTCOMES.map((one) => (
             <option key={one} value={one}>
-              {OUTCOME_WORDS[one].label}
+              {SAMPLED_OUTCOME_TEXT[one].label}
             </option>
           ))}
         </select>
       </p>
-      <p className="safety-why">{OUTCOME_WORDS[outcome].about}</p>
+      <p className="safety-why">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
       <span className="panel-actions">
         {phase === 'running' ? (
           <Button small onClick={() => stopLikely(run)}>

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { Point } from '../../analysis/search/curve.ts'
 import type { Outcome } from '../../analysis/search/outcome.ts'
-import { OUTCOME_WORDS, percentText } from '../../content/narration/futures/likely.ts'
+import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
 import { msText } from '../../ui/components/format.ts'
@@ -18,7 +18,7 @@ export function LikelyCurve({ presenting }: { presenting: boolean }) {
   return (
     <section className={presenting ? 'likely-curve low' : 'likely-curve'} aria-label="How likely, over time">
       <p className="likely-legend">
-        Futures that {OUTCOME_WORDS[outcome].end}
+        Futures that {SAMPLED_OUTCOME_TEXT[outcome].predicate}
         <span>, from each moment; shaded: 95 % confidence</span>
       </p>
       <ol className="likely-scale" aria-hidden="true">
@@ -91,7 +91,7 @@ function Plot() {
       </fieldset>
       {turn !== null && (
         <b className="likely-turn-mark" data-at={turn.after.at} aria-hidden="true">
-          {percentText(turn.before.share)} → {percentText(turn.after.share)}
+          {formatProbability(turn.before.share)} → {formatProbability(turn.after.share)}
         </b>
       )}
     </div>
@@ -99,7 +99,9 @@ function Plot() {
 }
 
 const wordsOf = ({ share, tried, certain }: Point, outcome: Outcome): string =>
-  certain ? 'it has come about' : `${percentText(share)} of ${tried} futures ${OUTCOME_WORDS[outcome].end}`
+  certain
+    ? 'it has come about'
+    : `${formatProbability(share)} of ${tried} futures ${SAMPLED_OUTCOME_TEXT[outcome].predicate}`
 
 function targetOf(key: string, at: number, count: number): number | null {
   switch (key) {

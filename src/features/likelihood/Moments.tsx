@@ -1,4 +1,4 @@
-import { intervalText, percentText } from '../../content/narration/futures/likely.ts'
+import { formatConfidenceInterval, formatProbability } from '../../content/narration/futures/likely.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -29,11 +29,11 @@ export function Moments() {
                   {msText(point.at)} ms
                 </button>
               </th>
-              <td>{percentText(point.share)}</td>
+              <td>{formatProbability(point.share)}</td>
               <td>
                 {point.certain
                   ? 'came about'
-                  : intervalText({ ...point, ...intervalOf(point.hits, point.tried) })}
+                  : formatConfidenceInterval({ ...point, ...intervalOf(point.hits, point.tried) })}
               </td>
               <td>{point.certain ? '–' : point.tried}</td>
             </tr>

@@ -1,6 +1,6 @@
-import { tell } from '../../content/narration/facts/tell.ts'
-import { percentText } from '../../content/narration/futures/likely.ts'
-import type { Sentence } from '../../content/narration/sentence.ts'
+import { describeFact } from '../../content/narration/facts/tell.ts'
+import { formatProbability } from '../../content/narration/futures/likely.ts'
+import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
@@ -31,12 +31,13 @@ export function TurnWords() {
           {isExact ? 'at ' : ''}
           {msText(after.at)} ms
         </button>
-        : <b>{percentText(before.share)}</b> of the futures before, <b>{percentText(after.share)}</b> after.
+        : <b>{formatProbability(before.share)}</b> of the futures before,{' '}
+        <b>{formatProbability(after.share)}</b> after.
       </p>
       {isExact &&
         told(after.facts).map((sentence, i) => (
           <p key={i} className="safety-why">
-            {sentence.who} <Telling sentence={sentence} />
+            {sentence.subject} <Telling sentence={sentence} />
           </p>
         ))}
     </div>
@@ -44,8 +45,8 @@ export function TurnWords() {
 }
 
 /** What is routine is told only where there is nothing else to tell. */
-function told(facts: readonly Fact[]): readonly Sentence[] {
-  const sentences = facts.map(tell)
+function told(facts: readonly Fact[]): readonly EventSentence[] {
+  const sentences = facts.map(describeFact)
   const weighty = sentences.filter(({ weight }) => weight !== 'quiet')
   return weighty.length > 0 ? weighty : sentences.slice(0, 1)
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -10,7 +10,7 @@ import { type FuturesJob, type FuturesReport, FuturesSession } from './worker/fu
 
 const run = new Run()
 
-const scenario = LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario as Scenario
+const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario as Scenario
 
 /** Answers at once: from event 23 on all futures come to the outcome, until then one in four. */
 const canned = {

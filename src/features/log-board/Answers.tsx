@@ -3,8 +3,13 @@ import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
 import type { Candidate } from '../../analysis/log-board/electable.ts'
 import type { Loss } from '../../analysis/log-board/lose.ts'
-import { boardHistoryScenario, boardStartScenario } from '../../content/log-board/scenarios.ts'
-import { tellCandidate, tellImpossible, tellSafety, tellWay } from '../../content/narration/board.ts'
+import { buildBoardHistoryScenario, buildBoardStartScenario } from '../../content/log-board/scenarios.ts'
+import {
+  describeBoardCandidate,
+  describeEntrySafety,
+  describeRunToLogs,
+  explainUnreachableLogs,
+} from '../../content/narration/board.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -69,10 +74,10 @@ function Reachable({
       </div>
       {answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onOpen(storyOf(boardHistoryScenario(answer.played)))}>
+          <Button onClick={() => onOpen(storyOf(buildBoardHistoryScenario(answer.played)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button look="quiet" onClick={() => onOpen(boardStartScenario(board, answer.played))}>
+          <Button look="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.played))}>
             Play on from here
           </Button>
         </div>
@@ -88,7 +93,7 @@ function Verdict({ answer }: { answer: BoardAnswer }) {
         <h2>
           <Check className="good" aria-hidden="true" /> A correct cluster can get here
         </h2>
-        <p>{tellWay(answer)}</p>
+        <p>{describeRunToLogs(answer)}</p>
       </>
     )
   if (answer.kind === 'undecided')
@@ -100,7 +105,7 @@ function Verdict({ answer }: { answer: BoardAnswer }) {
         <p>No run that leads here was found, but there may be one.</p>
       </>
     )
-  const { text, name, rule } = tellImpossible(answer.why)
+  const { text, name, rule } = explainUnreachableLogs(answer.why)
   return (
     <>
       <h2>
@@ -129,7 +134,7 @@ function Candidates({ candidates }: { candidates: readonly Candidate[] }) {
             ) : (
               <X className={one.up ? 'bad' : ''} aria-hidden="true" />
             )}
-            <b>{nameOf(one.server)}</b> <span>{tellCandidate(one, candidates.length)}</span>
+            <b>{nameOf(one.server)}</b> <span>{describeBoardCandidate(one, candidates.length)}</span>
           </li>
         ))}
       </ul>
@@ -148,7 +153,7 @@ interface SafetyProps {
 function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
   const { server, index } = cell
   const fate = answer.fates[server - 1]?.[index - 1] ?? null
-  const told = tellSafety(fate, holdersOf(board, cell).length, board.length, loss)
+  const told = describeEntrySafety(fate, holdersOf(board, cell).length, board.length, loss)
   const [, verdict, rest = told] = /^(Yes\.|No\.) (.*)$/.exec(told) ?? []
   return (
     <section>
@@ -160,7 +165,7 @@ function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
       </p>
       {loss !== null && answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onLose(boardStartScenario(board, answer.played), loss, cell)}>
+          <Button onClick={() => onLose(buildBoardStartScenario(board, answer.played), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

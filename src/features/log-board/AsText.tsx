@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import type { Board } from '../../analysis/log-board/board.ts'
-import { parseBoard, textOf } from '../../content/log-board/parse.ts'
+import { formatBoard, parseBoard } from '../../content/log-board/parse.ts'
 import type { Change } from './use-board.ts'
 
 interface Typed {
@@ -33,7 +33,7 @@ export function AsText({ board, onChange }: { board: Board; onChange: Change }) 
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
-        value={mine?.text ?? textOf(board)}
+        value={mine?.text ?? formatBoard(board)}
         aria-invalid={(mine?.problem ?? null) !== null}
         aria-describedby={`${id}-problem`}
         onChange={({ currentTarget }) => type(currentTarget.value)}

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import { LATEST_TERM } from '../../content/log-board/parse.ts'
+import { MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
@@ -56,7 +56,10 @@ export function EntryBar({ board, cell, onChange }: Props) {
 
 /** The terms on the board, and the next one; of many, those around the present one. */
 function choices(board: Board, term: number): readonly number[] {
-  const latest = Math.min(LATEST_TERM, Math.max(FEWEST_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1)
+  const latest = Math.min(
+    MAX_BOARD_TERM,
+    Math.max(FEWEST_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
+  )
   const count = Math.min(latest, MOST_CHOICES)
   const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
   return Array.from({ length: count }, (_, i) => last - count + 1 + i)

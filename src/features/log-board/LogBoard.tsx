@@ -1,7 +1,7 @@
 import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { addressOf } from '../../content/log-board/address.ts'
-import { inWords } from '../../content/narration/sentence.ts'
+import { encodeBoardForUrl } from '../../content/log-board/address.ts'
+import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { fullAddress } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS, type RouteOf } from '../../services/routing/routes.ts'
@@ -66,11 +66,11 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
   useTitle('Log board')
   const share = async () => {
     const address = fullAddress(BOARD_ADDRESS)
-    const isCopied = await copyText(Promise.resolve(`${address}/${addressOf(board)}`))
+    const isCopied = await copyText(Promise.resolve(`${address}/${encodeBoardForUrl(board)}`))
     say(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
-    <CourseFrame part="Log board" title={`Any ${inWords(board.length)} logs`}>
+    <CourseFrame part="Log board" title={`Any ${spellOutNumber(board.length)} logs`}>
       <div className="board" data-presenting={presenting || undefined}>
         <section className="board-logs" aria-label="Logs">
           <p className="board-hint">
@@ -102,7 +102,7 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
               {presenting ? 'Leave' : 'Present'}
             </Button>
             <Button onClick={() => void share()}>Share link</Button>
-            <a className="button" href={`${BOARD_ADDRESS}/${ASK}${addressOf(board)}`}>
+            <a className="button" href={`${BOARD_ADDRESS}/${ASK}${encodeBoardForUrl(board)}`}>
               Make it a puzzle
             </a>
             <Button aria-expanded={hasPicture} onClick={() => setPicture(!hasPicture)}>

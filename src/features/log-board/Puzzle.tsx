@@ -2,7 +2,7 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
 import type { Fate } from '../../analysis/log-board/committed.ts'
-import { readAddress } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
 import { finish } from '../../services/persistence/progress.ts'
 import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
@@ -23,7 +23,7 @@ import { FATE_WORDS, type Given, isComplete, NOTHING, reasonsAgainst } from './v
 export function Puzzle({ logs }: { logs: string }) {
   const number = PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${PUZZLES.length}`
-  const read = readAddress(logs)
+  const read = decodeBoardFromUrl(logs)
   useFocus()
   useTitle(title)
   return (

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { findLoss } from '../../analysis/log-board/lose.ts'
-import { readAddress } from '../../content/log-board/address.ts'
-import { boardHistoryScenario } from '../../content/log-board/scenarios.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
+import { buildBoardHistoryScenario } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { EXAMPLES } from './examples.ts'
@@ -10,7 +10,7 @@ import { entryToAsk, holdersOf } from './question.ts'
 import { storyOf } from './story.ts'
 
 function answersFor(address: string) {
-  const read = readAddress(address)
+  const read = decodeBoardFromUrl(address)
   if (!read.ok) throw new Error(read.sentence)
   const { board } = read
   const losses = board.map(({ log }, s) =>
@@ -38,11 +38,11 @@ test.for(EXAMPLES)(
     const { answer } = answersFor(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (answer.kind !== 'possible') return
-    const story = storyOf(boardHistoryScenario(answer.played))
+    const story = storyOf(buildBoardHistoryScenario(answer.played))
     expect(validate(story)).toEqual({ ok: true, scenario: story })
     expect(story.view.at).toBe(0)
     expect(story.stops.at(-1)?.text).toContain('These are your logs')
-    expect(story.stops.at(-1)?.at).toBe(boardHistoryScenario(answer.played).view.at)
+    expect(story.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.played).view.at)
     const times = story.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
@@ -50,5 +50,7 @@ test.for(EXAMPLES)(
 
 test('empty logs are a story of one stop', () => {
   const { answer } = answersFor('0.0.0')
-  expect(answer.kind === 'possible' && storyOf(boardHistoryScenario(answer.played)).stops).toHaveLength(1)
+  expect(answer.kind === 'possible' && storyOf(buildBoardHistoryScenario(answer.played)).stops).toHaveLength(
+    1,
+  )
 })

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Board } from '../../analysis/log-board/board.ts'
-import { addressOf, readAddress } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withoutEntry, withSize, withTerm, withVote } from './change.ts'
 import { afterKey } from './keys.ts'
 
 function boardAt(address: string): Board {
-  const read = readAddress(address)
+  const read = decodeBoardFromUrl(address)
   if (!read.ok) throw new Error(read.sentence)
   return read.board
 }
@@ -32,14 +32,14 @@ test.for([
   ['nothing is taken from an empty log', (board: Board) => withoutEntry(board, at(3, 1)), '112.11.0'],
   ['new servers have empty logs', (board: Board) => withSize(board, 5), '112.11.0.0.0'],
 ] as const)('%s', ([, change, address]) => {
-  expect(addressOf(change(boardAt('112.11.0')))).toBe(address)
+  expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(address)
 })
 
 test('a vote goes with its term, and with the server it was for', () => {
   const voted = withVote(withCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)), serverId(1), serverId(3))
-  expect(addressOf(voted)).toBe('1t4v3.1.1')
-  expect(addressOf(withSize(voted, 2))).toBe('1t4.1')
-  expect(addressOf(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
+  expect(encodeBoardForUrl(voted)).toBe('1t4v3.1.1')
+  expect(encodeBoardForUrl(withSize(voted, 2))).toBe('1t4.1')
+  expect(encodeBoardForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
 })
 
 test('a log is typed entry by entry, and taken back', () => {
@@ -48,9 +48,9 @@ test('a log is typed entry by entry, and taken back', () => {
     for (const key of keys) now = afterKey(key, now.board, now.cell) ?? now
   }
   press(['1', '1', '2', 'x', '3'])
-  expect([addressOf(now.board), now.cell]).toEqual(['0.1123.0', at(2, 5)])
+  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.1123.0', at(2, 5)])
   press(['Backspace', 'Home', '+'])
-  expect([addressOf(now.board), now.cell]).toEqual(['0.212.0', at(2, 1)])
+  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.212.0', at(2, 1)])
 })
 
 test.for([

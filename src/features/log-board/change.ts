@@ -1,5 +1,5 @@
 import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
-import { LATEST_TERM, MOST_ENTRIES } from '../../content/log-board/parse.ts'
+import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
 import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
 // What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.
@@ -12,7 +12,8 @@ const withServer = (board: Board, server: ServerId, change: (one: BoardServer) =
 /** Sets an entry's term. The cell after the last entry begins a new one. */
 export function withTerm(board: Board, { server, index }: Cell, wanted: number): Board {
   const length = board[server - 1]?.log.length ?? 0
-  if (wanted < 1 || wanted > LATEST_TERM || index > Math.min(length + 1, MOST_ENTRIES)) return board
+  if (wanted < 1 || wanted > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
+    return board
   return withServer(board, server, (one) => {
     const log = [...one.log]
     log[index - 1] = term(wanted)

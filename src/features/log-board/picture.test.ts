@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
-import { readAddress } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { INKS, pictureOf } from './picture.ts'
 
 const font = 'AAAA'
 
 function figure8() {
-  const read = readAddress('124.12.12.1.13d')
+  const read = decodeBoardFromUrl('124.12.12.1.13d')
   if (!read.ok) throw new Error(read.sentence)
   return { board: read.board, solution: answerBoard(read.board) }
 }

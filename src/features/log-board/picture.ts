@@ -1,7 +1,7 @@
 import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
 import type { Board } from '../../analysis/log-board/board.ts'
 import type { Fate } from '../../analysis/log-board/committed.ts'
-import { tellCandidate, tellImpossible } from '../../content/narration/board.ts'
+import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/board.ts'
 import { nameOf, serverId } from '../../core/base/ids.ts'
 
 export interface Look {
@@ -51,7 +51,7 @@ export function pictureOf(board: Board, { colored, solution, font }: Look): Pict
       ...(up ? [] : [text(EDGE + 28, y + 25, 'down', 'font-size="13" fill="#666"')]),
       ...log.map((term, i) => cell(LEFT + i * CELL, y, term, inkOf(term), fates?.[s]?.[i] ?? null)),
       ...(candidate
-        ? [text(afterCells, y + 25, tellCandidate(candidate, board.length), 'font-size="14"')]
+        ? [text(afterCells, y + 25, describeBoardCandidate(candidate, board.length), 'font-size="14"')]
         : []),
     ]
   })
@@ -70,7 +70,7 @@ export function pictureOf(board: Board, { colored, solution, font }: Look): Pict
       Math.max(
         LEFT + columns * CELL,
         fates === null ? 0 : 440,
-        ...told.map((one) => afterCells + widthOf(tellCandidate(one, board.length))),
+        ...told.map((one) => afterCells + widthOf(describeBoardCandidate(one, board.length))),
         ...words.map((line) => EDGE + widthOf(line)),
       ),
   )
@@ -117,7 +117,7 @@ function keyAt(y: number): string[] {
 function wordsOf(answer: BoardAnswer): string[] {
   if (answer.kind === 'possible') return ['A correct cluster can get here.']
   if (answer.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
-  const { text: why, rule } = tellImpossible(answer.why)
+  const { text: why, rule } = explainUnreachableLogs(answer.why)
   // A sentence a line.
   return ['A correct cluster cannot get here.', ...why.split(/(?<=\.) /), rule]
 }

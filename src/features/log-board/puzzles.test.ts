@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { answerBoard } from '../../analysis/log-board/answer.ts'
 import { findLoss } from '../../analysis/log-board/lose.ts'
-import { readAddress } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { PUZZLES } from './puzzles.ts'
 import { entryToAsk } from './question.ts'
@@ -9,7 +9,7 @@ import { hardnessOf, makePuzzles } from './testing/puzzle-kit.ts'
 import { isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
 
 function answersTo(logs: string) {
-  const read = readAddress(logs)
+  const read = decodeBoardFromUrl(logs)
   if (!read.ok) throw new Error(read.sentence)
   const { board } = read
   const losses = board.map(({ log }, s) =>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import { addressOf, readAddress } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
 import { parseBoard } from '../../content/log-board/parse.ts'
 import { replaceFragment } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS, type Route, type RouteOf } from '../../services/routing/routes.ts'
@@ -27,7 +27,7 @@ export function useBoard(route: RouteOf<'board'>) {
   }, [problem])
   const { board, selected, before } = state
   const show = (next: Partial<State> & { readonly board: Board }) => {
-    replaceFragment(`${BOARD_ADDRESS}/${addressOf(next.board)}`)
+    replaceFragment(`${BOARD_ADDRESS}/${encodeBoardForUrl(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
   const change: Change = (next, cell = selected) => {
@@ -46,13 +46,13 @@ export function useBoard(route: RouteOf<'board'>) {
 }
 
 function opened(route: RouteOf<'board'>): State {
-  const read = readAddress(route.logs ?? FIRST)
-  const first = read.ok ? read : readAddress(FIRST)
+  const read = decodeBoardFromUrl(route.logs ?? FIRST)
+  const first = read.ok ? read : decodeBoardFromUrl(FIRST)
   return { route, board: first.ok ? first.board : [], selected: null, before: [] }
 }
 
 function problemWith(logs: string | null): string | null {
-  const read = logs === null ? null : readAddress(logs)
+  const read = logs === null ? null : decodeBoardFromUrl(logs)
   return read === null || read.ok ? null : read.sentence
 }
 

@@ -1,7 +1,12 @@
 import type { Cell } from '../../analysis/log-board/board.ts'
 import type { Fate } from '../../analysis/log-board/committed.ts'
 import type { Loss } from '../../analysis/log-board/lose.ts'
-import { tellCandidate, tellImpossible, tellPast, tellSafety } from '../../content/narration/board.ts'
+import {
+  describeBoardCandidate,
+  describeEntrySafety,
+  describeLeaderHistory,
+  explainUnreachableLogs,
+} from '../../content/narration/board.ts'
 import { nameOf, type ServerId } from '../../core/base/ids.ts'
 import { holdersOf } from './question.ts'
 import type { Answered } from './use-answers.ts'
@@ -27,12 +32,12 @@ export function reasonsAgainst(
 ): string[] {
   const { answer, board, losses } = answered
   if (answer.kind === 'impossible')
-    return can ? [`These logs cannot occur. ${tellImpossible(answer.why).text}`] : []
+    return can ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
   if (answer.kind === 'undecided') return []
-  if (can === false) return [`These logs can occur. ${tellPast(answer.past)}`]
+  if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.past)}`]
   const aboutWinners = answer.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map((one) => `${nameOf(one.server)} ${tellCandidate(one, board.length)}.`)
+    .map((one) => `${nameOf(one.server)} ${describeBoardCandidate(one, board.length)}.`)
   const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || real === null || real === fate) return aboutWinners
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
@@ -47,7 +52,7 @@ function whyFate(fate: Fate, holders: number, { board }: Answered, loss: Loss | 
   if (fate === 'yes') return 'Every run that ends in these logs commits it.'
   if (fate === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
   if (loss === null) return 'No run that ends in these logs commits it.'
-  return tellSafety(fate, holders, board.length, loss).replace(/^No\. /, '')
+  return describeEntrySafety(fate, holders, board.length, loss).replace(/^No\. /, '')
 }
 
 export const FATE_WORDS = {

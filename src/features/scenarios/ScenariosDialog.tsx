@@ -74,7 +74,10 @@ function AnyLogs() {
 /** A scenario, and where it is one of several, the way to see it beside the first of them. */
 function Card({ entry }: { entry: LibraryEntry }) {
   const run = useRun()
-  const first = entry.pair === null || entry.pair.of === entry.id ? undefined : libraryEntry(entry.pair.of)
+  const first =
+    entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
+      ? undefined
+      : libraryEntry(entry.variantGroup.baselineId)
   if (first === undefined || !isSlotFilled('comparisonView')) return <Open entry={entry} />
   const compare = () => {
     closeDialog()
@@ -98,7 +101,7 @@ function Card({ entry }: { entry: LibraryEntry }) {
   )
 }
 
-function Open({ entry: { title, about, scenario, breaks } }: { entry: LibraryEntry }) {
+function Open({ entry: { title, description, scenario, violatesSafety } }: { entry: LibraryEntry }) {
   const run = useRun()
   return (
     <button type="button" className="scenarios-card" onClick={() => open(run, scenario)}>
@@ -106,10 +109,10 @@ function Open({ entry: { title, about, scenario, breaks } }: { entry: LibraryEnt
         <Ring servers={scenario.servers} />
         <b>{title}</b>
       </span>
-      <span>{about}</span>
+      <span>{description}</span>
       <span className="scenarios-card-foot">
         {scenario.servers === 1 ? 'One server' : `${scenario.servers} servers`}
-        {breaks && ' · breaks a promise of Raft'}
+        {violatesSafety && ' · breaks a promise of Raft'}
       </span>
     </button>
   )

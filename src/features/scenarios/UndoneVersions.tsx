@@ -1,4 +1,4 @@
-import { actText } from '../../content/narration/acts.ts'
+import { formatInterventionLabel } from '../../content/narration/acts.ts'
 import { type Edit, undoneVersions } from '../../engine/client/run/edits.ts'
 import { bringBack } from '../../services/actions/edit.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
@@ -26,7 +26,7 @@ export function UndoneVersions() {
           return (
             <li key={JSON.stringify(script)}>
               <button type="button" className="earlier-open" onClick={() => open(version)}>
-                <b>{last && actText(last.act)}</b>
+                <b>{last && formatInterventionLabel(last.act)}</b>
                 <span>{count(script.length, 'intervention')}</span>
               </button>
             </li>

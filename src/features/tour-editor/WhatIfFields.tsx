@@ -1,6 +1,6 @@
 import { currentLeader } from '../../analysis/queries/cluster.ts'
-import { actAhead } from '../../content/narration/acts.ts'
-import { messageTitle } from '../../content/narration/messages.ts'
+import { describeIntervention } from '../../content/narration/acts.ts'
+import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { type Micros, millis, nameOf } from '../../core/base/ids.ts'
 import type { Question } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
@@ -43,7 +43,7 @@ export function WhatIfFields({ at, question, change }: Props) {
           value={present}
           onChange={({ currentTarget: { value } }) => put(JSON.parse(value))}
         >
-          {!isListed && <option value={present}>{actAhead(act)}</option>}
+          {!isListed && <option value={present}>{describeIntervention(act)}</option>}
           {groups.map(({ name, options }) => (
             <optgroup key={name} label={name}>
               {options.map(([label, one]) => (
@@ -87,7 +87,7 @@ export function firstWhatIf(run: Run, at: Micros): WhatIf | null {
   return { kind: 'what if', text: asked(act), act, until: (at + millis(500)) as Micros, reply: '' }
 }
 
-const asked = (act: Intervention): string => `What if ${actAhead(act)}?`
+const asked = (act: Intervention): string => `What if ${describeIntervention(act)}?`
 
 interface Group {
   readonly name: string
@@ -97,7 +97,7 @@ interface Group {
 /** What can be tried at a moment. */
 function actsIn({ servers, flights, cuts }: Frame): readonly Group[] {
   const messages = flights.map(({ name, message: { kind, from, to } }): Group['options'][number] => [
-    `${messageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
+    `${formatMessageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
     { kind: 'Drop', message: name },
   ])
   const heal: Group = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }

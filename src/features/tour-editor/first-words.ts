@@ -1,4 +1,4 @@
-import { targetsOf } from '../../content/narration/targets.ts'
+import { findHighlightTargets } from '../../content/narration/targets.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { FirstWords } from '../../services/tour/stops.ts'
 import { captionOf } from '../../ui/cluster/caption/use-caption.ts'
@@ -7,5 +7,5 @@ import { captionOf } from '../../ui/cluster/caption/use-caption.ts'
 export function firstWords(run: Run): FirstWords {
   const { record, text } = captionOf(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }
-  return { text: `${text.headline} ${text.detail}`.trim(), targets: targetsOf(record.fact) }
+  return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargets(record.fact) }
 }

@@ -1,11 +1,11 @@
-import type { ReportedProblem, ToldLine } from '../../content/narration/trace/report.ts'
+import type { ReportedTraceProblem, TraceProblemSummary } from '../../content/narration/trace/report.ts'
 import { grouped } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { Excerpt } from './report/Excerpt.tsx'
 import { someLines } from './report/lines.ts'
 
 interface Props {
-  readonly problem: ReportedProblem
+  readonly problem: ReportedTraceProblem
   readonly texts: ReadonlyMap<number, string>
   /** The one to look at first is larger. */
   readonly isFirst: boolean
@@ -52,7 +52,7 @@ export function Problem({ problem, texts, isFirst }: Props) {
   )
 }
 
-const Told = ({ told: { line, sentence } }: { told: ToldLine }) => (
+const Told = ({ told: { line, sentence } }: { told: TraceProblemSummary }) => (
   <>
     <span className="trace-line">Line {grouped(line)}:</span> {sentence}
   </>

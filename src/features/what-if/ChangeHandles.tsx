@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
-import { actAhead } from '../../content/narration/acts.ts'
+import { describeIntervention } from '../../content/narration/acts.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { camera } from '../../ui/cluster/timeline/camera.ts'
@@ -45,7 +45,7 @@ function Handle({ item }: { item: ScriptItem }) {
       data-at={item.at}
       role="slider"
       tabIndex={0}
-      aria-label={`When ${actAhead(item.act)}`}
+      aria-label={`When ${describeIntervention(item.act)}`}
       aria-valuemin={0}
       aria-valuenow={item.at / 1000}
       aria-valuetext={`${msText(item.at)} ms`}

@@ -1,5 +1,5 @@
 import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
-import { aspectsText } from '../../content/narration/what-if.ts'
+import { describeServerDifferences } from '../../content/narration/what-if.ts'
 import { isSame } from '../../ui/cluster/selectors/is-selected.ts'
 import { progress } from '../../ui/cluster/stage/flights.ts'
 import { type Layout, placeText, pointOnWay } from '../../ui/cluster/stage/geometry.ts'
@@ -37,7 +37,7 @@ function ServerMark({ id, aspects, layout }: { id: number; aspects: readonly Asp
   return (
     <g transform={placeText(place, layout.scale)}>
       <g transform={`translate(${-DISC * 0.98} ${-DISC * 0.92})`}>
-        <Sign title={aspectsText(aspects)} />
+        <Sign title={describeServerDifferences(aspects)} />
       </g>
     </g>
   )

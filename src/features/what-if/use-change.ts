@@ -1,6 +1,10 @@
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
-import { changeWords, questionWords, wereWords } from '../../content/narration/what-if.ts'
+import {
+  describeOriginalSettings,
+  describeWhatIfChanges,
+  formatWhatIfQuestion,
+} from '../../content/narration/what-if.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { changeOf } from './state/change.ts'
 import { usePair } from './use-pair.ts'
@@ -24,9 +28,9 @@ export function useChange(): Change {
   return useMemo(() => {
     const change = changeOf(here, there)
     return {
-      question: questionWords(change),
-      text: changeWords(change),
-      were: wereWords(change.were),
+      question: formatWhatIfQuestion(change),
+      text: describeWhatIfChanges(change),
+      were: describeOriginalSettings(change.were),
       acts: change.added,
     }
   }, [here, there])

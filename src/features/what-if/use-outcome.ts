@@ -1,4 +1,4 @@
-import { detailWords } from '../../content/narration/what-if.ts'
+import { describeMinorDifference } from '../../content/narration/what-if.ts'
 import { describeOutcomes } from './state/outcome.ts'
 import { useBoth, useCompared, usePair } from './use-pair.ts'
 
@@ -7,7 +7,7 @@ export function useOutcome(side: 0 | 1): readonly [string, string] {
   const { own, other } = usePair()
   const lags = useCompared((compared) => compared.lags)
   const parted = useCompared(({ times }) => times[0])
-  const details = useCompared(({ now }) => detailWords(now))
+  const details = useCompared(({ now }) => describeMinorDifference(now))
   const text = useBoth(() => {
     const both = describeOutcomes(own, other, parted, lags)
     const [first, rest] = both[side]

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -62,7 +62,7 @@ const stale = fromLibrary('stale-read', 600)
 const twice = fromLibrary('lost-reply', 500)
 
 function fromLibrary(name: string, ms: number): Scenario {
-  const found = LIBRARY.find(({ id }) => id === name)
+  const found = SCENARIO_LIBRARY.find(({ id }) => id === name)
   if (found === undefined) throw new Error('the library has lost it')
   return { ...found.scenario, view: { ...found.scenario.view, at: millis(ms), slowdown: 1 } }
 }

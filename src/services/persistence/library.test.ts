@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { validate } from '../../core/scenario/validate.ts'
 import { libraryGroups, newCluster, seedFrom } from './library.ts'
 
 test('every built-in scenario is in one group', () => {
   const grouped = libraryGroups.flatMap(({ entries }) => entries.map(({ id }) => id))
-  expect(grouped.toSorted()).toEqual(LIBRARY.map(({ id }) => id).toSorted())
+  expect(grouped.toSorted()).toEqual(SCENARIO_LIBRARY.map(({ id }) => id).toSorted())
   for (const { entries } of libraryGroups) expect(entries.length).toBeGreaterThan(0)
 })
 

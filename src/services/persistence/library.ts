@@ -1,5 +1,5 @@
-import { CHAPTERS } from '../../content/library/entry.ts'
-import { LIBRARY, type LibraryEntry } from '../../content/library/library.ts'
+import { LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
+import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 
@@ -9,17 +9,18 @@ interface LibraryGroup {
 }
 
 /** The built-in scenarios, by what they are about. */
-export const libraryGroups: readonly LibraryGroup[] = CHAPTERS.map((name) => ({
+export const libraryGroups: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
   name,
-  entries: LIBRARY.filter(({ chapter }) => chapter === name),
+  entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))
 
-export const libraryEntry = (id: string): LibraryEntry | undefined => LIBRARY.find((entry) => entry.id === id)
+export const libraryEntry = (id: string): LibraryEntry | undefined =>
+  SCENARIO_LIBRARY.find((entry) => entry.id === id)
 
 /** The scenario that comes after one in the library; `null` after the last, and after any that is not from there. */
 export function nextInLibrary(name: string): LibraryEntry | null {
-  const place = LIBRARY.findIndex(({ scenario }) => scenario.name === name)
-  return place === -1 ? null : (LIBRARY[place + 1] ?? null)
+  const place = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
+  return place === -1 ? null : (SCENARIO_LIBRARY[place + 1] ?? null)
 }
 
 /** A cluster with the usual settings and nothing in its script. */

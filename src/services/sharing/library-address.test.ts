@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis } from '../../core/base/ids.ts'
 import { fromFile, toFile } from '../../core/scenario/file.ts'
 import { encodeLink } from '../../core/scenario/link.ts'
@@ -15,7 +15,7 @@ const scenarioAt = async (address: string): Promise<Scenario> => {
   return read.scenario
 }
 
-const told = LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
+const told = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
 
 test('each stop of the library has a short address that leads to it, and back', async () => {
   expect(told.length).toBeGreaterThan(30)
@@ -29,7 +29,7 @@ test('each stop of the library has a short address that leads to it, and back', 
   }
 })
 
-const crash = told.find(({ id }) => id === 'leader-crash')?.scenario ?? LIBRARY[0]?.scenario
+const crash = told.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
 test('between two stops, the address is that of the one before', async () => {

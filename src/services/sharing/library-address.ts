@@ -1,4 +1,4 @@
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { type Decoded, decodeLink, encodeLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type ScenarioSource, scenarioAddress } from '../routing/routes.ts'
@@ -7,7 +7,7 @@ import { type ScenarioSource, scenarioAddress } from '../routing/routes.ts'
 export async function loadScenario(source: ScenarioSource): Promise<Decoded> {
   if (source.kind === 'encoded') return decodeLink(source.fragment)
   const { id, stop } = source
-  const found = LIBRARY.find((entry) => entry.id === id)
+  const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) return { ok: false, problem: 'not a scenario', sentence: NONE }
   return { ok: true, scenario: atStop(found.scenario, stop), stateHash: null }
 }
@@ -26,7 +26,7 @@ function atStop(scenario: Scenario, stop: number): Scenario {
  */
 export async function shortAddress(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario
-  const found = LIBRARY.find((entry) => entry.scenario.name === name)
+  const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   if (found === undefined || stops.length === 0) return null
   const links = [found.scenario, scenario].map((one) => encodeLink({ ...one, view }, null))
   const [original, present] = await Promise.all(links)
@@ -42,6 +42,6 @@ export async function shortAddress(scenario: Scenario): Promise<string | null> {
 
 /** The short address of the scenario that a changed one began as, going by its name; `null` if it is not known. */
 export function addressOfOriginal({ name }: Scenario): string | null {
-  const found = LIBRARY.find((entry) => entry.scenario.name === name)
+  const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   return found === undefined ? null : scenarioAddress(found.id)
 }

@@ -1,4 +1,8 @@
-import { historyDiagram, historyJson, historyText } from '../../content/narration/facts/history.ts'
+import {
+  formatHistoryAsJson,
+  formatHistoryAsMermaid,
+  formatHistoryAsText,
+} from '../../content/narration/facts/history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { download } from '../persistence/files.ts'
 import { fileName } from '../persistence/names.ts'
@@ -13,7 +17,11 @@ export function saveHistory(run: Run, as: keyof typeof ENDINGS): void {
   const facts = run.records.facts.slice(0, run.records.factsUpTo(events))
   const messages = run.records.messages.filter(({ event }) => event < events)
   const text =
-    as === 'text' ? historyText(facts) : as === 'json' ? historyJson(facts) : historyDiagram(messages, facts)
+    as === 'text'
+      ? formatHistoryAsText(facts)
+      : as === 'json'
+        ? formatHistoryAsJson(facts)
+        : formatHistoryAsMermaid(messages, facts)
   const name = fileName(scenario.name).replace('.whitewater.json', ENDINGS[as])
   download(name, text, 'text/plain')
   say(`Saved as ${name}`)

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { LIBRARY } from '../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { fresh } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -275,7 +275,7 @@ test('several scenes are one tour: the next goes on from where it is still the s
 })
 
 test('how a broken promise came about is a tour through the same run', async () => {
-  const found = LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? fresh
+  const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? fresh
   void run.open({ ...found, stops: [], view: { ...found.view, at: millis(300) } })
   await settle()
   const { frame, scenario } = run.state.getState()

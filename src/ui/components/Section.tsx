@@ -1,4 +1,4 @@
-import { sectionAddress, sectionTitle } from '../../content/narration/sections.ts'
+import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/sections.ts'
 
 interface Props {
   /** As sentences name it: `§5.4.2` */
@@ -10,11 +10,11 @@ interface Props {
 
 /** A section of the paper or the dissertation: a link to where it can be read. */
 export function Section({ rule, className = '', tabIndex }: Props) {
-  const title = sectionTitle(rule)
+  const title = formatPaperSectionTitle(rule)
   return (
     <a
       className={`section ${className}`}
-      href={sectionAddress(rule)}
+      href={paperSectionUrl(rule)}
       target="_blank"
       rel="noreferrer"
       title={title}

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { type Explained, GLOSSARY } from '../../content/narration/glossary.ts'
+import { GLOSSARY, type GlossaryEntry } from '../../content/narration/glossary.ts'
 import './words.css'
 
 const BY_FORM = new Map(
@@ -16,7 +16,7 @@ export function Words({ text }: { text: string }) {
 }
 
 /** The same for a part of a text; `seen` holds what the parts before it have explained. */
-export function explained(text: string, seen: Set<Explained>): ReactNode[] {
+export function explained(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
   const parts = text.split(new RegExp(ANY, 'gi'))
   let tail = ''
   return parts.map((whole, i) => {
@@ -37,7 +37,7 @@ export function explained(text: string, seen: Set<Explained>): ReactNode[] {
 }
 
 /** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
-function Word({ about, children }: { about: Explained; children: string }) {
+function Word({ about, children }: { about: GlossaryEntry; children: string }) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const card = useRef<HTMLDivElement>(null)
@@ -76,7 +76,7 @@ function Word({ about, children }: { about: Explained; children: string }) {
       {isOpen &&
         createPortal(
           <div id={id} ref={card} role="alert" className="word-card">
-            <b>{about.word}</b> {about.sentence}
+            <b>{about.word}</b> {about.definition}
           </div>,
           document.body,
         )}

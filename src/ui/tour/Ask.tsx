@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react'
-import { tellCandidacy, winnersHeading } from '../../content/narration/futures/candidacy.ts'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
 import type { Question } from '../../core/scenario/stops.ts'
 import { choose, rightServers } from '../../services/tour/questions.ts'
 import { serverName } from '../components/format.ts'
@@ -122,7 +122,7 @@ function Candidacies() {
   const chosen = useTour((tour) => tour.chosen)
   return (
     <>
-      <h2>{winnersHeading(candidacies)}</h2>
+      <h2>{formatWinnersHeading(candidacies)}</h2>
       <p className="ask-how">
         <Marked text="Each server tried to become leader, in its own copy of this cluster." />
       </p>
@@ -138,7 +138,7 @@ function Candidacies() {
                   {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
                 </span>
                 <b>{serverName(server)}</b>
-                <span>{tellCandidacy(candidacy)}</span>
+                <span>{describeCandidacy(candidacy)}</span>
               </li>
             )
           })}

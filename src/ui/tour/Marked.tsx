@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import type { Explained } from '../../content/narration/glossary.ts'
+import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import { Section } from '../components/Section.tsx'
 import { explained } from '../components/Words.tsx'
 
@@ -11,7 +11,7 @@ const MARKS = /(\*\*[^*]+\*\*[^\s*_]*|(?<!\w)_[^_]+_(?!\w)|§\d+(?:\.\d+)*|\bD \
  * words explain themselves.
  */
 export function Marked({ text }: { text: string }) {
-  const seen = new Set<Explained>()
+  const seen = new Set<GlossaryEntry>()
   return text.split(MARKS).map((part, i) => {
     if (i % 2 === 0) return <Fragment key={i}>{explained(part, seen)}</Fragment>
     if (part.startsWith('**')) return <b key={i}>{explained(part.replaceAll('**', ''), seen)}</b>

@@ -6,20 +6,20 @@ import { entryAt, firstIndex, lastIndex, termAt } from '../../../core/raft/log.t
 import type { Stop, Target } from '../../../core/scenario/stops.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
-import type { Claims, Scene } from '../lesson.ts'
-import { QUESTIONS } from '../questions.ts'
+import type { LessonScene, StepClaims } from '../lesson.ts'
+import { RAFT_FAQ } from '../questions.ts'
 import { COURSE } from './course.ts'
 
 /** The world at a stop, and which promises have been broken by then. */
-function played({ scenario }: Scene, stop: Stop): { world: World; broken: string[] } {
+function runToStep({ scenario }: LessonScene, stop: Stop): { world: World; broken: string[] } {
   const world = new World(scenario)
-  const judges = new Judges(world)
+  const checker = new Judges(world)
   const broken = new Set<string>()
   const advance = world.advance.bind(world)
   world.advance = () => {
     const isOn = advance()
-    const violation = judges.after(world)
-    for (const { kind } of [...(violation === null ? [] : [violation]), ...judges.noted]) broken.add(kind)
+    const violation = checker.after(world)
+    for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.noted]) broken.add(kind)
     return isOn
   }
   runTo(world, stop.at, stop.skip)
@@ -40,10 +40,15 @@ const hasEntry = (world: World, id: number, index: number, term?: number): boole
 }
 
 /** What of the claims is not so, as it is. */
-function untrue(claims: Claims, world: World, broken: readonly string[], scene: Scene): object {
+function findFalseClaims(
+  claims: StepClaims,
+  world: World,
+  broken: readonly string[],
+  scene: LessonScene,
+): object {
   const { hosts } = world
   const ids = (which: (host: World['hosts'][number]) => boolean) => hosts.filter(which).map(({ id }) => id)
-  const facts: { [K in keyof Claims]-?: () => unknown } = {
+  const facts: { [K in keyof StepClaims]-?: () => unknown } = {
     leaders: () => ids(({ up, server }) => up && server.role === 'leader'),
     terms: () => pick(claims.terms, (id) => hosts[id - 1]?.server.currentTerm),
     down: () => ids(({ up }) => !up),
@@ -56,11 +61,11 @@ function untrue(claims: Claims, world: World, broken: readonly string[], scene: 
     winners: () =>
       whoCanWin(scene.scenario, world.snapshot()).flatMap(({ server, wins }) => (wins ? [server] : [])),
     data: () => claims.data?.map(([id, key]) => [id, key, hosts[id - 1]?.server.store.get(key) ?? null]),
-    broken: () => broken,
+    violations: () => broken,
     // It is so elsewhere.
-    tried: () => claims.tried,
+    afterWhatIf: () => claims.afterWhatIf,
   }
-  const wrong = (Object.keys(claims) as (keyof Claims)[])
+  const wrong = (Object.keys(claims) as (keyof StepClaims)[])
     .map((name) => [name, { said: claims[name], is: facts[name]() }] as const)
     .filter(([, { said, is }]) => JSON.stringify(said) !== JSON.stringify(is))
   return Object.fromEntries(wrong)
@@ -70,7 +75,7 @@ const pick = <T>(wanted: object | undefined, of: (id: number) => T): Record<stri
   Object.fromEntries(Object.keys(wanted ?? {}).map((id) => [id, of(Number(id))]))
 
 /** Whether what a stop points at is there. */
-function exists(target: Target, world: World): boolean {
+function targetExists(target: Target, world: World): boolean {
   switch (target.kind) {
     case 'server':
       return target.server <= world.hosts.length
@@ -92,10 +97,10 @@ test('every lesson has an address of its own', () => {
 })
 
 test('every question that people ask is answered by a stop that exists', () => {
-  const stopsIn = (id: string) =>
+  const countSteps = (id: string) =>
     COURSE.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops).length ?? 0
-  expect(QUESTIONS.filter(({ lesson, stop }) => stop > stopsIn(lesson))).toEqual([])
-  expect(QUESTIONS.length).toBeGreaterThanOrEqual(25)
+  expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
+  expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
 })
 
 describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
@@ -115,15 +120,15 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
   })
 
   test.each(stops.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop, claims }) => {
-    const { world, broken } = played(scene, stop)
+    const { world, broken } = runToStep(scene, stop)
     const before = scene.scenario.stops[scene.scenario.stops.indexOf(stop) - 1]
     expect(stop.at, 'comes after the stop before it').toBeGreaterThan(before?.at ?? -1)
     expect(world.halted?.at ?? stop.at, 'is reached').toBeGreaterThanOrEqual(stop.at)
     expect(
-      stop.targets.filter((target) => !exists(target, world)),
+      stop.targets.filter((target) => !targetExists(target, world)),
       'points at what is there',
     ).toEqual([])
-    expect(untrue(claims, world, broken, scene), 'claims what is so').toEqual({})
+    expect(findFalseClaims(claims, world, broken, scene), 'claims what is so').toEqual({})
     const { question } = stop
     if (question?.kind === 'servers') {
       const isThere = (id: ServerId) => id <= world.hosts.length
@@ -139,9 +144,12 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
         ...script.filter((item) => !isPast(item)),
       ]
       const tried = { ...scene, scenario: { ...scene.scenario, script: other } }
-      const end = played(tried, { ...stop, at: until, skip: null })
-      expect(claims.tried, 'a claim for what is tried').toBeDefined()
-      expect(untrue(claims.tried ?? {}, end.world, end.broken, tried), 'is so where it is tried').toEqual({})
+      const end = runToStep(tried, { ...stop, at: until, skip: null })
+      expect(claims.afterWhatIf, 'a claim for what is tried').toBeDefined()
+      expect(
+        findFalseClaims(claims.afterWhatIf ?? {}, end.world, end.broken, tried),
+        'is so where it is tried',
+      ).toEqual({})
     }
     if (question?.kind === 'winners')
       expect(claims.winners, 'a claim for what the cluster answers').toBeDefined()

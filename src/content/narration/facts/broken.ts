@@ -2,17 +2,18 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Impossibility, ImpossibleFact, RuleBrokenFact } from '../../../core/raft/facts.ts'
 import type { BreakableRule } from '../../../core/raft/settings.ts'
-import { of, type Piece, strong } from '../sentence.ts'
-import { says, type Tellers } from './telling.ts'
+import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
+import { type FactFormatters, factDescription } from './telling.ts'
 
 /** Where a server broke a rule that can be broken, and what came of it that Figure 3 rules out. */
-export const BROKEN: Tellers<(RuleBrokenFact | ImpossibleFact)['kind']> = {
-  RuleBroken: ({ broken }) => says('breaks a rule: it ', strong(BREACHES[broken])),
-  Impossible: ({ what }) => says(...happened(what), ` Raft rules this out: ${property(what)}.`),
+export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | ImpossibleFact)['kind']> = {
+  RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', emphasize(BROKEN_RULE_TEXT[broken])),
+  Impossible: ({ what }) =>
+    factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
 }
 
 /** What a server did. What the rule would have had it do is told with the section. */
-const BREACHES: Readonly<Record<BreakableRule, string>> = {
+const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing: 'votes for a server with an older log',
   voteTwice: 'votes a second time in this term',
   forgetVote: 'has forgotten its vote',
@@ -29,38 +30,41 @@ const BREACHES: Readonly<Record<BreakableRule, string>> = {
   ignoreTermsInReplies: 'ignores a later term in a reply',
 }
 
-function happened(what: Impossibility): readonly Piece[] {
+function describeImpossibility(what: Impossibility): readonly SentencePartInput[] {
   switch (what.kind) {
     case 'TwoLeaders':
       return [
-        strong(`heard from another leader of term ${what.term}`),
+        emphasize(`heard from another leader of term ${what.term}`),
         `: ${nameOf(what.other)} leads it too.`,
       ]
     case 'LeaderOverwrites':
-      return [strong(`would overwrite its own entry ${what.index}`), `, though it leads term ${what.term}.`]
+      return [
+        emphasize(`would overwrite its own entry ${what.index}`),
+        `, though it leads term ${what.term}.`,
+      ]
     case 'CommitMovesBack':
       return [
-        strong('would take back a commit'),
+        emphasize('would take back a commit'),
         `: its commitIndex would go from ${what.from} to ${what.to}.`,
       ]
     case 'VouchesForMore':
       return [
-        strong(`heard that ${nameOf(what.follower)} has its entries up to ${what.vouched}`),
+        emphasize(`heard that ${nameOf(what.follower)} has its entries up to ${what.vouched}`),
         `, but its own log ends at entry ${what.lastIndex}.`,
       ]
     case 'ErasesCommitted':
       return [
-        strong(`would erase its committed entry ${what.index}`),
-        `, because ${of(what.leader)} entry there differs; it has committed up to ${what.commitIndex}.`,
+        emphasize(`would erase its committed entry ${what.index}`),
+        `, because ${possessive(what.leader)} entry there differs; it has committed up to ${what.commitIndex}.`,
       ]
     case 'Contradiction':
-      return [strong('could not go on'), `, because this was not true: ${what.assumed}.`]
+      return [emphasize('could not go on'), `, because this was not true: ${what.assumed}.`]
     default:
       return unreachable(what)
   }
 }
 
-function property(what: Impossibility): string {
+function describeInvariant(what: Impossibility): string {
   switch (what.kind) {
     case 'TwoLeaders':
       return 'a server has one vote in a term, so a term has at most one leader (Election Safety)'

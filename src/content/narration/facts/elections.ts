@@ -3,84 +3,102 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { ElectionFact, Tally, VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { BreakableRule } from '../../../core/raft/settings.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { messageText } from '../messages.ts'
-import { after, capital, inWords, names, of, strong } from '../sentence.ts'
-import { heldReply, means, says, type Tellers, type Telling } from './telling.ts'
+import { describeMessageKind } from '../messages.ts'
+import {
+  capitalize,
+  emphasize,
+  formatElapsedSuffix,
+  formatNodeList,
+  possessive,
+  spellOutNumber,
+} from '../sentence.ts'
+import {
+  describePendingReply,
+  descriptionWithSummary,
+  type FactDescription,
+  type FactFormatters,
+  factDescription,
+} from './telling.ts'
 
 type Of<Kind extends ElectionFact['kind']> = Extract<Fact, { kind: Kind }>
 
 /** §5.1, §5.2 and §5.4.1: terms, candidates, votes and leaders. */
-export const ELECTIONS: Tellers<ElectionFact['kind']> = {
+export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
-    const [plain, why] = whyCandidate(fact)
-    return means(
+    const [plain, why] = explainCandidacy(fact)
+    return descriptionWithSummary(
       [`${nameOf(server)} starts ${again ? 'another' : 'an'} election.`, plain],
-      strong(again ? 'became a candidate again' : 'became a candidate'),
+      emphasize(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${why}`,
       fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
     )
   },
   LeaderHasNoElectionTimer: ({ server, term }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} cannot time out.`, 'It is the leader.'],
-      strong('has no election timer'),
+      emphasize('has no election timer'),
       `: it leads term ${term}`,
     ),
   VoteRetried: ({ to, rule, heldFor }) =>
     heldFor !== undefined
-      ? says(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`)
-      : says(`asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`),
-  VoteGranted: tellGrant,
+      ? factDescription(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`)
+      : factDescription(
+          `asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`,
+        ),
+  VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
-    const [plain, why] = whyRefused(fact.why, fact)
-    return means(
+    const [plain, why] = explainVoteRefusal(fact.why, fact)
+    return descriptionWithSummary(
       [`${nameOf(fact.server)} does not vote for ${nameOf(fact.candidate)}.`, plain],
-      strong(`refused ${of(fact.candidate)} vote request`),
+      emphasize(`refused ${possessive(fact.candidate)} vote request`),
       `: ${why}`,
-      heldReply(fact),
+      describePendingReply(fact),
     )
   },
-  VoteCounted: (fact) => says(`got ${of(fact.voter)} vote: ${tallied(fact)}`),
-  OwnVoteWritten: (fact) => says(`counted its own vote, now that it is on disk: ${tallied(fact)}`),
-  VoteDenied: ({ voter, term }) => says(`did not get ${of(voter)} vote in term ${term}`),
+  VoteCounted: (fact) => factDescription(`got ${possessive(fact.voter)} vote: ${formatVoteTally(fact)}`),
+  OwnVoteWritten: (fact) =>
+    factDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
+  VoteDenied: ({ voter, term }) => factDescription(`did not get ${possessive(voter)} vote in term ${term}`),
   VoteReplyIgnored: ({ voter, granted, why, rule }) => {
     // D 9.6: what answers a PreVote is never a vote.
     const answer = rule === 'D 9.6' ? 'answer' : granted ? 'vote' : 'refusal'
-    return says(`ignored ${of(voter)} ${answer}: ${WHY_IGNORED[why]}`)
+    return factDescription(`ignored ${possessive(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`)
   },
-  BecameLeader: tellLeader,
-  TermAdopted: tellTerm,
+  BecameLeader: describeNewLeader,
+  TermAdopted: describeTermChange,
   YieldedToLeader: ({ server, rule, leader, term }) => {
     // It had only asked whether it could win: nothing of that remains.
     if (rule === 'D 9.6')
-      return means(
+      return descriptionWithSummary(
         [`${nameOf(server)} no longer wants to lead.`, `${nameOf(leader)} leads already.`],
-        strong('abandoned its pre-vote'),
+        emphasize('abandoned its pre-vote'),
         `: ${nameOf(leader)} leads term ${term}`,
       )
-    return means(
+    return descriptionWithSummary(
       [`${nameOf(server)} gives up its election.`, `${nameOf(leader)} has won term ${term}.`],
-      strong('became a follower again'),
+      emphasize('became a follower again'),
       `: ${nameOf(leader)} was elected leader of term ${term}`,
     )
   },
 }
 
-function tellLeader({ server, term, voters, servers }: Of<'BecameLeader'>): Telling {
+function describeNewLeader({ server, term, voters, servers }: Of<'BecameLeader'>): FactDescription {
   const leads = `${nameOf(server)} leads now.`
-  const elected = strong(`was elected leader of term ${term}`)
+  const elected = emphasize(`was elected leader of term ${term}`)
   // A trace may not show the votes.
-  if (voters.length === 0) return means([leads], elected)
+  if (voters.length === 0) return descriptionWithSummary([leads], elected)
   const others = voters.filter((voter) => voter !== server)
-  const count = capital(inWords(voters.length))
-  return means(
+  const count = capitalize(spellOutNumber(voters.length))
+  return descriptionWithSummary(
     [
       leads,
-      servers === 1 ? 'It is the only member.' : `${count} of ${inWords(servers)} servers voted for it.`,
+      servers === 1
+        ? 'It is the only member.'
+        : `${count} of ${spellOutNumber(servers)} servers voted for it.`,
     ],
     elected,
-    ` with ${others.length === 0 ? 'its own vote' : `votes from ${names(others)}`}`,
+    ` with ${others.length === 0 ? 'its own vote' : `votes from ${formatNodeList(others)}`}`,
     ` (${voters.length} of ${servers})`,
   )
 }
@@ -88,12 +106,15 @@ function tellLeader({ server, term, voters, servers }: Of<'BecameLeader'>): Tell
 /** In plain words, and exactly. */
 type Reason = readonly [string, string]
 
-function whyCandidate({ why, term, again, waited }: Of<'BecameCandidate'>): Reason {
+function explainCandidacy({ why, term, again, waited }: Of<'BecameCandidate'>): Reason {
   switch (why) {
     case 'TimedOut':
       return again
-        ? ['It did not win the last one.', `it had no majority in term ${term - 1}${after(waited)}`]
-        : ['It hears from no leader.', `its election timer ran out${after(waited)}`]
+        ? [
+            'It did not win the last one.',
+            `it had no majority in term ${term - 1}${formatElapsedSuffix(waited)}`,
+          ]
+        : ['It hears from no leader.', `its election timer ran out${formatElapsedSuffix(waited)}`]
     case 'Forced':
       return ['It was made to time out.', 'it was made to time out']
     case 'PreVotes':
@@ -107,28 +128,35 @@ function whyCandidate({ why, term, again, waited }: Of<'BecameCandidate'>): Reas
   }
 }
 
-function tellGrant(fact: Of<'VoteGranted'>): Telling {
+function describeVoteGrant(fact: Of<'VoteGranted'>): FactDescription {
   const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
-  if (again) return says(`repeated its vote for ${nameOf(candidate)} in term ${term}`, heldReply(fact))
+  if (again)
+    return factDescription(
+      `repeated its vote for ${nameOf(candidate)} in term ${term}`,
+      describePendingReply(fact),
+    )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
-  const why = [...(isFirst ? [unused] : []), ...whyTheLog(candidate, broke)]
-  return means(
+  const why = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
+  return descriptionWithSummary(
     [
       `${nameOf(server)} votes for ${nameOf(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
     ],
-    strong(`voted for ${nameOf(candidate)} in term ${term}`),
+    emphasize(`voted for ${nameOf(candidate)} in term ${term}`),
     why.length === 0 ? '' : `: ${why.join(', and ')}`,
-    heldReply(fact),
+    describePendingReply(fact),
   )
 }
 
 /** §5.4.1: what speaks for the candidate's log, unless it gets the vote though that is behind. */
-export const whyTheLog = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
-  broke.some((rule) => rule !== 'voteTwice') ? [] : [`${of(candidate)} log is at least as up to date`]
+export const explainLogCheck = (
+  candidate: ServerId,
+  broke: readonly BreakableRule[] = [],
+): readonly string[] =>
+  broke.some((rule) => rule !== 'voteTwice') ? [] : [`${possessive(candidate)} log is at least as up to date`]
 
-export function whyRefused(
+export function explainVoteRefusal(
   why: VoteRefusal,
   { server, candidate, term }: Pick<Of<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
 ): Reason {
@@ -149,47 +177,55 @@ export function whyRefused(
       return [`It has already voted for ${whom}.`, `it has already voted for ${whom} in term ${term}`]
     }
     case 'LogBehind':
-      return [`It has entries that ${nameOf(candidate)} lacks.`, whyBehind(why, server, candidate)]
+      return [`It has entries that ${nameOf(candidate)} lacks.`, explainLogBehind(why, server, candidate)]
     default:
       return unreachable(why)
   }
 }
 
 /** §5.4.1: a later last term wins, then the longer log. */
-function whyBehind(
+function explainLogBehind(
   { mine, theirs }: VoteRefusal & { kind: 'LogBehind' },
   server: ServerId,
   candidate: ServerId,
 ): string {
-  if (theirs.index === 0) return `${of(candidate)} log is empty`
+  if (theirs.index === 0) return `${possessive(candidate)} log is empty`
   return mine.term === theirs.term
-    ? `both logs end in term ${mine.term}, but ${of(server)} is longer (${mine.index} entries, not ${theirs.index})`
-    : `${of(server)} log ends in term ${mine.term}, ${of(candidate)} only in term ${theirs.term}`
+    ? `both logs end in term ${mine.term}, but ${possessive(server)} is longer (${mine.index} entries, not ${theirs.index})`
+    : `${possessive(server)} log ends in term ${mine.term}, ${possessive(candidate)} only in term ${theirs.term}`
 }
 
 /** In joint mode both sets of voters must agree (§6). */
-export function tallied({ votes, needed, joint }: Tally): string {
+export function formatVoteTally({ votes, needed, joint }: Tally): string {
   if (joint === null) return `${votes} of the ${needed} it needs`
   return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`
 }
 
-const WHY_IGNORED: Readonly<Record<Of<'VoteReplyIgnored'>['why'], string>> = {
+const IGNORED_VOTE_REASONS: Readonly<Record<Of<'VoteReplyIgnored'>['why'], string>> = {
   OldElection: 'it is from an earlier term',
   NotCandidate: 'the election is over',
   CountedBefore: 'it is a repetition',
 }
 
-function tellTerm({ server, was, term, role, from, message }: Of<'TermAdopted'>): Telling {
-  const why = `: ${of(from)} ${messageText(message)} has a higher term (${term}, not ${was})`
+function describeTermChange({ server, was, term, role, from, message }: Of<'TermAdopted'>): FactDescription {
+  const why = `: ${possessive(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
   const newer = `A newer term has begun: term ${term}.`
   switch (role) {
     case 'leader':
-      return means([`${nameOf(server)} no longer leads.`, newer], strong('stepped down'), why)
+      return descriptionWithSummary(
+        [`${nameOf(server)} no longer leads.`, newer],
+        emphasize('stepped down'),
+        why,
+      )
     case 'candidate':
-      return means([`${nameOf(server)} gives up its election.`, newer], strong('gave up its election'), why)
+      return descriptionWithSummary(
+        [`${nameOf(server)} gives up its election.`, newer],
+        emphasize('gave up its election'),
+        why,
+      )
     case 'pre-candidate':
     case 'follower':
-      return says(strong(`moved to term ${term}`), why)
+      return factDescription(emphasize(`moved to term ${term}`), why)
     default:
       return unreachable(role)
   }

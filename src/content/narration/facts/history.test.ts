@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '../../../core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
-import { historyDiagram, historyJson, historyText } from './history.ts'
+import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history.ts'
 
 const [one, two] = [serverId(1), serverId(2)]
 const facts: FactRecord[] = [
@@ -26,7 +26,7 @@ const message = (event: number, more: Partial<MessageRecord>): MessageRecord => 
 })
 
 test('the history as text has a line for each fact', () => {
-  expect(historyText(facts).split('\n')).toEqual([
+  expect(formatHistoryAsText(facts).split('\n')).toEqual([
     expect.stringMatching(/^ {2}150\.2 ms {2}S1 /),
     expect.stringMatching(/^ 1200\.0 ms {2}S1 /),
     '',
@@ -34,7 +34,7 @@ test('the history as text has a line for each fact', () => {
 })
 
 test('the history for other programs can be read again', () => {
-  expect(JSON.parse(historyJson(facts))).toMatchObject([
+  expect(JSON.parse(formatHistoryAsJson(facts))).toMatchObject([
     { ms: 150.2, fact: { kind: 'ServerPaused' } },
     { ms: 1200 },
   ])
@@ -46,7 +46,7 @@ test('the diagram has each message with its fate, but no heartbeats', () => {
     message(1, { routine: true }),
     message(3, { from: two, to: one, kind: 'RequestVoteReply', tone: 'accepted', lost: true }),
   ]
-  expect(historyDiagram(messages, facts).split('\n')).toEqual([
+  expect(formatHistoryAsMermaid(messages, facts).split('\n')).toEqual([
     'sequenceDiagram',
     expect.stringMatching(/^ {2}Note over S1: /),
     '  S1->>S2: RequestVote',
@@ -57,7 +57,7 @@ test('the diagram has each message with its fate, but no heartbeats', () => {
 })
 
 test('of a long history the diagram has the last part', () => {
-  const lines = historyDiagram(
+  const lines = formatHistoryAsMermaid(
     Array.from({ length: 400 }, (_, i) => message(i, {})),
     [],
   )

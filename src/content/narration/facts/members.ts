@@ -3,89 +3,103 @@ import type { Configuration } from '../../../core/raft/configuration.ts'
 import { whyNoChange } from '../../../core/raft/format-command.ts'
 import type { MembershipFact } from '../../../core/raft/membership-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { capital, many, ms, names, pluralForm, strong } from '../sentence.ts'
-import { means, says, type Tellers, type Telling } from './telling.ts'
+import {
+  capitalize,
+  describeDuration,
+  emphasize,
+  formatNodeList,
+  pluralForm,
+  pluralize,
+} from '../sentence.ts'
+import {
+  descriptionWithSummary,
+  type FactDescription,
+  type FactFormatters,
+  factDescription,
+} from './telling.ts'
 
 type Of<Kind extends MembershipFact['kind']> = Extract<Fact, { kind: Kind }>
 
 /** §6, D chapter 4: who belongs to the cluster. */
-export const MEMBERS: Tellers<MembershipFact['kind']> = {
-  ConfigurationAppended: tellNew,
-  ConfigurationAdopted: tellNew,
+export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
+  ConfigurationAppended: describeNewConfiguration,
+  ConfigurationAdopted: describeNewConfiguration,
   ConfigurationRolledBack: ({ server, index, configuration }) =>
-    means(
-      [`${nameOf(server)} again ${counts(configuration)}.`, 'The change is gone from its log.'],
-      strong(`again ${countsExactly(configuration, server)}`),
+    descriptionWithSummary(
+      [`${nameOf(server)} again ${summarizeMembers(configuration)}.`, 'The change is gone from its log.'],
+      emphasize(`again ${describeMembers(configuration, server)}`),
       `: entry ${index} is no longer in its log`,
     ),
   ChangeHeld: ({ server, why }) => {
-    const [plain, exactly] = WHY_HELD[why]
-    return means(
+    const [plain, technical] = POSTPONED_CHANGE_REASONS[why]
+    return descriptionWithSummary(
       [`${nameOf(server)} postpones the change.`, plain],
-      strong('postponed the membership change'),
-      `: ${exactly}`,
+      emphasize('postponed the membership change'),
+      `: ${technical}`,
     )
   },
   ChangeRefused: ({ server, why }) =>
-    means(
-      [`${nameOf(server)} refuses the change.`, `${capital(whyNoChange(why))}.`],
-      strong('refused the membership change'),
+    descriptionWithSummary(
+      [`${nameOf(server)} refuses the change.`, `${capitalize(whyNoChange(why))}.`],
+      emphasize('refused the membership change'),
       `: ${whyNoChange(why)}`,
     ),
-  ChangeNeedless: () => says(strong('made no change'), ': the cluster already has these members'),
+  ChangeNeedless: () =>
+    factDescription(emphasize('made no change'), ': the cluster already has these members'),
   CatchUpStarted: ({ server, learners, upTo }) =>
-    means(
+    descriptionWithSummary(
       [
-        `${nameOf(server)} lets ${names(learners)} catch up first.`,
+        `${nameOf(server)} lets ${formatNodeList(learners)} catch up first.`,
         `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
       ],
-      strong(`helps ${names(learners)} catch up`),
-      `: ${names(learners)} must have the log up to entry ${upTo} first`,
+      emphasize(`helps ${formatNodeList(learners)} catch up`),
+      `: ${formatNodeList(learners)} must have the log up to entry ${upTo} first`,
     ),
   CatchUpRoundDone: ({ learners, round, took, fast }) =>
-    says(
-      strong(`helped ${names(learners)} catch up`),
-      `: round ${round} took ${ms(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
+    factDescription(
+      emphasize(`helped ${formatNodeList(learners)} catch up`),
+      `: round ${round} took ${describeDuration(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
     ),
   CatchUpGivenUp: ({ server, learners, rounds }) =>
-    means(
-      [`${nameOf(server)} gives up adding ${names(learners)}.`, 'Catching up took too long.'],
-      strong(`gave up adding ${names(learners)}`),
-      `: catching up was not confirmed in time, after ${many(rounds, 'round')}`,
+    descriptionWithSummary(
+      [`${nameOf(server)} gives up adding ${formatNodeList(learners)}.`, 'Catching up took too long.'],
+      emphasize(`gave up adding ${formatNodeList(learners)}`),
+      `: catching up was not confirmed in time, after ${pluralize(rounds, 'round')}`,
     ),
 }
 
-function tellNew({
+function describeNewConfiguration({
   server,
   index,
   configuration,
-}: Of<'ConfigurationAppended' | 'ConfigurationAdopted'>): Telling {
-  return means(
+}: Of<'ConfigurationAppended' | 'ConfigurationAdopted'>): FactDescription {
+  return descriptionWithSummary(
     [
-      `${nameOf(server)} now ${counts(configuration)}.`,
+      `${nameOf(server)} now ${summarizeMembers(configuration)}.`,
       configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',
     ],
-    strong(`now ${countsExactly(configuration, server)}`),
+    emphasize(`now ${describeMembers(configuration, server)}`),
     `: entry ${index} is in its log`,
   )
 }
 
 /** §6: whose votes and copies it needs from here on; of a joint configuration, a majority of either set. */
-function counts({ voters, next }: Configuration): string {
+function summarizeMembers({ voters, next }: Configuration): string {
   if (next !== null) return 'needs two majorities'
-  return voters.length === 0 ? 'belongs to no cluster' : `counts ${many(voters.length, 'member')}`
+  return voters.length === 0 ? 'belongs to no cluster' : `counts ${pluralize(voters.length, 'member')}`
 }
 
-function countsExactly({ voters, next }: Configuration, server: ServerId): string {
-  if (next !== null) return `needs a majority of ${names(voters)}, and another of ${names(next)}`
+function describeMembers({ voters, next }: Configuration, server: ServerId): string {
+  if (next !== null)
+    return `needs a majority of ${formatNodeList(voters)}, and another of ${formatNodeList(next)}`
   const [first, second] = voters
   if (first === undefined) return 'knows of no members'
   if (second === undefined) return `counts ${first === server ? 'itself' : nameOf(first)} as the only member`
-  return `counts ${names(voters)} as members`
+  return `counts ${formatNodeList(voters)} as members`
 }
 
 /** In plain words, and exactly. */
-const WHY_HELD: Readonly<Record<Of<'ChangeHeld'>['why'], readonly [string, string]>> = {
+const POSTPONED_CHANGE_REASONS: Readonly<Record<Of<'ChangeHeld'>['why'], readonly [string, string]>> = {
   AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],
   NoOwnEntry: ['It must commit an entry first.', 'it has not committed an entry of its own term yet'],
 }

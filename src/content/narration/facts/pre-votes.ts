@@ -2,59 +2,66 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { PreVoteFact, StandingFact } from '../../../core/raft/election-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { after, ms, names, of, strong } from '../sentence.ts'
-import { tallied, whyRefused, whyTheLog } from './elections.ts'
-import { means, says, type Tellers } from './telling.ts'
+import { describeDuration, emphasize, formatElapsedSuffix, formatNodeList, possessive } from '../sentence.ts'
+import { explainLogCheck, explainVoteRefusal, formatVoteTally } from './elections.ts'
+import { descriptionWithSummary, type FactFormatters, factDescription } from './telling.ts'
 
 type Of<Kind extends (PreVoteFact | StandingFact)['kind']> = Extract<Fact, { kind: Kind }>
 
 /** D 9.6: asking before an election; and who steps down or starts none, by itself (D 6.2, §6). */
-export const PRE_VOTES: Tellers<(PreVoteFact | StandingFact)['kind']> = {
+export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | StandingFact)['kind']> = {
   PreVoteStarted: (fact) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
-      strong(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
-      `: ${whyAsking(fact)}`,
+      emphasize(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
+      `: ${explainPreVote(fact)}`,
     ),
   PreVoteGranted: ({ candidate, term, broke }) => {
-    const why = ['it hears no leader', ...whyTheLog(candidate, broke)].join(', and ')
-    return says(strong(`would vote for ${nameOf(candidate)} in term ${term}`), `: ${why}`)
+    const why = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
+    return factDescription(emphasize(`would vote for ${nameOf(candidate)} in term ${term}`), `: ${why}`)
   },
   PreVoteRefused: (fact) => {
-    const [plain, why] = whyRefused(fact.why, fact)
+    const [plain, why] = explainVoteRefusal(fact.why, fact)
     const candidate = nameOf(fact.candidate)
-    return means(
+    return descriptionWithSummary(
       [`${nameOf(fact.server)} would not vote for ${candidate}.`, plain],
-      strong(`refused ${of(fact.candidate)} pre-vote`),
+      emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
       `: ${why}`,
     )
   },
-  PreVoteCounted: (fact) => says(`got ${of(fact.voter)} pre-vote: ${tallied(fact)}`),
-  PreVoteDenied: ({ voter, term }) => says(`did not get ${of(voter)} pre-vote for term ${term}`),
+  PreVoteCounted: (fact) =>
+    factDescription(`got ${possessive(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
+  PreVoteDenied: ({ voter, term }) =>
+    factDescription(`did not get ${possessive(voter)} pre-vote for term ${term}`),
   SteppedDown: ({ server, why }) => {
-    const [plain, exactly] = whySteppedDown(why)
-    return means([`${nameOf(server)} no longer leads.`, plain], strong('stepped down'), `: ${exactly}`)
+    const [plain, technical] = explainStepDown(why)
+    return descriptionWithSummary(
+      [`${nameOf(server)} no longer leads.`, plain],
+      emphasize('stepped down'),
+      `: ${technical}`,
+    )
   },
-  NotStanding: ({ why }) => says(strong('does not start an election'), `: ${WHY_NONE[why]}`),
+  NotStanding: ({ why }) =>
+    factDescription(emphasize('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
 }
 
-const WHY_NONE: Readonly<Record<Of<'NotStanding'>['why'], string>> = {
+const NO_ELECTION_REASONS: Readonly<Record<Of<'NotStanding'>['why'], string>> = {
   NoConfiguration: 'it does not belong to a cluster yet',
   NotAMember: 'it is not a member of its latest configuration',
   Lends: 'its leader’s lease may depend on it not voting',
 }
 
-function whyAsking({ again, waited, forced }: Of<'PreVoteStarted'>): string {
+function explainPreVote({ again, waited, forced }: Of<'PreVoteStarted'>): string {
   if (forced) return 'it was made to time out'
   return again
-    ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${ms(waited)}`}`
-    : `its election timer ran out${after(waited)}`
+    ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${describeDuration(waited)}`}`
+    : `its election timer ran out${formatElapsedSuffix(waited)}`
 }
 
-function whySteppedDown(why: Of<'SteppedDown'>['why']): readonly [string, string] {
+function explainStepDown(why: Of<'SteppedDown'>['why']): readonly [string, string] {
   switch (why.kind) {
     case 'NoQuorum': {
-      const heard = why.heard.length === 0 ? 'no server' : `only ${names(why.heard)}`
+      const heard = why.heard.length === 0 ? 'no server' : `only ${formatNodeList(why.heard)}`
       return ['It heard from too few servers.', `it heard from ${heard} within an election timeout`]
     }
     case 'Removed':

@@ -2,42 +2,43 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { ReadFact } from '../../../core/raft/client-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { many, ms, names, of, strong } from '../sentence.ts'
-import { means, says, type Tellers } from './telling.ts'
+import { describeDuration, emphasize, formatNodeList, pluralize, possessive } from '../sentence.ts'
+import { descriptionWithSummary, type FactFormatters, factDescription } from './telling.ts'
 
 type Of<Kind extends ReadFact['kind']> = Extract<Fact, { kind: Kind }>
 
 /** D 6.4: reads that do not go through the log. */
-export const READS: Tellers<ReadFact['kind']> = {
+export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
   ReadStarted: (fact) =>
-    says(
-      strong(`keeps ${of(fact.client)} get ${fact.key} waiting`),
-      `: ${whoConfirms(fact)} must confirm that it still leads (readIndex ${fact.index})`,
+    factDescription(
+      emphasize(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),
+      `: ${describeReadQuorum(fact)} must confirm that it still leads (readIndex ${fact.index})`,
     ),
   ReadHeld: ({ server, client, key, term }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} cannot answer ${nameOf(client)} yet.`, 'It does not know what is committed.'],
-      strong(`keeps ${of(client)} get ${key} waiting`),
+      emphasize(`keeps ${possessive(client)} get ${key} waiting`),
       `: no entry of its own term ${term} is committed yet`,
     ),
   LeaseOver: ({ client, key }) =>
-    says(
-      strong('has no lease now'),
-      `: for ${of(client)} get ${key}, the others must first confirm that it leads`,
+    factDescription(
+      emphasize('has no lease now'),
+      `: for ${possessive(client)} get ${key}, the others must first confirm that it leads`,
     ),
   ReadAnswered: ({ server, client, key, value, index, way }) => {
     const found = value === null ? `there is no ${key}` : `${key} is ${value}`
-    const [plain, exactly] = whyNow(way)
-    return means(
+    const [plain, technical] = explainRead(way)
+    return descriptionWithSummary(
       [`${nameOf(server)} answers ${nameOf(client)}: ${found}.`, plain],
-      strong(`answered ${nameOf(client)}: ${found}`),
-      `, as of entry ${index}; ${exactly}`,
+      emphasize(`answered ${nameOf(client)}: ${found}`),
+      `, as of entry ${index}; ${technical}`,
     )
   },
-  ReadsDropped: ({ count }) => says(strong(`turned ${many(count, 'read')} away`), ': it no longer leads'),
+  ReadsDropped: ({ count }) =>
+    factDescription(emphasize(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
 }
 
-function whoConfirms({ askedOf }: Of<'ReadStarted'>): string {
+function describeReadQuorum({ askedOf }: Of<'ReadStarted'>): string {
   switch (askedOf) {
     case undefined:
       return 'a majority'
@@ -51,18 +52,21 @@ function whoConfirms({ askedOf }: Of<'ReadStarted'>): string {
 }
 
 /** In plain words, and exactly. */
-function whyNow(way: Of<'ReadAnswered'>['way']): readonly [string, string] {
+function explainRead(way: Of<'ReadAnswered'>['way']): readonly [string, string] {
   switch (way.kind) {
     case 'readIndex': {
       const { heard, unchecked } = way
       if (heard.length === 0)
         return ['It needs no confirmation.', 'no other server has to confirm that it leads']
       return unchecked === true
-        ? ['It did not check the replies.', `it did not check the term in the reply from ${names(heard)}`]
-        : ['Others confirmed that it still leads.', `${names(heard)} confirmed that it still leads`]
+        ? [
+            'It did not check the replies.',
+            `it did not check the term in the reply from ${formatNodeList(heard)}`,
+          ]
+        : ['Others confirmed that it still leads.', `${formatNodeList(heard)} confirmed that it still leads`]
     }
     case 'lease':
-      return ['Its lease lets it answer alone.', `its lease lasts ${ms(way.left)} more`]
+      return ['Its lease lets it answer alone.', `its lease lasts ${describeDuration(way.left)} more`]
     case 'local':
       return ['It did not check whether it still leads.', 'it did not check whether it still leads']
     default:

@@ -2,153 +2,171 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { ReplicationFact } from '../../../core/raft/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { entries, names, of, strong } from '../sentence.ts'
-import { heldReply, means, says, type Tellers, type Telling } from './telling.ts'
+import { emphasize, formatEntryRange, formatNodeList, possessive } from '../sentence.ts'
+import {
+  describePendingReply,
+  descriptionWithSummary,
+  type FactDescription,
+  type FactFormatters,
+  factDescription,
+} from './telling.ts'
 
 type Of<Kind extends ReplicationFact['kind']> = Extract<Fact, { kind: Kind }>
 
 /** §5.3: heartbeats and entries, the consistency check, and how a leader finds where the logs agree. */
-export const REPLICATION: Tellers<ReplicationFact['kind']> = {
+export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ server, index }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} adds an empty entry.`, 'It helps to commit older ones.'],
-      strong(`appended a no-op as entry ${index}`),
+      emphasize(`appended a no-op as entry ${index}`),
       ': once it is committed, so is everything before it',
     ),
   EntryAdded: ({ server, index, term, text }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
-      strong(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
+      emphasize(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
     ),
   HeartbeatsSent: describeHeartbeats,
-  EntriesSent: tellSent,
-  AppendRefused: tellRefusal,
+  EntriesSent: describeEntriesSent,
+  AppendRefused: describeAppendRefusal,
   HeartbeatAccepted: ({ leader, upTo }) =>
-    says(`got ${of(leader)} heartbeat: their logs agree up to entry ${upTo}`),
+    factDescription(`got ${possessive(leader)} heartbeat: their logs agree up to entry ${upTo}`),
   EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
-    const erased = entries(first, last)
+    const erased = formatEntryRange(first, last)
     const plain = `${nameOf(server)} erases ${erased}.`
     if (theirs === null)
-      return means(
-        [plain, `${of(leader)} message ends before them.`],
-        strong(`erased ${erased}`),
-        `: ${of(leader)} message ends before them`,
+      return descriptionWithSummary(
+        [plain, `${possessive(leader)} message ends before them.`],
+        emphasize(`erased ${erased}`),
+        `: ${possessive(leader)} message ends before them`,
       )
-    const why = `: its entry ${first} is of term ${mine}, leader ${of(leader)} is of term ${theirs}`
-    return means([plain, 'The leader’s log differs there.'], strong(`erased ${erased}`), why)
+    const why = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
+    return descriptionWithSummary(
+      [plain, 'The leader’s log differs there.'],
+      emphasize(`erased ${erased}`),
+      why,
+    )
   },
   EntriesAppended: ({ first, last, leader }) =>
-    says(strong(`appended ${entries(first, last)}`), ` from leader ${nameOf(leader)}`),
+    factDescription(emphasize(`appended ${formatEntryRange(first, last)}`), ` from leader ${nameOf(leader)}`),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
-    says(`already had ${of(leader)} ${entries(first, last)}`, erasedRest ? '' : ', so nothing changed'),
+    factDescription(
+      `already had ${possessive(leader)} ${formatEntryRange(first, last)}`,
+      erasedRest ? '' : ', so nothing changed',
+    ),
   MatchAdvanced: ({ follower, from, to, lostBy }) =>
-    says(
+    factDescription(
       lostBy === undefined
         ? `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex `
-        : `got ${of(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
-      strong(`${from} → ${to}`),
+        : `got ${possessive(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
+      emphasize(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
-      `moved ${of(fact.follower)} nextIndex back `,
-      strong(`${fact.from} → ${fact.to}`),
-      `, ${whyThere(fact)}`,
+      `moved ${possessive(fact.follower)} nextIndex back `,
+      emphasize(`${fact.from} → ${fact.to}`),
+      `, ${explainNextIndex(fact)}`,
     ),
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
     if (staleMatchIndex !== undefined)
-      return says(
-        `ignored ${of(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`,
+      return factDescription(
+        `ignored ${possessive(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`,
       )
     return why === 'NothingNew'
-      ? says(`heard from ${nameOf(follower)}: nothing new`)
-      : says(`ignored ${of(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${whyIgnored(why, server)}`)
+      ? factDescription(`heard from ${nameOf(follower)}: nothing new`)
+      : factDescription(
+          `ignored ${possessive(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
+        )
   },
 }
 
-function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): Telling {
+function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): FactDescription {
   if (heldFor === undefined)
-    return says(
-      `sent heartbeats to ${names(to)}`,
-      behind.length === 0 ? '' : `, with entries that ${names(behind)} may lack`,
+    return factDescription(
+      `sent heartbeats to ${formatNodeList(to)}`,
+      behind.length === 0 ? '' : `, with entries that ${formatNodeList(behind)} may lack`,
     )
   const sent = to.filter((id) => !heldFor.includes(id))
-  return says(
-    `queued heartbeats for ${names(heldFor)}: they carry entries, so they are waiting for its disk`,
-    sent.length === 0 ? '' : `; it sent heartbeats to ${names(sent)}`,
+  return factDescription(
+    `queued heartbeats for ${formatNodeList(heldFor)}: they carry entries, so they are waiting for its disk`,
+    sent.length === 0 ? '' : `; it sent heartbeats to ${formatNodeList(sent)}`,
   )
 }
 
-function tellSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): Telling {
+function describeEntriesSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): FactDescription {
   if (heldFor !== undefined)
-    return says(
-      strong('queued'),
-      ` ${entries(first, last)} for ${nameOf(to)}: the message is waiting for its disk`,
+    return factDescription(
+      emphasize('queued'),
+      ` ${formatEntryRange(first, last)} for ${nameOf(to)}: the message is waiting for its disk`,
     )
-  const what = ` ${entries(first, last)} to ${nameOf(to)}`
+  const what = ` ${formatEntryRange(first, last)} to ${nameOf(to)}`
   switch (why) {
     case 'NewCommand':
-      return says(strong('sent'), ` new${what}`)
+      return factDescription(emphasize('sent'), ` new${what}`)
     case 'StillBehind':
-      return says(strong('sent'), `${what}, whose matchIndex is still behind`)
+      return factDescription(emphasize('sent'), `${what}, whose matchIndex is still behind`)
     case 'AfterRefusal':
-      return says(strong('sent'), `${what}, trying further back`)
+      return factDescription(emphasize('sent'), `${what}, trying further back`)
     case 'AfterSnapshot':
-      return says(strong('sent'), `${what}, after the snapshot`)
+      return factDescription(emphasize('sent'), `${what}, after the snapshot`)
     case 'Unanswered':
-      return says(strong('sent'), `${what} again: no answer yet`)
+      return factDescription(emphasize('sent'), `${what} again: no answer yet`)
     default:
       return unreachable(why)
   }
 }
 
-function tellRefusal(fact: Of<'AppendRefused'>): Telling {
+function describeAppendRefusal(fact: Of<'AppendRefused'>): FactDescription {
   const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [nameOf(server), nameOf(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
-    return means(
+    return descriptionWithSummary(
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
-      strong(`refused ${of(leader)} AppendEntries`),
-      `: ${of(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
-      heldReply(fact),
+      emphasize(`refused ${possessive(leader)} AppendEntries`),
+      `: ${possessive(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
+      describePendingReply(fact),
     )
   switch (why.kind) {
     case 'StaleTerm':
-      return means(
-        [`${mine} refuses ${of(leader)} message.`, `${of(leader)} term is over.`],
-        strong(`refused ${of(leader)} AppendEntries`),
+      return descriptionWithSummary(
+        [`${mine} refuses ${possessive(leader)} message.`, `${possessive(leader)} term is over.`],
+        emphasize(`refused ${possessive(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
-        heldReply(fact),
+        describePendingReply(fact),
       )
     case 'LogTooShort':
-      return means(
+      return descriptionWithSummary(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
-        strong('refused'),
+        emphasize('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
-        heldReply(fact),
+        describePendingReply(fact),
       )
     case 'TermDiffers':
-      return means(
-        [`${of(server)} log differs from ${of(leader)}.`, `${theirs} has to look further back.`],
-        strong('refused'),
+      return descriptionWithSummary(
+        [
+          `${possessive(server)} log differs from ${possessive(leader)}.`,
+          `${theirs} has to look further back.`,
+        ],
+        emphasize('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
-        heldReply(fact),
+        describePendingReply(fact),
       )
     default:
       return unreachable(why)
   }
 }
 
-function whyThere({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBackedUp'>): string {
+function explainNextIndex({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBackedUp'>): string {
   if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
   switch (why) {
     case 'PastTerm':
-      return `past all of ${of(follower)} entries of term ${conflictTerm}`
+      return `past all of ${possessive(follower)} entries of term ${conflictTerm}`
     case 'ToOwnTerm':
       return `just after its own last entry of term ${conflictTerm}`
     case 'LogEnds':
-      return `to where ${of(follower)} log ends`
+      return `to where ${possessive(follower)} log ends`
     case 'OneByOne':
       return 'one entry at a time'
     default:
@@ -156,7 +174,10 @@ function whyThere({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBack
   }
 }
 
-function whyIgnored(why: Exclude<Of<'AppendReplyIgnored'>['why'], 'NothingNew'>, server: ServerId): string {
+function explainIgnoredReply(
+  why: Exclude<Of<'AppendReplyIgnored'>['why'], 'NothingNew'>,
+  server: ServerId,
+): string {
   switch (why) {
     case 'OldTerm':
       return 'it answers a request of an earlier term'

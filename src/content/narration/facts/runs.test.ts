@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { at, firstLeader, put, Run } from '../../../core/simulation/testing/test-kit.ts'
-import { plain } from '../sentence.ts'
-import { tell } from './tell.ts'
+import { toPlainText } from '../sentence.ts'
+import { describeFact } from './tell.ts'
 
 /** Sentences of many small runs in which everything happens. */
-function told(seed: number) {
+function factsOfRun(seed: number) {
   const settings = {
     clientRate: 20,
     loss: 50_000,
@@ -36,10 +36,10 @@ it('every sentence of a run reads well', () => {
   const kinds = new Set<string>()
   const texts = new Set<string>()
   for (let seed = 1; seed <= 8; seed++) {
-    for (const { fact } of told(seed)) {
-      const sentence = tell(fact)
+    for (const { fact } of factsOfRun(seed)) {
+      const sentence = describeFact(fact)
       kinds.add(fact.kind)
-      texts.add(plain(sentence)).add(sentence.meaning.join(' '))
+      texts.add(toPlainText(sentence)).add(sentence.summary.join(' '))
     }
   }
   expect(kinds.size).toBeGreaterThan(40)

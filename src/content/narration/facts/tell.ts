@@ -3,47 +3,47 @@ import { type Address, nameOf } from '../../../core/base/ids.ts'
 import type { Fact, FactKind } from '../../../core/simulation/facts.ts'
 import { weightOf } from '../../../core/simulation/notable.ts'
 import type { Happened } from '../../../core/simulation/past.ts'
-import { type Sentence, strong } from '../sentence.ts'
-import { BROKEN } from './broken.ts'
-import { CLIENTS } from './clients.ts'
-import { COMMIT } from './commit.ts'
-import { ELECTIONS } from './elections.ts'
-import { MEMBERS } from './members.ts'
-import { MESSAGES } from './messages.ts'
-import { PERFORMANCE } from './performance.ts'
-import { PRE_VOTES } from './pre-votes.ts'
-import { READS } from './reads.ts'
-import { REPLICATION } from './replication.ts'
-import { SNAPSHOTS } from './snapshots.ts'
-import { says, type Tellers, type Telling } from './telling.ts'
-import { TRANSFER } from './transfer.ts'
-import { WORLD } from './world.ts'
+import { type EventSentence, emphasize } from '../sentence.ts'
+import { BROKEN_RULE_FORMATTERS } from './broken.ts'
+import { CLIENT_FACT_FORMATTERS } from './clients.ts'
+import { COMMIT_FACT_FORMATTERS } from './commit.ts'
+import { ELECTION_FACT_FORMATTERS } from './elections.ts'
+import { MEMBERSHIP_FACT_FORMATTERS } from './members.ts'
+import { MESSAGE_FACT_FORMATTERS } from './messages.ts'
+import { PERFORMANCE_FACT_FORMATTERS } from './performance.ts'
+import { PRE_VOTE_FACT_FORMATTERS } from './pre-votes.ts'
+import { READ_FACT_FORMATTERS } from './reads.ts'
+import { REPLICATION_FACT_FORMATTERS } from './replication.ts'
+import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
+import { type FactDescription, type FactFormatters, factDescription } from './telling.ts'
+import { LEADERSHIP_TRANSFER_FORMATTERS } from './transfer.ts'
+import { WORLD_FACT_FORMATTERS } from './world.ts'
 
 /** A kind of fact that no chapter tells does not compile. */
-const TELLERS: Tellers<FactKind> = {
-  ...ELECTIONS,
-  ...PRE_VOTES,
-  ...REPLICATION,
-  ...COMMIT,
-  ...CLIENTS,
-  ...READS,
-  ...MEMBERS,
-  ...TRANSFER,
-  ...SNAPSHOTS,
-  ...PERFORMANCE,
-  ...MESSAGES,
-  ...WORLD,
-  ...BROKEN,
+const FORMATTERS: FactFormatters<FactKind> = {
+  ...ELECTION_FACT_FORMATTERS,
+  ...PRE_VOTE_FACT_FORMATTERS,
+  ...REPLICATION_FACT_FORMATTERS,
+  ...COMMIT_FACT_FORMATTERS,
+  ...CLIENT_FACT_FORMATTERS,
+  ...READ_FACT_FORMATTERS,
+  ...MEMBERSHIP_FACT_FORMATTERS,
+  ...LEADERSHIP_TRANSFER_FORMATTERS,
+  ...SNAPSHOT_FACT_FORMATTERS,
+  ...PERFORMANCE_FACT_FORMATTERS,
+  ...MESSAGE_FACT_FORMATTERS,
+  ...WORLD_FACT_FORMATTERS,
+  ...BROKEN_RULE_FORMATTERS,
 }
 
 /** The sentence for a fact: what it means, what happened and why, and where the paper says so. */
-export function tell(fact: Fact): Sentence {
-  const teller = TELLERS[fact.kind] as (fact: Fact) => Telling
-  const { meaning, parts, rule } = teller(fact)
+export function describeFact(fact: Fact): EventSentence {
+  const format = FORMATTERS[fact.kind] as (fact: Fact) => FactDescription
+  const { summary, parts, rule } = format(fact)
   const subject = subjectOf(fact)
   return {
-    meaning,
-    who: subject === null ? '' : nameOf(subject),
+    summary,
+    subject: subject === null ? '' : nameOf(subject),
     parts,
     rule: 'rule' in fact ? fact.rule : (rule ?? null),
     weight: weightOf(fact),
@@ -58,28 +58,31 @@ function subjectOf(fact: Fact): Address | null {
 }
 
 /** The sentence for an event that led to no fact. */
-export function tellNothing(what: Happened['what']): Sentence {
-  const quietly = (who: string, telling: Telling): Sentence => ({
-    ...telling,
-    who,
+export function describeEventWithoutFacts(what: Happened['what']): EventSentence {
+  const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
+    ...body,
+    subject,
     rule: null,
     weight: 'quiet',
   })
   switch (what.kind) {
     case 'Client':
       // The only thing that it does in silence.
-      return quietly(
+      return quietSentence(
         nameOf(what.client),
-        says(strong('sent no new command'), ': too many are still unanswered'),
+        factDescription(emphasize('sent no new command'), ': too many are still unanswered'),
       )
     case 'Disk':
-      return quietly(nameOf(what.server), says(strong('finished writing'), ' to disk'))
+      return quietSentence(nameOf(what.server), factDescription(emphasize('finished writing'), ' to disk'))
     case 'Timer':
-      return quietly(nameOf(what.server), says(strong('had nothing to do'), ' when a timer ran out'))
+      return quietSentence(
+        nameOf(what.server),
+        factDescription(emphasize('had nothing to do'), ' when a timer ran out'),
+      )
     case 'Arrival':
     case 'Loss':
     case 'Act':
-      return quietly('', says(strong('Nothing changed')))
+      return quietSentence('', factDescription(emphasize('Nothing changed')))
     default:
       return unreachable(what)
   }

@@ -2,51 +2,55 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { TransferFact } from '../../../core/raft/membership-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { capital, of, strong } from '../sentence.ts'
-import { means, says, type Tellers } from './telling.ts'
+import { capitalize, emphasize, possessive } from '../sentence.ts'
+import { descriptionWithSummary, type FactFormatters, factDescription } from './telling.ts'
 
 type Of<Kind extends TransferFact['kind']> = Extract<Fact, { kind: Kind }>
 
 /** D 3.10: a leader hands over. */
-export const TRANSFER: Tellers<TransferFact['kind']> = {
+export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} hands leadership over to ${nameOf(to)}.`, 'Commands have to wait.'],
-      strong(`started to hand leadership over to ${nameOf(to)}`),
+      emphasize(`started to hand leadership over to ${nameOf(to)}`),
       ', and takes no commands until then',
       behind ? `; ${nameOf(to)} must acknowledge the rest of the log first` : '',
     ),
   TransferRefused: (fact) =>
-    means(
-      [`${nameOf(fact.server)} does not hand leadership over.`, `${capital(whyKept(fact))}.`],
-      strong(`did not hand leadership over to ${fact.to === fact.server ? 'itself' : nameOf(fact.to)}`),
-      `: ${whyKept(fact)}`,
+    descriptionWithSummary(
+      [
+        `${nameOf(fact.server)} does not hand leadership over.`,
+        `${capitalize(explainTransferRefusal(fact))}.`,
+      ],
+      emphasize(`did not hand leadership over to ${fact.to === fact.server ? 'itself' : nameOf(fact.to)}`),
+      `: ${explainTransferRefusal(fact)}`,
     ),
   TimeoutNowSent: ({ server, to }) =>
-    means(
+    descriptionWithSummary(
       [
         `${nameOf(server)} tells ${nameOf(to)} to start an election.`,
         `${nameOf(to)} acknowledged the whole log.`,
       ],
-      strong(`told ${nameOf(to)} to start an election`),
+      emphasize(`told ${nameOf(to)} to start an election`),
       `: ${nameOf(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
-      strong('did not wait for its election timer'),
+      emphasize('did not wait for its election timer'),
       `: leader ${nameOf(leader)} told it to start an election`,
     ),
-  TimeoutNowIgnored: ({ leader, why }) => says(`ignored ${of(leader)} TimeoutNow: ${WHY_IGNORED[why]}`),
+  TimeoutNowIgnored: ({ leader, why }) =>
+    factDescription(`ignored ${possessive(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`),
   TransferAbandoned: ({ server, to }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} stays leader.`, `It did not see ${nameOf(to)} take over in time.`],
-      strong('abandoned the transfer'),
+      emphasize('abandoned the transfer'),
       `, and takes commands again: it did not see ${nameOf(to)} take over within an election timeout`,
     ),
 }
 
-function whyKept({ why, to }: Of<'TransferRefused'>): string {
+function explainTransferRefusal({ why, to }: Of<'TransferRefused'>): string {
   switch (why) {
     case 'NotLeader':
       return 'it does not lead'
@@ -61,7 +65,7 @@ function whyKept({ why, to }: Of<'TransferRefused'>): string {
   }
 }
 
-const WHY_IGNORED: Readonly<Record<Of<'TimeoutNowIgnored'>['why'], string>> = {
+const IGNORED_TIMEOUT_NOW_REASONS: Readonly<Record<Of<'TimeoutNowIgnored'>['why'], string>> = {
   StaleTerm: 'that term is over',
   Leader: 'it is the leader itself',
   NotAMember: 'it is not a member',

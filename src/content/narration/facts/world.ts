@@ -8,133 +8,167 @@ import type {
   WhyNothing,
   WorldFact,
 } from '../../../core/simulation/facts.ts'
-import { capital, groupsText, inWords, many, of, pluralForm, strong } from '../sentence.ts'
-import { changeText, diskText, linkText, rateText } from '../settings.ts'
-import { means, says, type Tellers, type Telling } from './telling.ts'
+import {
+  capitalize,
+  emphasize,
+  formatPartitionGroups,
+  pluralForm,
+  pluralize,
+  possessive,
+  spellOutNumber,
+} from '../sentence.ts'
+import {
+  describeDiskLatency,
+  describeLinkSettings,
+  describeSettingsChange,
+  formatClockRate,
+} from '../settings.ts'
+import {
+  descriptionWithSummary,
+  type FactDescription,
+  type FactFormatters,
+  factDescription,
+} from './telling.ts'
 
 type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientWorldFact>
 type Of<Kind extends ServersAndLinks['kind']> = Extract<Fact, { kind: Kind }>
 
 /** What was done to the servers and the links from outside the protocol. */
-const DONE: Tellers<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
-  ServerCrashed: tellCrash,
+const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
+  ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
-    says(strong(`sent ${many(count, 'message')}`), ' that had been waiting for its disk'),
+    factDescription(emphasize(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
   ServerRestarted: ({ server, lastIndex }) =>
-    means(
+    descriptionWithSummary(
       [
         `${nameOf(server)} is back, as a follower.`,
         lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
       ],
-      strong('restarted'),
-      ` as a follower, with ${logText(lastIndex)} from disk`,
+      emphasize('restarted'),
+      ` as a follower, with ${describeLogLength(lastIndex)} from disk`,
     ),
   ServerPaused: ({ server }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} is paused.`, 'Messages to it wait until it runs again.'],
-      strong('paused'),
+      emphasize('paused'),
       ': messages to it wait until it resumes',
     ),
   ServerResumed: ({ server, waiting }) => {
     const were = pluralForm(waiting, 'was', 'were')
-    const waited = `${many(waiting, 'message')} ${were} waiting for it`
-    return means(
-      [`${nameOf(server)} is running again.`, `${capital(waited)}.`],
-      strong('resumed'),
+    const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
+    return descriptionWithSummary(
+      [`${nameOf(server)} is running again.`, `${capitalize(waited)}.`],
+      emphasize('resumed'),
       `: ${waited}`,
     )
   },
   Partitioned: ({ groups }) => {
     const sides = groups.filter((group) => group.length > 0).length
-    return means(
+    return descriptionWithSummary(
       sides > 1
         ? ['The network is split.', 'Servers can only reach their own side.']
         : ['All servers can reach each other.'],
-      strong('Partition'),
-      `: ${groupsText(groups)}`,
+      emphasize('Partition'),
+      `: ${formatPartitionGroups(groups)}`,
     )
   },
   Isolated: ({ server }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} is cut off.`, 'It cannot reach the other servers.'],
-      strong('was cut off'),
+      emphasize('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
-    means(
+    descriptionWithSummary(
       [`Messages from ${nameOf(from)} no longer reach ${nameOf(to)}.`],
-      strong('Link cut'),
+      emphasize('Link cut'),
       ` from ${nameOf(from)} to ${nameOf(to)}`,
     ),
   LinkMended: ({ from, to }) =>
-    means(
+    descriptionWithSummary(
       [`Messages from ${nameOf(from)} can reach ${nameOf(to)} again.`],
-      strong('Link repaired'),
+      emphasize('Link repaired'),
       ` from ${nameOf(from)} to ${nameOf(to)}`,
     ),
   Healed: () =>
-    means(['All servers can reach each other again.'], strong('Network healed'), ': no link is cut'),
-  NothingToDo: ({ why }) => says(strong('Nothing to do'), `: ${whyNothing(why)}`),
+    descriptionWithSummary(
+      ['All servers can reach each other again.'],
+      emphasize('Network healed'),
+      ': no link is cut',
+    ),
+  NothingToDo: ({ why }) => factDescription(emphasize('Nothing to do'), `: ${explainNoEffect(why)}`),
   TooManyMessages: ({ most }) =>
-    means(
+    descriptionWithSummary(
       ['The run stops here.', 'Too many messages are in flight.'],
-      strong(`More than ${most.toLocaleString('en')} messages are in flight`),
+      emphasize(`More than ${most.toLocaleString('en')} messages are in flight`),
       '. Slower timers, shorter latencies or less duplication keep them few',
     ),
   TooLong: ({ what, most }) =>
-    means(
+    descriptionWithSummary(
       ['The run stops here.', 'It has become too long to remember.'],
-      strong(`${most.toLocaleString('en')} ${what}`),
+      emphasize(`${most.toLocaleString('en')} ${what}`),
       ' are the most that a run can have',
     ),
 }
 
 /** What was changed about the whole cluster, or about what one server has and is. */
-const CHANGED: Tellers<SettingsFact['kind']> = {
+const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
   StorageLost: ({ server, what }) =>
-    means(
+    descriptionWithSummary(
       [
-        `${of(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
+        `${possessive(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
         'Raft assumes this never happens.',
       ],
-      strong(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
+      emphasize(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
       ': Raft assumes that this never happens',
     ),
   ServerAdded: ({ server }) =>
-    means(
+    descriptionWithSummary(
       [`${nameOf(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
-      strong('started'),
+      emphasize('started'),
       ': its log is empty, and it is not a member yet',
     ),
-  DiskChanged: ({ latency }) => says(strong(`now has a disk that ${diskText(latency)}`)),
-  ClockChanged: ({ rate }) => says(strong(`now has a clock at ${rateText(rate)} speed`)),
-  SettingsChanged: ({ settings }) => says(strong('Settings changed'), `: ${changeText(settings)}`),
+  DiskChanged: ({ latency }) =>
+    factDescription(emphasize(`now has a disk that ${describeDiskLatency(latency)}`)),
+  ClockChanged: ({ rate }) => factDescription(emphasize(`now has a clock at ${formatClockRate(rate)} speed`)),
+  SettingsChanged: ({ settings }) =>
+    factDescription(emphasize('Settings changed'), `: ${describeSettingsChange(settings)}`),
   LinkChanged: ({ from, to, settings }) =>
-    says(strong(`Link from ${nameOf(from)} to ${nameOf(to)} changed`), `: ${linkText(settings)}`),
+    factDescription(
+      emphasize(`Link from ${nameOf(from)} to ${nameOf(to)} changed`),
+      `: ${describeLinkSettings(settings)}`,
+    ),
 }
 
-export const WORLD = { ...DONE, ...CHANGED }
+export const WORLD_FACT_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
 
-function tellCrash({ server, lastIndex, unwritten, diskIncomplete }: Of<'ServerCrashed'>): Telling {
-  const kept = `: currentTerm, votedFor and ${logText(lastIndex)} stay on disk`
+function describeCrash({
+  server,
+  lastIndex,
+  unwritten,
+  diskIncomplete,
+}: Of<'ServerCrashed'>): FactDescription {
+  const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
   const plain = `${nameOf(server)} has crashed.`
-  if (unwritten === null || (unwritten === 0 && diskIncomplete)) return means([plain], strong('crashed'))
-  if (unwritten === 0) return means([plain, 'Its log, term and vote stay on disk.'], strong('crashed'), kept)
-  const lost = `${unwritten === 1 ? 'one entry' : `${inWords(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
+  if (unwritten === null || (unwritten === 0 && diskIncomplete))
+    return descriptionWithSummary([plain], emphasize('crashed'))
+  if (unwritten === 0)
+    return descriptionWithSummary([plain, 'Its log, term and vote stay on disk.'], emphasize('crashed'), kept)
+  const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
-    ...means(
-      [plain, `${capital(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
-      strong('crashed'),
+    ...descriptionWithSummary(
+      [plain, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
+      emphasize('crashed'),
       `: ${lost}`,
     ),
     rule: 'D 10.2.1',
   }
 }
 
-const logText = (lastIndex: number): string =>
+const describeLogLength = (lastIndex: number): string =>
   lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
 
-function whyNothing(why: WhyNothing): string {
+function explainNoEffect(why: WhyNothing): string {
   switch (why.kind) {
     case 'ServerDown':
       return `${nameOf(why.server)} is down`

@@ -4,10 +4,16 @@ import type { Help } from '../../../analysis/ask/help.ts'
 import type { LossAnswer } from '../../../analysis/ask/loss.ts'
 import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import { type AnswerWords, commitWords, lossWords, progressWords } from './asking.ts'
+import {
+  describeCommitAnswer,
+  describeEntryLossAnswer,
+  describeProgressAnswer,
+  type ExplainedAnswer,
+} from './asking.ts'
 
 const ids = (...servers: number[]) => servers.map(serverId)
-const text = ({ answer, why, rule }: AnswerWords) => [answer, ...why, rule].filter(Boolean).join(' ')
+const text = ({ answer, reasons, rule }: ExplainedAnswer) =>
+  [answer, ...reasons, rule].filter(Boolean).join(' ')
 const entry = { index: logIndex(2), term: term(2) }
 const future = { script: [], until: 0 as Micros }
 const after = 48_200 as Micros
@@ -25,11 +31,13 @@ const loss: LossAnswer = {
 }
 
 test('only what is committed is said to be safe', () => {
-  expect(text(lossWords({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
-  expect(text(lossWords(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
-  expect(text(lossWords({ ...loss, fate: 'committed', isPromised: false }))).toMatch(/^No such future/)
+  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
+  expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
+  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', isPromised: false }))).toMatch(
+    /^No such future/,
+  )
   const found = { future, leader: serverId(5), term: term(5) }
-  expect(text(lossWords({ ...loss, found }))).toBe(
+  expect(text(describeEntryLossAnswer({ ...loss, found }))).toBe(
     'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
   )
 })
@@ -51,7 +59,7 @@ const commit: CommitAnswer = {
 }
 
 test('what must happen is said first, and then why', () => {
-  expect(text(commitWords(commit))).toBe(
+  expect(text(describeCommitAnswer(commit))).toBe(
     'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
@@ -60,7 +68,7 @@ test('what must happen is said first, and then why', () => {
     future,
     after,
   } as const
-  expect(commitWords({ ...commit, found: healed }).answer).toBe(
+  expect(describeCommitAnswer({ ...commit, found: healed }).answer).toBe(
     'One way: heal the network and have S2 win an election.',
   )
   const old = {
@@ -69,7 +77,9 @@ test('what must happen is said first, and then why', () => {
     leader: { id: serverId(1), term: term(4), hasIt: true },
   }
   expect(
-    text(commitWords({ ...old, found: { help: [{ kind: 'Command' }], instead: [], future, after } })),
+    text(
+      describeCommitAnswer({ ...old, found: { help: [{ kind: 'Command' }], instead: [], future, after } }),
+    ),
   ).toBe(
     'One way: send a new command. It is then committed after 48.2 ms. Three of five servers have it on disk: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
   )
@@ -86,7 +96,7 @@ test('without a majority, what is missing is counted', () => {
     found: { help: [back(1)], instead: [[back(2)], [back(3)]], future, after },
     tried: 2,
   }
-  expect(text(progressWords(progress))).toBe(
+  expect(text(describeProgressAnswer(progress))).toBe(
     'Not now. Two of five servers are up, and three are needed. One way out: restart S1. A new command is then committed after 48.2 ms. You could instead restart S2, or restart S3. §5.2',
   )
 })

@@ -1,17 +1,19 @@
 import type { Candidacy } from '../../../analysis/search/elections.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
-import { names } from '../sentence.ts'
+import { formatNodeList } from '../sentence.ts'
 
 /** How one server’s election came out, and why it was lost: `loses: S2 and S3 have newer logs`. */
-export function tellCandidacy(candidacy: Candidacy): string {
+export function describeCandidacy(candidacy: Candidacy): string {
   const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
   if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
-  if (instead !== null) return INSTEAD[instead]
-  if (wins) return voters.length === 0 ? 'wins' : `wins with ${listed(voters)}`
+  if (instead !== null) return NO_ELECTION_TEXT[instead]
+  if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatSortedServers(voters)}`
   const refused = (kind: VoteRefusal['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
-    return ids.length === 0 ? null : `loses: ${listed(ids)} ${REFUSED[kind][ids.length === 1 ? 0 : 1]}`
+    return ids.length === 0
+      ? null
+      : `loses: ${formatSortedServers(ids)} ${REFUSAL_TEXT[kind][ids.length === 1 ? 0 : 1]}`
   }
   if (!reachesQuorum) return 'loses: it cannot exchange messages with a majority'
   if (waitedForDisk) return 'loses: its election times out while its vote requests wait for its disk'
@@ -34,7 +36,7 @@ function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: Candidacy)
     : 'still acts as leader, but it reaches no majority'
 }
 
-const INSTEAD = {
+const NO_ELECTION_TEXT = {
   down: 'is down, so it cannot ask for votes',
   paused: 'is paused, so it cannot ask for votes',
   leads: 'is the leader already',
@@ -42,17 +44,18 @@ const INSTEAD = {
 } as const
 
 /** Singular and plural. */
-const REFUSED: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
+const REFUSAL_TEXT: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
   LogBehind: ['has a newer log', 'have newer logs'],
   AlreadyVoted: ['has already voted in that term', 'have already voted in that term'],
   HearsLeader: ['still recognizes a leader', 'still recognize a leader'],
   StaleTerm: ['is in a later term', 'are in a later term'],
 }
 
-const listed = (ids: readonly ServerId[]): string => names([...ids].sort((a, b) => a - b))
+const formatSortedServers = (ids: readonly ServerId[]): string =>
+  formatNodeList([...ids].sort((a, b) => a - b))
 
 /** A heading that counts the winners: `Two can win`. It says that none can win only if that is proven. */
-export function winnersHeading(candidacies: readonly Pick<Candidacy, 'wins' | 'isRuledOut'>[]): string {
+export function formatWinnersHeading(candidacies: readonly Pick<Candidacy, 'wins' | 'isRuledOut'>[]): string {
   const winners = candidacies.filter(({ wins }) => wins).length
   if (winners > 0) return `${['One', 'Two', 'Three', 'Four', 'Five'][winners - 1] ?? winners} can win`
   return candidacies.every(({ isRuledOut }) => isRuledOut)

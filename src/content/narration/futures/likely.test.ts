@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { intervalText, percentText, sharePhrase } from './likely.ts'
+import { describeOutcomeProbability, formatConfidenceInterval, formatProbability } from './likely.ts'
 
 const plain = (text: string) => text.replaceAll('\u202f', ' ')
 
@@ -10,7 +10,7 @@ test.for([
   [0.9967, '>99 %'],
   [1, '100 %'],
 ] as const)('%f is %s', ([share, text]) => {
-  expect(plain(percentText(share))).toBe(text)
+  expect(plain(formatProbability(share))).toBe(text)
 })
 
 test.for([
@@ -19,12 +19,12 @@ test.for([
   [1, 0.9873, 1, 'at least 98 %'],
   [0.5, 0.501, 0.502, '50 %'],
 ] as const)('the share %f, between %f and %f, reads %s', ([share, low, high, text]) => {
-  expect(plain(intervalText({ tried: 300, share, low, high }))).toBe(text)
+  expect(plain(formatConfidenceInterval({ tried: 300, share, low, high }))).toBe(text)
 })
 
 test('none and all are said in words', () => {
   const phrase = (share: number) =>
-    sharePhrase({ tried: 300, share, low: 0, high: 1 }, 'no leader').map(plain).join(' ')
+    describeOutcomeProbability({ tried: 300, share, low: 0, high: 1 }, 'no leader').map(plain).join(' ')
   expect(phrase(0)).toMatch(/^None of 300 futures have no leader for a second \(at most 100 %/)
   expect(phrase(1)).toMatch(/^All of 300 futures have/)
   expect(phrase(0.5)).toMatch(/^50 % of 300 futures have .* with 95 % confidence\)$/)

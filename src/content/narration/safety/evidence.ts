@@ -4,20 +4,23 @@ import type { Evidence } from '../../../core/check/evidence.ts'
 import { commandWords, resultText } from '../../../core/raft/format-command.ts'
 
 /** Two sentences about an impossible answer; `who` gave it. */
-export function tellEvidence(
+export function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: Evidence,
   who: string,
 ): [string, string] {
   const { command, answered } = operation
   const given = answered === null ? '' : ` with “${resultText(command, answered.result)}”`
-  const was = source === null && found !== null ? 'but no client has written that' : whatItWas(key, possible)
+  const was =
+    source === null && found !== null
+      ? 'but no client has written that'
+      : describePossibleValues(key, possible)
   return [
-    `${who} answered ${ownerOf(operation)}${given}, ${was}.`,
+    `${who} answered ${identifyOperation(operation)}${given}, ${was}.`,
     'A single server that handles one command at a time could never give this answer.',
   ]
 }
 
-function whatItWas(key: string, possible: readonly Value[]): string {
+function describePossibleValues(key: string, possible: readonly Value[]): string {
   if (possible.length === 0) return `but no sequence of client commands could produce this value`
   const values = possible.slice(0, 3).map((value) => value ?? 'nothing')
   const more = possible.length > values.length ? ' or others' : ''
@@ -25,21 +28,21 @@ function whatItWas(key: string, possible: readonly Value[]): string {
 }
 
 /** `C1’s get x`; what the logs began with has no client. */
-function ownerOf({ client, command }: ClientOperation): string {
+function identifyOperation({ client, command }: ClientOperation): string {
   const words = commandWords(command)
   return client === null ? `${words}, there from the start,` : `${nameOf(client as Address)}’s ${words}`
 }
 
 /** One line of evidence: `C1’s put x 2: sent at 600 ms, answered “done” at 640 ms`. */
-export function operationText(operation: ClientOperation): string {
+export function describeClientOperation(operation: ClientOperation): string {
   const { command, invoked, answered, client } = operation
   const sent =
     client === null
-      ? ownerOf(operation).replace(/,$/, '')
-      : `${ownerOf(operation)}: sent at ${msOf(invoked.at)}`
+      ? identifyOperation(operation).replace(/,$/, '')
+      : `${identifyOperation(operation)}: sent at ${formatTimestamp(invoked.at)}`
   if (answered === null) return client === null ? sent : `${sent}, no answer`
-  return `${sent}, answered “${resultText(command, answered.result)}” at ${msOf(answered.at)}`
+  return `${sent}, answered “${resultText(command, answered.result)}” at ${formatTimestamp(answered.at)}`
 }
 
 /** As the page writes moments: rounded down. */
-const msOf = (at: number): string => `${(Math.floor(at / 100) / 10).toFixed(1)} ms`
+const formatTimestamp = (at: number): string => `${(Math.floor(at / 100) / 10).toFixed(1)} ms`

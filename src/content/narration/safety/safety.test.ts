@@ -3,14 +3,14 @@ import { clientId, logIndex, type Micros, serverId, term } from '../../../core/b
 import type { ClientOperation } from '../../../core/check/client-operation.ts'
 import { FIGURE_3, type Violation } from '../../../core/check/properties.ts'
 import type { Command } from '../../../core/raft/commands.ts'
-import { operationText } from './evidence.ts'
-import { PROPERTY_WORDS, tellViolation } from './safety.ts'
-import { stateOf } from './states.ts'
+import { describeClientOperation } from './evidence.ts'
+import { describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
+import { getSafetyPropertyStatus } from './states.ts'
 
 const where = { at: 5 as Micros, event: 1, servers: [serverId(2), serverId(4)] }
 
 test('the five properties of Figure 3 come first', () => {
-  const sections = Object.entries(PROPERTY_WORDS).map(([id, { section }]) => ({ id, section }))
+  const sections = Object.entries(SAFETY_PROPERTY_TEXT).map(([id, { section }]) => ({ id, section }))
   expect(sections.slice(0, 5).map(({ id }) => id)).toEqual(FIGURE_3)
   expect(sections.findLastIndex(({ section }) => section === 'Fig. 3')).toBe(4)
 })
@@ -143,33 +143,42 @@ const cases: readonly (readonly [Violation, string])[] = [
 ]
 
 test.for(cases)('%#: $1', ([violation, first]) => {
-  const [what, why] = tellViolation(violation)
+  const [what, why] = describeViolation(violation)
   expect(what).toBe(first)
   expect(why).toMatch(/^[A-Za-z].*\.$/)
 })
 
 test('what a client did and saw is told in a line', () => {
-  expect(operationText(later)).toBe('C2’s put x 1: sent at 1.0 ms, answered “done” at 2.0 ms')
-  expect(operationText({ ...later, answered: null })).toBe('C2’s put x 1: sent at 1.0 ms, no answer')
+  expect(describeClientOperation(later)).toBe('C2’s put x 1: sent at 1.0 ms, answered “done” at 2.0 ms')
+  expect(describeClientOperation({ ...later, answered: null })).toBe(
+    'C2’s put x 1: sent at 1.0 ms, no answer',
+  )
 })
 
 test('each promise stands as what was found says', () => {
   const nothing = { notes: [], faulty: [] }
-  expect(stateOf('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
+  expect(getSafetyPropertyStatus('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
   const notes = [linearizability(['2'], later)]
-  expect(stateOf('Linearizability', { ...nothing, notes })).toMatchObject({ kind: 'broken', event: 1 })
-  expect(stateOf('ExactlyOnce', { ...nothing, notes })).toMatchObject({ kind: 'holds' })
+  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes })).toMatchObject({
+    kind: 'broken',
+    event: 1,
+  })
+  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes })).toMatchObject({ kind: 'holds' })
   const untold = [{ kind: 'Untold' as const, at: where.at, event: 3, key: 'y' }]
-  expect(stateOf('Linearizability', { ...nothing, notes: untold })).toMatchObject({ kind: 'unknown' })
+  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes: untold })).toMatchObject({
+    kind: 'unknown',
+  })
   const once = { ...where, kind: 'ExactlyOnce' as const, client: clientId(11), command: put('1') }
   const twice = (promised: boolean) => ({ ...once, promised, first: logIndex(2), index: logIndex(5) })
-  expect(stateOf('ExactlyOnce', { ...nothing, notes: [twice(false)] })).toMatchObject({
+  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false)] })).toMatchObject({
     ...{ kind: 'broken', promised: false },
     note: 'Client sessions are off, so a command that is sent again can be applied again.',
   })
-  expect(stateOf('ExactlyOnce', { ...nothing, notes: [twice(false), twice(true)] })).toMatchObject({
+  expect(
+    getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false), twice(true)] }),
+  ).toMatchObject({
     ...{ kind: 'broken', promised: true, note: null },
   })
-  const faulty = stateOf('OneVote', { ...nothing, faulty: [serverId(3)] })
+  const faulty = getSafetyPropertyStatus('OneVote', { ...nothing, faulty: [serverId(3)] })
   expect(faulty.note).toContain('Not counted: the data loss on the disk of S3 itself')
 })

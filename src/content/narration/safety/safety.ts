@@ -3,18 +3,18 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { PropertyId, Violation } from '../../../core/check/properties.ts'
 import type { Rule } from '../../../core/raft/facts.ts'
 import { commandWords } from '../../../core/raft/format-command.ts'
-import { names, pluralForm } from '../sentence.ts'
-import { tellEvidence } from './evidence.ts'
+import { formatNodeList, pluralForm } from '../sentence.ts'
+import { describeLinearizabilityViolation } from './evidence.ts'
 
 /** A promise that Raft makes, in words. */
-export interface PropertyWords {
+export interface SafetyPropertyText {
   readonly name: string
   readonly statement: string
   readonly section: Rule
 }
 
 /** Figure 3's five properties first, then what their proofs lean on. */
-export const PROPERTY_WORDS: Readonly<Record<PropertyId, PropertyWords>> = {
+export const SAFETY_PROPERTY_TEXT: Readonly<Record<PropertyId, SafetyPropertyText>> = {
   ElectionSafety: {
     name: 'Election Safety',
     statement: 'A term has at most one leader.',
@@ -88,10 +88,10 @@ export const PROPERTY_WORDS: Readonly<Record<PropertyId, PropertyWords>> = {
 }
 
 /** Two sentences about a broken promise: what was seen, with names, and why that must not be. */
-export function tellViolation(violation: Violation): readonly [string, string] {
+export function describeViolation(violation: Violation): readonly [string, string] {
   const { servers } = violation
-  const who = nameIn(servers, 0)
-  const other = nameIn(servers, 1)
+  const who = serverNameAt(servers, 0)
+  const other = serverNameAt(servers, 1)
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
@@ -165,7 +165,7 @@ export function tellViolation(violation: Violation): readonly [string, string] {
       const differs =
         key === null
           ? 'keys that do not come from its log'
-          : `${shown(key, found)}, but its log says ${shown(key, expected)}`
+          : `${formatKeyValue(key, found)}, but its log says ${formatKeyValue(key, expected)}`
       return [
         `After entry ${index}, ${who} has ${differs}.`,
         'Servers agree only if their data comes from their logs alone.',
@@ -173,7 +173,7 @@ export function tellViolation(violation: Violation): readonly [string, string] {
     }
     case 'CommittedStays': {
       return [
-        tellHolders(violation),
+        describeHolders(violation),
         violation.outside
           ? 'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.'
           : 'A server without the entry can be elected, and the others would then erase it.',
@@ -189,24 +189,25 @@ export function tellViolation(violation: Violation): readonly [string, string] {
       ]
     }
     case 'Linearizability':
-      return tellEvidence(violation.evidence, who)
+      return describeLinearizabilityViolation(violation.evidence, who)
     default:
       return unreachable(violation)
   }
 }
 
-function tellHolders({ index, term, voters, holders }: Violation & { kind: 'CommittedStays' }): string {
+function describeHolders({ index, term, voters, holders }: Violation & { kind: 'CommittedStays' }): string {
   const entry = `committed entry ${index} of term ${term}`
-  if (voters.length === 1) return `${names(voters)}, the only member, no longer has ${entry} on disk.`
-  if (holders.length === 0) return `None of ${names(voters)} has ${entry} on disk.`
+  if (voters.length === 1)
+    return `${formatNodeList(voters)}, the only member, no longer has ${entry} on disk.`
+  if (holders.length === 0) return `None of ${formatNodeList(voters)} has ${entry} on disk.`
   const have = pluralForm(holders.length, 'has', 'have')
-  return `Of ${names(voters)}, only ${names(holders)} ${have} ${entry} on disk: no majority.`
+  return `Of ${formatNodeList(voters)}, only ${formatNodeList(holders)} ${have} ${entry} on disk: no majority.`
 }
 
-const nameIn = (servers: readonly ServerId[], i: number): string => {
+const serverNameAt = (servers: readonly ServerId[], i: number): string => {
   const server = servers[i]
   return server === undefined ? 'another server' : nameOf(server)
 }
 
-const shown = (key: string, value: string | null): string =>
+const formatKeyValue = (key: string, value: string | null): string =>
   value === null ? `no ${key}` : `${key} = ${value}`

@@ -1,9 +1,9 @@
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 import { isPromised, type Note, type PropertyId, type Violation } from '../../../core/check/properties.ts'
-import { names } from '../sentence.ts'
+import { formatNodeList } from '../sentence.ts'
 
 /** Whether a promise holds at a moment; `note` says what was not judged, and why. */
-export type PropertyState = { readonly note: string | null } & (
+export type SafetyPropertyStatus = { readonly note: string | null } & (
   | { readonly kind: 'holds' }
   | {
       readonly kind: 'broken'
@@ -16,19 +16,22 @@ export type PropertyState = { readonly note: string | null } & (
 )
 
 /** What was found up to a moment, and whose disks had failed by then. */
-interface Found {
+interface CheckerResults {
   readonly notes: readonly Note[]
   readonly faulty: readonly ServerId[]
 }
 
-export function stateOf(id: PropertyId, { notes, faulty }: Found): PropertyState {
+export function getSafetyPropertyStatus(
+  id: PropertyId,
+  { notes, faulty }: CheckerResults,
+): SafetyPropertyStatus {
   const all = notes.filter((note): note is Violation => note.kind === id)
   const broken = all.find(isPromised) ?? all[0]
-  const note = faulty.length === 0 ? null : notJudged(id, faulty)
+  const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
   if (broken !== undefined) {
     const { at, event } = broken
     const promised = isPromised(broken)
-    return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS }
+    return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
   }
   const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
@@ -36,11 +39,12 @@ export function stateOf(id: PropertyId, { notes, faulty }: Found): PropertyState
   return { kind: 'unknown', note: which }
 }
 
-const NO_SESSIONS = 'Client sessions are off, so a command that is sent again can be applied again.'
+const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
 
 /** A disk that fails is outside Raft's assumptions. */
-function notJudged(id: PropertyId, faulty: readonly ServerId[]): string | null {
-  const disks = faulty.length === 1 ? `the disk of ${names(faulty)}` : `the disks of ${names(faulty)}`
+function describeDiskFaultCaveat(id: PropertyId, faulty: readonly ServerId[]): string | null {
+  const disks =
+    faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`
   switch (id) {
     case 'TermsRise':
     case 'OneVote':

@@ -5,7 +5,7 @@ import { Lines } from '../../../analysis/trace/testing/test-kit.ts'
 import type { WrittenLine } from '../../../analysis/trace/writing/run-writer.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { problemsIn } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
 function someTrace(): readonly WrittenLine[] {
   const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]
@@ -51,7 +51,7 @@ test('a damaged trace is read and judged to its end', () => {
         left-- === 0 ? by : found,
       )
     }
-    for (const { sentence } of problemsIn(lines)) expect(sentence).toMatch(/[.]$/)
+    for (const { sentence } of checkAndDescribeTrace(lines)) expect(sentence).toMatch(/[.]$/)
   }
   fc.assert(fc.property(fc.nat(1), fc.array(damage, { minLength: 1, maxLength: 8 }), check), {
     numRuns: 40,

@@ -3,14 +3,14 @@ import type { PropertyId } from '../../../core/check/properties.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 
-type Place =
+type HintKey =
   | Exclude<Finding['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>
   | VoteRefusal['kind']
   | AppendRefusal['kind']
   | PropertyId
 
 /** Where in a program to look, by what is wrong. */
-export const HINTS: Readonly<Record<Place, string>> = {
+export const DEBUGGING_HINTS: Readonly<Record<HintKey, string>> = {
   LogBehind:
     'Look at how your RequestVote handler uses LastLogTerm and LastLogIndex: the later last term is the newer log; on equal terms, the longer one.',
   AlreadyVoted: 'Look at how your RequestVote handler checks votedFor, and where votedFor is cleared.',

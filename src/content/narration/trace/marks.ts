@@ -1,7 +1,7 @@
 import type { Finding } from '../../../analysis/trace/checks/problem.ts'
 
 /** The field of a trace's line (docs/trace.md) whose value shows a mistake; `null` where no single one does. */
-export const MARKS: Readonly<Record<Finding['kind'], string | null>> = {
+export const OFFENDING_TRACE_FIELDS: Readonly<Record<Finding['kind'], string | null>> = {
   VotedAgainstRule: 'VoteGranted',
   AcceptedAgainstRule: 'Success',
   EntryMissing: 'Success',

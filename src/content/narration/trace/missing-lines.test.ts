@@ -1,118 +1,158 @@
 import { describe, expect, test } from 'vitest'
 import { lostLinesIn } from '../../../analysis/trace/checks/lost-lines.ts'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { append, found, type Line, recv, start, vote, yes } from './testing/lab-kit.ts'
+import {
+  appendEntriesArgs,
+  clusterStartLines,
+  listTraceProblems,
+  receiveLine,
+  requestVoteArgs,
+  successReply,
+  type TestTraceLine,
+} from './testing/lab-kit.ts'
 
-const send = (node: number, peer: number, type: string, msg: Line): Line => ({
+const send = (node: number, peer: number, type: string, msg: TestTraceLine): TestTraceLine => ({
   node,
   event: 'send',
   peer,
   type,
   msg,
 })
-const apply = (node: number, index: number): Line => ({ node, event: 'apply', index })
-const [one = {}, two = {}, three = {}] = start()
+const apply = (node: number, index: number): TestTraceLine => ({ node, event: 'apply', index })
+const [one = {}, two = {}, three = {}] = clusterStartLines()
 
 /** A correct server restarts, and the trace does not say so. Random runs have found each of these. */
 describe('a restart whose line is missing may take', () => {
   test('a vote that nobody was told of', () => {
-    const asked = vote(2, 0, 0)
-    const voted = recv(3, 2, 'RequestVote', asked, null, { term: 2, vote: 2 })
-    const goesOn = recv(3, 2, 'AppendEntries', append(2, [0, 0], []), null, { vote: null })
-    expect(found(one, two, three, send(2, 3, 'RequestVote', asked), voted, goesOn)).toEqual([])
+    const asked = requestVoteArgs(2, 0, 0)
+    const voted = receiveLine(3, 2, 'RequestVote', asked, null, { term: 2, vote: 2 })
+    const goesOn = receiveLine(3, 2, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), null, { vote: null })
+    expect(listTraceProblems(one, two, three, send(2, 3, 'RequestVote', asked), voted, goesOn)).toEqual([])
   })
 
   test('a candidacy that nobody was told of', () => {
     const stands = { node: 1, event: 'timeout', term: 2, vote: 1, role: 'candidate' }
-    const asked = vote(2, 0, 0)
-    const votes = recv(1, 3, 'RequestVote', asked, yes(2), { vote: 3, role: 'follower' })
-    expect(found(one, two, three, stands, send(3, 1, 'RequestVote', asked), votes)).toEqual([])
+    const asked = requestVoteArgs(2, 0, 0)
+    const votes = receiveLine(1, 3, 'RequestVote', asked, successReply(2), { vote: 3, role: 'follower' })
+    expect(listTraceProblems(one, two, three, stands, send(3, 1, 'RequestVote', asked), votes)).toEqual([])
   })
 
   test('a term that nobody was told of', () => {
-    const asked = vote(7, 0, 0)
-    const heard = recv(3, 1, 'RequestVote', asked, null, { term: 7 })
+    const asked = requestVoteArgs(7, 0, 0)
+    const heard = receiveLine(3, 1, 'RequestVote', asked, null, { term: 7 })
     const stands = { node: 3, event: 'timeout', term: 7, vote: 3, role: 'candidate' }
     const asks = send(3, 1, 'RequestVote', asked)
-    expect(found(one, two, three, send(1, 3, 'RequestVote', asked), heard, stands, asks)).toEqual([])
+    expect(listTraceProblems(one, two, three, send(1, 3, 'RequestVote', asked), heard, stands, asks)).toEqual(
+      [],
+    )
   })
 
   test('an entry that nobody was told of', () => {
-    const stored = recv(1, 3, 'AppendEntries', append(2, [0, 0], [2]), null, { term: 2, log: [2] })
-    const asked = recv(1, 2, 'RequestVote', vote(3, 0, 0), yes(3), { term: 3, vote: 2, log: [] })
-    expect(found(one, two, three, stored, asked)).toEqual([])
+    const stored = receiveLine(1, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]), null, {
+      term: 2,
+      log: [2],
+    })
+    const asked = receiveLine(1, 2, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
+      term: 3,
+      vote: 2,
+      log: [],
+    })
+    expect(listTraceProblems(one, two, three, stored, asked)).toEqual([])
   })
 
   test('an entry that came after another such restart', () => {
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
     const follows = { term: 1, vote: null, role: 'follower' }
-    const stored = recv(2, 1, 'AppendEntries', append(1, [0, 0], [1]), null, { ...follows, log: [1] })
-    const heartbeat = recv(2, 1, 'AppendEntries', append(1, [0, 0], []), yes(1), { ...follows, log: [] })
-    expect(found(one, two, three, stands, stored, heartbeat)).toEqual([])
+    const stored = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], [1]), null, {
+      ...follows,
+      log: [1],
+    })
+    const heartbeat = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), successReply(1), {
+      ...follows,
+      log: [],
+    })
+    expect(listTraceProblems(one, two, three, stands, stored, heartbeat)).toEqual([])
   })
 
   test('the commitIndex, if the log is applied again', () => {
-    const committed = start([1, 1]).map((line) => ({ ...line, commit: 2 }))
-    const heartbeat = recv(2, 1, 'AppendEntries', append(1, [2, 1], [], 1), yes(1), { commit: 1 })
-    expect(found(...committed, apply(2, 1), apply(2, 2), heartbeat, apply(2, 1))).toEqual([])
-    const later = recv(2, 1, 'AppendEntries', append(1, [2, 1], [], 2), yes(1), { commit: 2 })
-    expect(found(...committed, apply(2, 1), heartbeat, later, apply(2, 2))).toEqual([
+    const committed = clusterStartLines([1, 1]).map((line) => ({ ...line, commit: 2 }))
+    const heartbeat = receiveLine(
+      2,
+      1,
+      'AppendEntries',
+      appendEntriesArgs(1, [2, 1], [], 1),
+      successReply(1),
+      { commit: 1 },
+    )
+    expect(listTraceProblems(...committed, apply(2, 1), apply(2, 2), heartbeat, apply(2, 1))).toEqual([])
+    const later = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [2, 1], [], 2), successReply(1), {
+      commit: 2,
+    })
+    expect(listTraceProblems(...committed, apply(2, 1), heartbeat, later, apply(2, 2))).toEqual([
       '5: The last entry that S2 counts as committed or applied went back from 2 to 1. Fig. 2',
     ])
   })
 
   test('a snapshot that was not saved yet', () => {
     const log = [1, 1, 1].map((term, i) => [term, `put x ${i}`])
-    const begin = start([]).map((line) => ({ ...line, log }))
+    const begin = clusterStartLines([]).map((line) => ({ ...line, log }))
     const compacts = { node: 2, event: 'state', commit: 2, snap: [2, 1], log: log.slice(2) }
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log }
-    expect(found(...begin, compacts, stands, send(2, 1, 'RequestVote', vote(2, 3, 1)))).toEqual([])
+    expect(
+      listTraceProblems(...begin, compacts, stands, send(2, 1, 'RequestVote', requestVoteArgs(2, 3, 1))),
+    ).toEqual([])
   })
 
   test('what was applied, also if the first line after it is missing', () => {
-    const committed = start([1, 1, 1]).map((line) => ({ ...line, commit: 3 }))
-    const heartbeat = recv(2, 1, 'AppendEntries', append(1, [3, 1], [], 3), yes(1))
-    expect(found(...committed, apply(2, 1), apply(2, 2), heartbeat, apply(2, 2), apply(2, 3))).toEqual([])
+    const committed = clusterStartLines([1, 1, 1]).map((line) => ({ ...line, commit: 3 }))
+    const heartbeat = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [3, 1], [], 3), successReply(1))
+    expect(
+      listTraceProblems(...committed, apply(2, 1), apply(2, 2), heartbeat, apply(2, 2), apply(2, 3)),
+    ).toEqual([])
   })
 
   test('a snapshot that was not saved yet, also if the line after it does not tell of one', () => {
     const compacts = { node: 2, event: 'state', commit: 1, snap: [1, 1], log: [1] }
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log: [1] }
-    expect(found(...start([1, 1]), compacts, stands)).toEqual([])
+    expect(listTraceProblems(...clusterStartLines([1, 1]), compacts, stands)).toEqual([])
   })
 
   test('what was applied since the snapshot', () => {
     const state = { commit: 3, snap: [2, 1], log: [1] }
-    const begin = start([]).map((line) => ({ ...line, ...state }))
-    expect(found(...begin, apply(2, 3), apply(2, 3), { node: 2, event: 'state' })).toEqual([])
+    const begin = clusterStartLines([]).map((line) => ({ ...line, ...state }))
+    expect(listTraceProblems(...begin, apply(2, 3), apply(2, 3), { node: 2, event: 'state' })).toEqual([])
   })
 })
 
 test('if the line of a request is missing, an answer may be to the one before', () => {
   const stored = (last: number, log: number[]) =>
-    recv(3, 1, 'AppendEntries', append(1, [last, last === 0 ? 0 : 1], [1]), null, { log })
-  const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: yes(1) }
+    receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [last, last === 0 ? 0 : 1], [1]), null, { log })
+  const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
   const restart = { ...three, log: [1, 1] }
   // The second of three entries came in the missing line, and only two were answered.
-  expect(found(one, two, three, stored(0, [1]), stored(2, [1, 1, 1]), answers, answers, restart)).toEqual([])
+  expect(
+    listTraceProblems(one, two, three, stored(0, [1]), stored(2, [1, 1, 1]), answers, answers, restart),
+  ).toEqual([])
 })
 
 test('if a log has grown by what no line brought, an answer may be to that', () => {
-  const begin = start([]).map((line) => ({ ...line, log: [[1, 'a']] }))
-  const early = { ...append(1, [6, 1], []), Entries: [[1, 'c']] }
+  const begin = clusterStartLines([]).map((line) => ({ ...line, log: [[1, 'a']] }))
+  const early = { ...appendEntriesArgs(1, [6, 1], []), Entries: [[1, 'c']] }
   const log = ['a', 'b'].map((command) => [1, command])
-  const answer = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: yes(1) }
-  expect(found(...begin, recv(3, 1, 'AppendEntries', early, null, { log }), answer)).toEqual([])
+  const answer = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
+  expect(
+    listTraceProblems(...begin, receiveLine(3, 1, 'AppendEntries', early, null, { log }), answer),
+  ).toEqual([])
 })
 
 describe('a line is missing for sure', () => {
-  const lost = (...lines: Line[]) => {
+  const lost = (...lines: TestTraceLine[]) => {
     const reading = new Reading()
     for (const [t, line] of [one, two, three, ...lines].entries()) reading.take({ t, ...line })
     return lostLinesIn(reading.end().events)
   }
-  const asked = recv(3, 1, 'AppendEntries', append(1, [0, 0], []), null)
-  const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: yes(1) }
+  const asked = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), null)
+  const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
 
   test('if a server answers more than it was asked', () => {
     expect(lost(asked, answers, asked, answers)).toBe(0)
@@ -129,66 +169,80 @@ describe('a line is missing for sure', () => {
 
 test('a deposed leader may have committed more since its last line', () => {
   const leads = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'leader', log: [1, 1, 2] }
-  const heartbeat = recv(2, 1, 'AppendEntries', append(3, [3, 2], []), yes(3), {
+  const heartbeat = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(3, [3, 2], []), successReply(3), {
     term: 3,
     vote: null,
     role: 'follower',
     commit: 3,
   })
-  expect(found(...start([1, 1]), leads, heartbeat)).toEqual([])
+  expect(listTraceProblems(...clusterStartLines([1, 1]), leads, heartbeat)).toEqual([])
 })
 
 describe('if the clocks differ', () => {
   test('a message can seem to arrive before a restart that it was sent after', () => {
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
-    const asked = recv(1, 2, 'RequestVote', vote(2, 0, 0), yes(2), { term: 2, vote: 2 })
-    expect(found(one, two, three, stands, asked, two, stands)).toEqual([])
+    const asked = receiveLine(1, 2, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
+      term: 2,
+      vote: 2,
+    })
+    expect(listTraceProblems(one, two, three, stands, asked, two, stands)).toEqual([])
   })
 
   test('a vote can seem to arrive before it was given', () => {
-    const first = recv(2, 3, 'RequestVote', vote(2, 0, 0), null, { term: 2, vote: 3 })
-    const second = recv(2, 1, 'RequestVote', vote(2, 0, 0), null, { term: 2, vote: 1 })
-    const heard = recv(1, 2, 'RequestVoteReply', yes(2), null, { term: 2, vote: 1, role: 'leader' })
-    const refused = recv(2, 1, 'RequestVote', vote(2, 0, 0), null)
-    expect(found(one, two, three, first, refused, heard, two, second)).toEqual([])
+    const first = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 0, 0), null, { term: 2, vote: 3 })
+    const second = receiveLine(2, 1, 'RequestVote', requestVoteArgs(2, 0, 0), null, { term: 2, vote: 1 })
+    const heard = receiveLine(1, 2, 'RequestVoteReply', successReply(2), null, {
+      term: 2,
+      vote: 1,
+      role: 'leader',
+    })
+    const refused = receiveLine(2, 1, 'RequestVote', requestVoteArgs(2, 0, 0), null)
+    expect(listTraceProblems(one, two, three, first, refused, heard, two, second)).toEqual([])
   })
 })
 
 describe('where lines hold only what has changed', () => {
-  const heartbeat = (answer: Line) => recv(2, 1, 'AppendEntries', append(2, [0, 0], []), answer)
+  const heartbeat = (answer: TestTraceLine) =>
+    receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), answer)
 
   test('an answer in a later term shows that the line with that term is lost', () => {
-    expect(found(one, two, three, heartbeat(yes(2)), heartbeat(yes(2)))).toEqual([])
+    expect(
+      listTraceProblems(one, two, three, heartbeat(successReply(2)), heartbeat(successReply(2))),
+    ).toEqual([])
   })
 
   test('a log that skips entries shows it too', () => {
     const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
-    expect(found(one, two, three, apply(1, 1))).toHaveLength(1)
-    expect(found(one, two, three, apply(1, 1), skips)).toEqual([])
+    expect(listTraceProblems(one, two, three, apply(1, 1))).toHaveLength(1)
+    expect(listTraceProblems(one, two, three, apply(1, 1), skips)).toEqual([])
   })
 
   test('skipped entries do not excuse a second vote', () => {
     const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
-    const votes = [1, 3].map((to) => recv(2, to, 'RequestVote', vote(2, 0, 0), yes(2), { term: 2, vote: to }))
-    expect(found(one, two, three, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
+    const votes = [1, 3].map((to) =>
+      receiveLine(2, to, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), { term: 2, vote: to }),
+    )
+    expect(listTraceProblems(one, two, three, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
   })
 
   test('an answer in the old term is still a mistake', () => {
-    const [first] = found(one, two, three, heartbeat(yes(1)), heartbeat(yes(1)))
+    const [first] = listTraceProblems(one, two, three, heartbeat(successReply(1)), heartbeat(successReply(1)))
     expect(first).toMatch(/^4: S2 stayed in term 1/)
   })
 })
 
 test('a vote for the same candidate as in the term before counts, whatever term its answer has', () => {
-  const election = (term: number): Line[] => [
+  const election = (term: number): TestTraceLine[] => [
     { node: 1, event: 'timeout', term, vote: 1, role: 'candidate' },
     ...[2, 3].flatMap((voter) => [
-      send(1, voter, 'RequestVote', vote(term, 0, 0)),
-      recv(voter, 1, 'RequestVote', vote(term, 0, 0), null, { term, vote: 1 }),
-      send(voter, 1, 'RequestVoteReply', yes(term - 1)),
+      send(1, voter, 'RequestVote', requestVoteArgs(term, 0, 0)),
+      receiveLine(voter, 1, 'RequestVote', requestVoteArgs(term, 0, 0), null, { term, vote: 1 }),
+      send(voter, 1, 'RequestVoteReply', successReply(term - 1)),
     ]),
   ]
   // So many that no line seems to be missing.
   const elections = Array.from({ length: 30 }, (_, i) => election(i + 2)).flat()
-  expect(found(one, two, three, ...elections, { node: 1, event: 'state', role: 'leader' })).toEqual([])
+  expect(
+    listTraceProblems(one, two, three, ...elections, { node: 1, event: 'state', role: 'leader' }),
+  ).toEqual([])
 })

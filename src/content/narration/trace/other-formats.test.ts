@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { problemsIn } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
 const found = (lines: readonly string[]) =>
-  problemsIn(lines).map(({ line, sentence, section }) => `${line}: ${sentence} ${section}`)
+  checkAndDescribeTrace(lines).map(({ line, sentence, section }) => `${line}: ${sentence} ${section}`)
 const change = (lines: readonly string[], line: number, from: string, to: string) =>
   lines.map((text, i) => (i === line - 1 ? text.replace(from, to) : text))
 
@@ -170,7 +170,7 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
   // The run is correct, so this list should be empty. etcd prints a Ready's HardState before its entries, and the
   // reader applies the new commit index to the old log instead of treating the Ready as one update.
   test('known defect: false positives where one Ready both stores and commits an entry', () => {
-    expect(problemsIn(trace).map(({ line }) => line)).toEqual([26, 261, 263])
+    expect(checkAndDescribeTrace(trace).map(({ line }) => line)).toEqual([26, 261, 263])
   })
 
   test.each([

@@ -3,7 +3,7 @@ import { judge } from '../../../analysis/trace/checks/judge.ts'
 import { orderOf } from '../../../analysis/trace/checks/order.ts'
 import { pairMessages } from '../../../analysis/trace/checks/pairs.ts'
 import { Reading, type Recording } from '../../../analysis/trace/reading/reading.ts'
-import { problemsIn } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
 function read(text: string, size = text.length): Recording {
   const reading = new Reading()
@@ -21,7 +21,7 @@ const WRONG =
 const SENTENCE = 'S2 voted for S3, though S2’s own log is newer.'
 
 const sentences = (...lines: readonly string[]) =>
-  problemsIn(lines).map(({ line, sentence }) => [line, sentence])
+  checkAndDescribeTrace(lines).map(({ line, sentence }) => [line, sentence])
 
 describe('a trace means the same', () => {
   test.each([
@@ -160,7 +160,9 @@ test('roles can be numbers, as Go’s iota gives them', () => {
     ...[0, 1, 2].map((node) => role(node, 'start', 0, 0)),
     ...[0, 1].flatMap((node) => [role(node, 'timeout', 1, 1), role(node, 'state', 2, 1)]),
   ]
-  expect(problemsIn(lines).map(({ sentence }) => sentence)).toEqual(['S1 and S0 both led in term 1.'])
+  expect(checkAndDescribeTrace(lines).map(({ sentence }) => sentence)).toEqual([
+    'S1 and S0 both led in term 1.',
+  ])
 })
 
 test('a trace with a state alone can show two leaders', () => {

@@ -3,15 +3,21 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
-import { messageText } from '../messages.ts'
-import { PROPERTY_WORDS, tellViolation } from '../safety/safety.ts'
-import { entries, inWords, names as namesOf, of, pluralForm } from '../sentence.ts'
-import { HINTS } from './hints.ts'
-import { MARKS } from './marks.ts'
-import { withNames } from './names.ts'
+import { describeMessageKind } from '../messages.ts'
+import { describeViolation, SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
+import {
+  formatEntryRange,
+  formatNodeList as namesOf,
+  pluralForm,
+  possessive,
+  spellOutNumber,
+} from '../sentence.ts'
+import { DEBUGGING_HINTS } from './hints.ts'
+import { OFFENDING_TRACE_FIELDS } from './marks.ts'
+import { substituteServerNames } from './names.ts'
 
 /** What is wrong in a trace, for the author of the program that wrote it. */
-export interface ToldProblem {
+export interface TraceProblemDescription {
   /** What the server did, though Raft forbids it. */
   readonly sentence: string
   /** The values that say so, or what it can lead to. */
@@ -24,30 +30,40 @@ export interface ToldProblem {
 }
 
 /** `names` are the servers' names in the trace, S1's first. */
-export function tellProblem({ server, what }: Problem, names: readonly string[]): ToldProblem {
-  const [sentence, detail, section] = tellFinding(nameOf(server), server, what)
-  const hint = what.kind === 'PromiseBroken' ? HINTS[what.violation.kind] : HINTS[hintOf(what)]
-  const field = MARKS[what.kind]
-  return { sentence: withNames(sentence, names), detail: withNames(detail, names), hint, section, field }
+export function describeTraceProblem(
+  { server, what }: Problem,
+  names: readonly string[],
+): TraceProblemDescription {
+  const [sentence, detail, section] = describeFinding(nameOf(server), server, what)
+  const hint =
+    what.kind === 'PromiseBroken' ? DEBUGGING_HINTS[what.violation.kind] : DEBUGGING_HINTS[hintKeyFor(what)]
+  const field = OFFENDING_TRACE_FIELDS[what.kind]
+  return {
+    sentence: substituteServerNames(sentence, names),
+    detail: substituteServerNames(detail, names),
+    hint,
+    section,
+    field,
+  }
 }
 
 /** A vote can be wrong in three ways, each with its own place in the program. */
-function hintOf(what: Exclude<Finding, { kind: 'PromiseBroken' }>): keyof typeof HINTS {
+function hintKeyFor(what: Exclude<Finding, { kind: 'PromiseBroken' }>): keyof typeof DEBUGGING_HINTS {
   const { kind } = what
   return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? what.fact.why.kind : kind
 }
 
-type Told = readonly [sentence: string, detail: string, section: string]
+type FindingText = readonly [sentence: string, detail: string, section: string]
 
-function tellFinding(who: string, server: ServerId, what: Finding): Told {
+function describeFinding(who: string, server: ServerId, what: Finding): FindingText {
   switch (what.kind) {
     case 'VotedAgainstRule': {
       const { candidate, term, why, rule } = what.fact
-      return [...tellVote(who, nameOf(candidate), term, why), rule]
+      return [...describeIllegalVote(who, nameOf(candidate), term, why), rule]
     }
     case 'AcceptedAgainstRule': {
       const { leader, why, rule } = what.fact
-      return [...tellAppend(who, nameOf(leader), why), rule]
+      return [...describeIllegalAppend(who, nameOf(leader), why), rule]
     }
     case 'EntryMissing': {
       const { leader, index, term } = what
@@ -61,14 +77,14 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { first, last, mine, theirs, leader } = what.fact
       return [
         `${who} replaced entry ${first}, but kept the entries after it.`,
-        `Its entry ${first} was of term ${mine}; ${of(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
+        `Its entry ${first} was of term ${mine}; ${possessive(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
         '§5.3',
       ]
     }
     case 'ErasedWithoutConflict': {
       const { leader, first, last } = what
       return [
-        `${who} erased ${entries(first, last)}, though nothing from ${nameOf(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
+        `${who} erased ${formatEntryRange(first, last)}, though nothing from ${nameOf(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
         'A late or repeated AppendEntries is shorter than the log. The leader may already count on the rest.',
         '§5.3',
       ]
@@ -99,7 +115,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { term, voters, servers } = what
       return [
         `${who} became leader of term ${term} without a majority.`,
-        `Of ${inWords(servers)} servers, only ${namesOf(voters)} voted for it in that term.`,
+        `Of ${spellOutNumber(servers)} servers, only ${namesOf(voters)} voted for it in that term.`,
         '§5.2',
       ]
     }
@@ -107,7 +123,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { index, holders, servers } = what
       return [
         `${who} committed entry ${index}, though no majority stores it.`,
-        `Of ${inWords(servers)} servers, only ${namesOf(holders)} ${pluralForm(holders.length, 'has', 'have')} the entry.`,
+        `Of ${spellOutNumber(servers)} servers, only ${namesOf(holders)} ${pluralForm(holders.length, 'has', 'have')} the entry.`,
         '§5.3',
       ]
     }
@@ -142,7 +158,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
     case 'ClaimedOtherLog': {
       const { to, claimed, mine } = what
       return [
-        `${who} told ${nameOf(to)} that its log ends with ${lastText(claimed)}, but it ends with ${lastText(mine)}.`,
+        `${who} told ${nameOf(to)} that its log ends with ${formatLastEntry(claimed)}, but it ends with ${formatLastEntry(mine)}.`,
         'Servers vote by what a candidate says here, so a wrong leader can win.',
         '§5.4.1',
       ]
@@ -176,15 +192,15 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { lastIncludedIndex, commitIndex, leader, rule } = what.fact
       return [
         `${who} installed a snapshot that is older than its own state.`,
-        `${of(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${who} had committed up to ${commitIndex}.`,
+        `${possessive(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${who} had committed up to ${commitIndex}.`,
         rule,
       ]
     }
     case 'KeptAfterSnapshot': {
       const { leader, index, mine, theirs } = what
       return [
-        `${who} kept the entries after ${of(leader)} snapshot, though its log differs there.`,
-        `The snapshot ends with entry ${index} of term ${theirs}; ${of(server)} entry ${index} was of term ${mine}.`,
+        `${who} kept the entries after ${possessive(leader)} snapshot, though its log differs there.`,
+        `The snapshot ends with entry ${index} of term ${theirs}; ${possessive(server)} entry ${index} was of term ${mine}.`,
         '§7',
       ]
     }
@@ -200,7 +216,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
     case 'SnapshotOfOtherTerm': {
       const { leader, index, mine, theirs } = what
       return [
-        `${who} installed ${of(leader)} snapshot, but took its last entry for one of term ${mine}.`,
+        `${who} installed ${possessive(leader)} snapshot, but took its last entry for one of term ${mine}.`,
         `Entry ${index} is of term ${theirs}. Servers compare this term when they vote, and before they add entries.`,
         '§7',
       ]
@@ -215,7 +231,7 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { from, message, was, term, role, rule } = what.fact
       const stays = role === 'follower' ? 'stayed' : `stayed ${role}`
       return [
-        `${who} ${stays} in term ${was}, though ${of(from)} ${messageText(message)} has term ${term}.`,
+        `${who} ${stays} in term ${was}, though ${possessive(from)} ${describeMessageKind(message)} has term ${term}.`,
         'A server that hears of a higher term adopts it and becomes a follower.',
         rule,
       ]
@@ -238,25 +254,30 @@ function tellFinding(who: string, server: ServerId, what: Finding): Told {
       const { index, mine, other, theirs } = what
       return [
         `${who} and ${nameOf(other)} applied different commands as entry ${index}.`,
-        `${who} applied “${short(mine)}”, ${nameOf(other)} “${short(theirs)}”.`,
+        `${who} applied “${truncate(mine)}”, ${nameOf(other)} “${truncate(theirs)}”.`,
         'Fig. 3',
       ]
     }
     case 'PromiseBroken': {
       const { violation } = what
-      return [...tellViolation(violation), PROPERTY_WORDS[violation.kind].section]
+      return [...describeViolation(violation), SAFETY_PROPERTY_TEXT[violation.kind].section]
     }
     default:
       return unreachable(what)
   }
 }
 
-const lastText = ({ index, term }: { readonly index: number; readonly term: number }): string =>
+const formatLastEntry = ({ index, term }: { readonly index: number; readonly term: number }): string =>
   index === 0 ? 'no entry' : `entry ${index} of term ${term}`
 
-type Half = readonly [sentence: string, detail: string]
+type SentenceAndDetail = readonly [sentence: string, detail: string]
 
-function tellVote(who: string, candidate: string, term: number, why: VoteRefusal): Half {
+function describeIllegalVote(
+  who: string,
+  candidate: string,
+  term: number,
+  why: VoteRefusal,
+): SentenceAndDetail {
   switch (why.kind) {
     case 'LogBehind': {
       const { mine, theirs } = why
@@ -286,7 +307,7 @@ function tellVote(who: string, candidate: string, term: number, why: VoteRefusal
   }
 }
 
-function tellAppend(who: string, leader: string, why: AppendRefusal): Half {
+function describeIllegalAppend(who: string, leader: string, why: AppendRefusal): SentenceAndDetail {
   switch (why.kind) {
     case 'StaleTerm':
       return [
@@ -308,9 +329,9 @@ function tellAppend(who: string, leader: string, why: AppendRefusal): Half {
   }
 }
 
-const short = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
+const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
 
 /** What looks like a problem, but may come from a missing line. */
-export const tellDoubt = (problem: Problem, names: readonly string[]): string =>
-  `Line ${problem.line.toLocaleString('en')} looks wrong: ${tellProblem(problem, names).sentence} ` +
+export const describeInconclusiveProblem = (problem: Problem, names: readonly string[]): string =>
+  `Line ${problem.line.toLocaleString('en')} looks wrong: ${describeTraceProblem(problem, names).sentence} ` +
   'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'

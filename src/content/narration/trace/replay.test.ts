@@ -7,8 +7,8 @@ import { millis } from '../../../core/base/ids.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { tell } from '../facts/tell.ts'
-import { plain } from '../sentence.ts'
+import { describeFact } from '../facts/tell.ts'
+import { toPlainText } from '../sentence.ts'
 
 const setup = setupOf({
   servers: 3,
@@ -24,9 +24,9 @@ const setup = setupOf({
 })
 
 function replayOf(lines: readonly string[]): Replay {
-  const reading = new Reading()
-  reading.write(lines.join('\n'))
-  return new Replay(reading.end())
+  const parser = new Reading()
+  parser.write(lines.join('\n'))
+  return new Replay(parser.end())
 }
 
 function traceOf(until: number): string[] {
@@ -85,11 +85,11 @@ test('where lines are missing, only half of a message’s way is shown', () => {
 
 test('each event is told as in a simulated run, as far as a trace says it', () => {
   const replay = replayOf(traceOf(420))
-  const told = replay.course.events.flatMap((_, step) =>
-    factsOf(replay, step).map((fact) => plain(tell(fact))),
+  const sentences = replay.course.events.flatMap((_, step) =>
+    factsOf(replay, step).map((fact) => toPlainText(describeFact(fact))),
   )
-  const beats = told.filter((text) => !/heartbeat/.test(text))
-  expect(beats).toMatchInlineSnapshot(`
+  const notable = sentences.filter((text) => !/heartbeat/.test(text))
+  expect(notable).toMatchInlineSnapshot(`
     [
       "S1 became a candidate in term 1: its election timer ran out. §5.2",
       "S3 moved to term 1: S1’s vote request has a higher term (1, not 0). §5.1",

@@ -12,9 +12,9 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { problemsIn } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
-const HERE = fileURLToPath(new URL('testing/snippets/', import.meta.url))
+const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
 const GUIDE = readFileSync(new URL('../../../../docs/your-own-raft.md', import.meta.url), 'utf8')
 const IS_WINDOWS = process.platform === 'win32'
 const PYTHON = IS_WINDOWS ? 'py' : 'python3'
@@ -29,13 +29,13 @@ const CARGO = [
 /** How a small program in a language uses the function of the guide. */
 interface Language {
   /** As the guide marks its code. */
-  readonly mark: string
+  readonly fenceTag: string
   /** Where the function goes, and what a file needs before it. */
   readonly file: string
-  readonly before?: string
+  readonly preamble?: string
   /** The program in this folder, and where it goes. */
   readonly program: string
-  readonly as?: string
+  readonly programPath?: string
   readonly commands: readonly (readonly string[])[]
   /** What has to be there. */
   readonly needs: readonly string[]
@@ -43,7 +43,7 @@ interface Language {
 
 const QUICK: Readonly<Record<string, Language>> = {
   JavaScript: {
-    mark: 'js',
+    fenceTag: 'js',
     file: 'trace.mjs',
     program: 'election.mjs',
     commands: [[process.execPath, 'election.mjs']],
@@ -54,22 +54,22 @@ const QUICK: Readonly<Record<string, Language>> = {
 /** These need other toolchains than Node, so only `npm run test:long` runs them. */
 const EXTERNAL: Readonly<Record<string, Language>> = {
   Python: {
-    mark: 'python',
+    fenceTag: 'python',
     file: 'raft_trace.py',
     program: 'election.py',
     commands: [[PYTHON, 'election.py']],
     needs: [PYTHON],
   },
   Go: {
-    mark: 'go',
+    fenceTag: 'go',
     file: 'trace.go',
-    before: 'package main\n',
+    preamble: 'package main\n',
     program: 'election.go',
     commands: [['go', 'run', 'trace.go', 'election.go']],
     needs: ['go'],
   },
   Java: {
-    mark: 'java',
+    fenceTag: 'java',
     file: 'Trace.java',
     program: 'Election.java',
     commands: [
@@ -79,10 +79,10 @@ const EXTERNAL: Readonly<Record<string, Language>> = {
     needs: ['javac', GSON],
   },
   Rust: {
-    mark: 'rust',
+    fenceTag: 'rust',
     file: 'src/trace.rs',
     program: 'election.rs',
-    as: 'src/main.rs',
+    programPath: 'src/main.rs',
     commands: [
       ['cargo', 'init', '--quiet', '--vcs', 'none', '--name', 'election'],
       [...CARGO, 'add', '--quiet', '--offline', 'serde_json'],
@@ -92,7 +92,7 @@ const EXTERNAL: Readonly<Record<string, Language>> = {
   },
 }
 
-const isThere = (name: string): boolean =>
+const isInstalled = (name: string): boolean =>
   isAbsolute(name)
     ? existsSync(name)
     : (process.env['PATH'] ?? '')
@@ -100,14 +100,21 @@ const isThere = (name: string): boolean =>
         .some((folder) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name)))
 
 /** The trace that the program writes. */
-function traceOf({ mark, file, before = '', program, as = program, commands }: Language): string[] {
-  const code = new RegExp(`\`\`\`${mark}\n([^]*?)\`\`\``).exec(GUIDE)?.[1]
-  if (code === undefined) throw new Error(`the guide has no code for ${mark}`)
+function traceOf({
+  fenceTag,
+  file,
+  preamble = '',
+  program,
+  programPath = program,
+  commands,
+}: Language): string[] {
+  const code = new RegExp(`\`\`\`${fenceTag}\n([^]*?)\`\`\``).exec(GUIDE)?.[1]
+  if (code === undefined) throw new Error(`the guide has no code for ${fenceTag}`)
   const folder = mkdtempSync(join(tmpdir(), 'raft-trace-'))
   try {
-    for (const path of [file, as]) mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, file), before + code)
-    copyFileSync(join(HERE, program), join(folder, as))
+    for (const path of [file, programPath]) mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, file), preamble + code)
+    copyFileSync(join(SNIPPETS_DIR, program), join(folder, programPath))
     for (const [command = '', ...args] of commands)
       execFileSync(command, args, { cwd: folder, env: { ...process.env, GO111MODULE: 'off' } })
     return readFileSync(join(folder, 'raft.ndjson'), 'utf8').trim().split('\n')
@@ -118,7 +125,7 @@ function traceOf({ mark, file, before = '', program, as = program, commands }: L
 
 const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK
 for (const [name, language] of Object.entries(languages)) {
-  const missing = language.needs.filter((need) => !isThere(need))
+  const missing = language.needs.filter((need) => !isInstalled(need))
   const isSkipped = missing.length > 0
   const title = `the function for ${name} writes a trace that is read and judged`
   test.skipIf(isSkipped)(
@@ -126,7 +133,7 @@ for (const [name, language] of Object.entries(languages)) {
     () => {
       const lines = traceOf(language)
       expect(lines).toHaveLength(11)
-      expect(problemsIn(lines).map(({ line, sentence }) => `${line}: ${sentence}`)).toEqual([
+      expect(checkAndDescribeTrace(lines).map(({ line, sentence }) => `${line}: ${sentence}`)).toEqual([
         '11: S2 voted for S3, though S2’s own log is newer.',
       ])
     },

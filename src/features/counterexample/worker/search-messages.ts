@@ -1,5 +1,5 @@
 import type { FoundKind } from '../../../analysis/search/finding.ts'
-import type { FoundScenario } from '../../../content/counterexample/found-scenario.ts'
+import type { CounterexampleScenario } from '../../../content/counterexample/found-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** What the page tells a worker that searches. */
@@ -36,7 +36,7 @@ export type SearchReport =
   /** `link` is the part of it from `#` on; `null` if it could not be made. */
   | {
       readonly kind: 'shrunk'
-      readonly found: FoundScenario
+      readonly found: CounterexampleScenario
       readonly size: number
       readonly link: string | null
     }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { plain } from '../../../content/narration/sentence.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { decodeLink } from '../../../core/scenario/link.ts'
 import { validate } from '../../../core/scenario/validate.ts'
 import { defaultSettings, type Settings } from '../../../core/simulation/settings.ts'
@@ -112,7 +112,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(validate(opened?.scenario)).toMatchObject({ ok: true })
     expect(opened?.scenario.name).toMatch(/^Count a minority as a majority: /)
     expect(opened?.captions.at(-1)?.isStep).toBe(true)
-    expect(opened?.captions.at(-1)?.sentences.map(plain).join()).not.toBe('')
+    expect(opened?.captions.at(-1)?.sentences.map(toPlainText).join()).not.toBe('')
     expect(await decodeLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
   })
 

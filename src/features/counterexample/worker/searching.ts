@@ -2,7 +2,10 @@ import { type Breakage, brokenRulesOf, shownBy } from '../../../analysis/search/
 import type { Broken, FoundKind } from '../../../analysis/search/finding.ts'
 import { Search } from '../../../analysis/search/search.ts'
 import { shrink } from '../../../analysis/search/shrink.ts'
-import { foundScenario, linkOf } from '../../../content/counterexample/found-scenario.ts'
+import {
+  buildCounterexampleScenario,
+  encodeCounterexampleLink,
+} from '../../../content/counterexample/found-scenario.ts'
 import type { SearchJob, SearchReport } from './search-messages.ts'
 
 type Task = Extract<SearchJob, { kind: 'search' }>
@@ -98,8 +101,11 @@ export class Searching {
 
   private async tellOf(small: Broken): Promise<void> {
     const [only, ...others] = this.breakages
-    const found = foundScenario(small, only === undefined || others.length > 0 ? '' : only.title)
-    const link = await linkOf(small, found).catch(() => null)
+    const found = buildCounterexampleScenario(
+      small,
+      only === undefined || others.length > 0 ? '' : only.title,
+    )
+    const link = await encodeCounterexampleLink(small, found).catch(() => null)
     this.post({ kind: 'shrunk', found, size: small.setup.script.length, link })
   }
 }

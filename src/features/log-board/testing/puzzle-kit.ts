@@ -4,7 +4,7 @@ import { candidatesOf } from '../../../analysis/log-board/electable.ts'
 import { type Impossibility, whyImpossible } from '../../../analysis/log-board/impossible.ts'
 import { findPast } from '../../../analysis/log-board/past.ts'
 import { wander } from '../../../analysis/log-board/testing/wander-kit.ts'
-import { addressOf } from '../../../content/log-board/address.ts'
+import { encodeBoardForUrl } from '../../../content/log-board/address.ts'
 import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
 
@@ -29,7 +29,7 @@ export function makePuzzles(): string[] {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const board = boardFor(seed)
     const hardness = hardnessOf(board)
-    if (hardness !== null) found.set(addressOf(board), hardness)
+    if (hardness !== null) found.set(encodeBoardForUrl(board), hardness)
   }
   const puzzles: string[] = []
   for (let i = 0, least = 0; i < PUZZLES; i++) {

@@ -1,7 +1,7 @@
 import { answerBoard } from '../../../analysis/log-board/answer.ts'
 import type { Board } from '../../../analysis/log-board/board.ts'
 import { findLoss } from '../../../analysis/log-board/lose.ts'
-import { entryLossScenario } from '../../../content/log-board/scenarios.ts'
+import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
 import type { BoardJob, BoardReport } from './board-messages.ts'
@@ -14,7 +14,7 @@ function reportOn(job: BoardJob): BoardReport {
     case 'answer':
       return { kind: 'answer', answer: answerBoard(board), losses: lossesOn(board) }
     case 'lose':
-      return { kind: 'lost', run: entryLossScenario(board, job.start, job.loss, job.cell) }
+      return { kind: 'lost', run: buildEntryLossScenario(board, job.start, job.loss, job.cell) }
     default:
       return unreachable(job)
   }

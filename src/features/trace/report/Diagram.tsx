@@ -1,5 +1,5 @@
-import { messageTitle } from '../../../content/narration/messages.ts'
-import type { Sentence } from '../../../content/narration/sentence.ts'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import type { EventSentence } from '../../../content/narration/sentence.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
@@ -21,7 +21,7 @@ export interface Found {
 export interface Step {
   readonly event: number
   readonly at: Micros
-  readonly sentences: readonly Sentence[]
+  readonly sentences: readonly EventSentence[]
   readonly line: TraceLine | null
 }
 
@@ -91,7 +91,7 @@ function Arrow({ message, xOf, yOf }: ArrowProps) {
       x2={xOf(endsAt)}
       y2={unseen === 'arrival' ? half : yOf(to)}
     >
-      <title>{messageTitle(kind)}</title>
+      <title>{formatMessageTitle(kind)}</title>
     </line>
   )
 }

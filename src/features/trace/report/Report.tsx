@@ -1,4 +1,4 @@
-import { plain } from '../../../content/narration/sentence.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { commandText } from '../../../core/raft/format-command.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
@@ -28,7 +28,7 @@ export function Report({ found }: { found: Found }) {
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
-            {msText(at)} ms: {sentences.map(plain).join(' ')}
+            {msText(at)} ms: {sentences.map(toPlainText).join(' ')}
             {line !== null && (
               <code>
                 {grouped(line.line)}: {line.text}

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../analysis/trace/event.ts'
 import { factsOf } from '../../../analysis/trace/playing/facts.ts'
 import type { Replay } from '../../../analysis/trace/playing/replay.ts'
 import { isAnswer } from '../../../analysis/trace/recorded.ts'
-import { type Caption, captionOf } from '../../../content/counterexample/chain.ts'
+import { captionEvent, type EventCaption } from '../../../content/counterexample/chain.ts'
 
 /** How many crashes and restarts are told with what led to an event. */
 const MOST_CRASHES = 6
@@ -11,7 +11,7 @@ const MOST_CRASHES = 6
  * How an event of a trace came about, oldest first: what led to it, and what had led to the state in which its server was.
  * Between them are the crashes.
  */
-export function causesIn(replay: Replay, event: number): Caption[] {
+export function causesIn(replay: Replay, event: number): EventCaption[] {
   const anchors = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
     ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
@@ -22,7 +22,7 @@ export function causesIn(replay: Replay, event: number): Caption[] {
     .map((step) => {
       const at = replay.timeOf(step)
       const skip = step + 1 - replay.stepsBy(at - 1)
-      const told = captionOf({ event: step, at, facts: factsOf(replay, step) }, skip, false)
+      const told = captionEvent({ event: step, at, facts: factsOf(replay, step) }, skip, false)
       return anchors.includes(step) ? { ...told, isStep: true } : told
     })
     .filter(({ sentences }) => sentences.length > 0)

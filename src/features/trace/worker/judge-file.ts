@@ -4,7 +4,7 @@ import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import { shownNames } from '../../../analysis/trace/playing/shown-names.ts'
 import type { Recording } from '../../../analysis/trace/reading/reading.ts'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { reportOf, type TraceReport } from '../../../content/narration/trace/report.ts'
+import { buildTraceReport, type TraceReport } from '../../../content/narration/trace/report.ts'
 import type { FileLines } from './file-lines.ts'
 import type { JudgedTrace, ShownProblem } from './trace-messages.ts'
 
@@ -48,7 +48,7 @@ export async function tellFound(
 ): Promise<JudgedTrace> {
   // The sentences have the names that the stage shows.
   const names = shownNames(recording.names)
-  const report = reportOf({ ...recording, names }, found)
+  const report = buildTraceReport({ ...recording, names }, found)
   const { unreadable } = report
   return {
     ...report,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { judge } from '../../../analysis/trace/checks/judge.ts'
 import { Replay } from '../../../analysis/trace/playing/replay.ts'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
 import { exampleTrace } from './example-trace.ts'
 import { FileLines } from './file-lines.ts'
@@ -17,7 +17,9 @@ const session = new ReplaySession(replay, new FileLines(new Blob([exampleTrace()
 test('how a mistake came about is told from what the trace shows', () => {
   const event = replay.stepsBehind(judge(recording)[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
-  expect(links.map(({ isStep, sentences }) => [isStep, ...sentences.map(plain)])).toMatchInlineSnapshot(`
+  expect(
+    links.map(({ isStep, sentences }) => [isStep, ...sentences.map(toPlainText)]),
+  ).toMatchInlineSnapshot(`
     [
       [
         true,

@@ -1,4 +1,8 @@
-import type { ReportedProblem, ToldLine, TraceReport } from '../../../content/narration/trace/report.ts'
+import type {
+  ReportedTraceProblem,
+  TraceProblemSummary,
+  TraceReport,
+} from '../../../content/narration/trace/report.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 
 /** What the page asks the worker that judges traces. With it comes a port for questions about the run that it shows. */
@@ -33,7 +37,7 @@ export interface JudgedTrace extends Omit<TraceReport, 'problems'> {
   readonly texts: ReadonlyMap<number, string>
 }
 
-export interface ShownProblem extends ReportedProblem {
+export interface ShownProblem extends ReportedTraceProblem {
   /** So many events are over behind the one that shows it, and when that was. */
   readonly events: number
   readonly at: Micros
@@ -42,6 +46,6 @@ export interface ShownProblem extends ReportedProblem {
   readonly led: readonly ShownLine[]
 }
 
-export interface ShownLine extends ToldLine {
+export interface ShownLine extends TraceProblemSummary {
   readonly events: number
 }

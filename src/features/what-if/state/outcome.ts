@@ -1,8 +1,12 @@
 import type { Lag, Measure } from '../../../analysis/compare/lag.ts'
 import { leadershipWithin, ledAlikeUntil } from '../../../analysis/compare/leadership.ts'
 import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
-import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
-import { type Apart, type Outcome, outcomeWords } from '../../../content/narration/what-if.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import {
+  type ComparedRunOutcome,
+  describeRunOutcome,
+  type ServerValueDifference,
+} from '../../../content/narration/what-if.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
@@ -37,13 +41,13 @@ function outcomeOf(
   const { first, last } = leadership
   const deposed =
     first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
-  return outcomeWords({
+  return describeRunOutcome({
     ...leadership,
-    parted: isParted,
-    why: first === null ? null : lossOf(run, first.server, from, now),
-    unaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
+    hasDiverged: isParted,
+    leaderLossCause: first === null ? null : lossOf(run, first.server, from, now),
+    isOldLeaderUnaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
     ...(here === null || there === null ? ALIKE : differencesBetween(here, there, lags)),
-    broken: (here?.safety.broken ?? []).map((id) => PROPERTY_WORDS[id].name),
+    violations: (here?.safety.broken ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
   })
 }
 
@@ -54,7 +58,7 @@ function differencesBetween(
   here: Frame,
   there: Frame,
   lags: readonly Lag[],
-): Pick<Outcome, keyof typeof ALIKE> {
+): Pick<ComparedRunOutcome, keyof typeof ALIKE> {
   const { servers } = here
   const missing = there.servers[servers.length]
   const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
@@ -92,7 +96,7 @@ const termLedBy = (server: ServerFrame | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /** Where both runs have the same leader, an older one may have heard of it in one of them only. */
-function deposedApart(here: Frame, there: Frame): Outcome['deposed'] {
+function deposedApart(here: Frame, there: Frame): ComparedRunOutcome['deposed'] {
   const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
   if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
     return null
@@ -105,9 +109,9 @@ function furthestApart(
   servers: readonly ServerFrame[],
   { servers: others }: Frame,
   of: (server: ServerFrame) => number,
-): Apart | null {
+): ServerValueDifference | null {
   const all = servers.map((one) => ({ server: one.id, here: of(one), there: of(others[one.id - 1] ?? one) }))
-  const distance = ({ here, there }: Apart) => Math.abs(here - there)
+  const distance = ({ here, there }: ServerValueDifference) => Math.abs(here - there)
   const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
   return found === undefined || distance(found) === 0 ? null : found
 }

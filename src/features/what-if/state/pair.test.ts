@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { differencesUntil } from '../../../analysis/compare/course.ts'
-import { LIBRARY } from '../../../content/library/library.ts'
+import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { votersOf } from '../../../core/raft/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/log.ts'
@@ -84,8 +84,8 @@ async function pairOf(scenario: Scenario): Promise<Pair> {
 }
 
 // Twenty scenarios, from all chapters.
-const placeOf = (i: number) => Math.floor((i * 20) / LIBRARY.length)
-const SCENARIOS = LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
+const placeOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
+const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
 
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   'beside another run, %s stays as it is',
@@ -177,8 +177,8 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
 )
 
 test('when one run ends, the clock goes on for the other', async () => {
-  const ends = LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
-  const goesOn = LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
+  const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
+  const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
   const own = await runOf(ends)
   open = startPair(own, { scenario: goesOn }, port)
   await settle()
@@ -195,7 +195,7 @@ test('when one run ends, the clock goes on for the other', async () => {
 })
 
 test('what is tried becomes the scenario in one step, which can be undone', async () => {
-  const { scenario } = LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
+  const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
   const pair = await pairOf(scenario as Scenario)
   const { own, other } = pair
   const before = own.state.getState().scenario

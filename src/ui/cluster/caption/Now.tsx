@@ -1,4 +1,4 @@
-import { standstill } from '../../../content/narration/standstill.ts'
+import { describeQuorumLoss } from '../../../content/narration/standstill.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
@@ -13,7 +13,7 @@ export function Now() {
   const { record, text } = useCaption()
   const presenting = usePage(isPresenting)
   const playing = useRunState((state) => state.playing)
-  const halted = useRunState(({ frame }) => (frame === null ? null : standstill(frame)))
+  const halted = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
     return (

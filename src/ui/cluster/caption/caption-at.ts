@@ -1,4 +1,4 @@
-import { weightiest } from '../../../content/narration/weightiest.ts'
+import { findMostImportantFact } from '../../../content/narration/weightiest.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { weightOf } from '../../../core/simulation/notable.ts'
 import type { Mirror } from '../../../engine/client/run/records.ts'
@@ -19,7 +19,7 @@ export function captionAt(
   const from = Math.min(since, facts[last]?.event ?? since)
   while (first > 0 && (facts[first - 1]?.event ?? -1) >= from) first--
   const together = facts.slice(first, last + 1)
-  const fact = weightiest(together.map((record) => record.fact))
+  const fact = findMostImportantFact(together.map((record) => record.fact))
   return together.find((record) => record.fact === fact) ?? null
 }
 

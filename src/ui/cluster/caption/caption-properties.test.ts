@@ -2,8 +2,8 @@
 // share no code with the cluster queries or with the annotation of facts.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { draw, Purpose } from '../../../core/base/random.ts'
@@ -207,7 +207,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
             falseClaims.set(pattern, `seed ${seed}, event ${events}: ${pattern} in "${text}"`)
         }
       }
-      for (const fact of happened?.facts ?? []) check(EVENT_ORACLES, plain(tell(fact)), fact)
+      for (const fact of happened?.facts ?? []) check(EVENT_ORACLES, toPlainText(describeFact(fact)), fact)
       const latest = captionAt({ facts, factsUpTo: () => facts.length }, events)
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { Judges } from '../../../core/check/judges.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
@@ -21,7 +21,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
-    for (const fact of history.happened?.facts ?? []) lines.push(plain(tell(fact)))
+    for (const fact of history.happened?.facts ?? []) lines.push(toPlainText(describeFact(fact)))
   }
   const { facts } = history.recording
   const frame = frameOf(history, 0, millis(untilMs), true, { first: 'head', columns: 1 }, {} as News)

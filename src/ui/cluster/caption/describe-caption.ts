@@ -5,8 +5,8 @@ import {
   currentLeader,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { ms } from '../../../content/narration/sentence.ts'
+import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeDuration } from '../../../content/narration/sentence.ts'
 import { type LogIndex, nameOf, type ServerId, type Term } from '../../../core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/configuration.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
@@ -31,15 +31,15 @@ export interface CaptionText {
  * while the cluster moves on, so its claims are checked again: they are updated, or the caption is marked as past.
  */
 export function describeCaption({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
-  const { meaning, who, parts, rule } = tell(fact)
-  const text = `${who} ${parts.map((part) => part.text).join('')}`.trim()
-  const event = `At ${ms(at)}: ${text}`
+  const { summary: meaning, subject, parts, rule } = describeFact(fact)
+  const text = `${subject} ${parts.map((part) => part.text).join('')}`.trim()
+  const event = `At ${describeDuration(at)}: ${text}`
   const isLatest = number === frame.events - 1
   const [headline, detail = ''] = meaning
   if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
     return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
   // With a subject, what follows the colon is the reason, which the event line gives.
-  const summary = who === '' ? text : text.split(': ')[0]
+  const summary = subject === '' ? text : text.split(': ')[0]
   return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
 }
 

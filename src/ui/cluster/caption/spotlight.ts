@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { targetsOf } from '../../../content/narration/targets.ts'
+import { findHighlightTargets } from '../../../content/narration/targets.ts'
 import type { Target } from '../../../core/scenario/stops.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../hooks/use-tour.ts'
@@ -20,7 +20,7 @@ export function useSpotlight(): readonly Target[] {
     const found = captionAt(run.records, frame.events)
     return found?.event === frame.events - 1 ? found : null
   })
-  const spokenOf = useMemo(() => (record === null ? NOTHING : targetsOf(record.fact)), [record])
+  const spokenOf = useMemo(() => (record === null ? NOTHING : findHighlightTargets(record.fact)), [record])
   return atStop ?? spokenOf
 }
 

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { interrupts } from '../../../content/narration/weightiest.ts'
+import { shouldInterruptNarration } from '../../../content/narration/weightiest.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { createState } from '../../../engine/client/run/create-state.ts'
 import { pacedOf } from '../../../engine/client/run/paced.ts'
@@ -45,7 +45,13 @@ export const captionOf = perRun((run) => {
     const before = caption.getState().record
     if (record === before) return show(before)
     const left = toldAt + STANDS_MS - performance.now()
-    if (goesOn && left > 0 && before !== null && record !== null && !interrupts(record.fact, before.fact)) {
+    if (
+      goesOn &&
+      left > 0 &&
+      before !== null &&
+      record !== null &&
+      !shouldInterruptNarration(record.fact, before.fact)
+    ) {
       timer = setTimeout(follow, Math.ceil(left))
       return show(before)
     }

@@ -1,6 +1,6 @@
 import { CornerDownLeft } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
-import { parseCommand } from '../../../content/narration/parse-command.ts'
+import { parseClientCommand } from '../../../content/narration/parse-command.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
@@ -39,7 +39,7 @@ export function CommandBox({ server, name, send: sendText = 'Send', onLeave, id 
     if (isOpened) input.current?.focus()
   }, [isOpened])
   const send = () => {
-    const parsed = parseCommand(text)
+    const parsed = parseClientCommand(text)
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError('The run has ended. Go back to an earlier moment first.')

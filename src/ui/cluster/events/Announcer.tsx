@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { plain } from '../../../content/narration/sentence.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useCalm } from '../../hooks/run-context.ts'
 import { sentenceOf } from './rows.ts'
@@ -35,5 +35,5 @@ export function Announcer() {
 function wordsFor({ happened }: Frame, playing: boolean): string {
   const sentences = (happened?.facts ?? []).map(sentenceOf)
   const beats = sentences.filter(({ weight }) => weight === 'beat')
-  return (beats.length > 0 || playing ? beats : sentences.slice(0, 1)).map(plain).join(' ')
+  return (beats.length > 0 || playing ? beats : sentences.slice(0, 1)).map(toPlainText).join(' ')
 }

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, memo } from 'react'
-import type { Sentence } from '../../../content/narration/sentence.ts'
+import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
@@ -12,7 +12,7 @@ export interface StoryRowProps {
   readonly event: number
   readonly at: number
   readonly cause: number
-  readonly sentence: Sentence
+  readonly sentence: EventSentence
   /** The colour of the term that its server leads; `null` if it does not lead. */
   readonly color: string | null
   readonly tense: Row['tense']
@@ -39,7 +39,7 @@ export const StoryRow = memo(function StoryRow(props: StoryRowProps) {
         <span className="unseen"> ms</span>
       </time>
       <span className="story-who" style={color === null ? undefined : { color }}>
-        {sentence.who}
+        {sentence.subject}
       </span>
       <button
         type="button"
@@ -68,14 +68,14 @@ export const StoryRow = memo(function StoryRow(props: StoryRowProps) {
 })
 
 /** Something that is due, if nobody interferes. */
-export const ComingRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: Sentence }) {
+export const ComingRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
     <li className="story-row" data-tense="ahead">
       <time>
         <span className="story-in">in </span>
         <Countdown at={at} />
       </time>
-      <span className="story-who">{sentence.who}</span>
+      <span className="story-who">{sentence.subject}</span>
       <span className="story-text">
         <Telling sentence={sentence} />
       </span>

@@ -1,5 +1,5 @@
 import { type Dispatch, type SetStateAction, useLayoutEffect, useRef, useState } from 'react'
-import { foretell } from '../../../content/narration/upcoming.ts'
+import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
 import { pacedOf } from '../../../engine/client/run/paced.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -165,7 +165,7 @@ function Foretold({ frame }: { frame: Frame }) {
   // The rows stay and get other words: that costs less than new rows, ten times a second.
   return frame.upcoming.slice(0, FORETOLD).map((next, place) => {
     const ahead = aheadOf(next, script)
-    return ahead && <ComingRow key={place} at={next.at} sentence={foretell(ahead)} />
+    return ahead && <ComingRow key={place} at={next.at} sentence={describeUpcomingEvent(ahead)} />
   })
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plain } from '../../../content/narration/sentence.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import { STEADY_CLIENT } from '../../../core/simulation/clients.ts'
 import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
@@ -64,7 +64,7 @@ test('the main story has beats alone', () => {
 test('a whole event is told with its quiet parts, and once', () => {
   const { rows } = storyAround(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
-  expect(now.map(({ sentence }) => sentence.who)).toEqual(['S2', 'S4'])
+  expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
 })
 
@@ -74,7 +74,7 @@ test('an event that did nothing is told in a line, so that the present is marked
     happened: { ...at(100).happened, what: { kind: 'Client', client: STEADY_CLIENT } as never },
   }
   const now = storyAround(facts, 100, idle, 'main', true, null).rows.filter(({ tense }) => tense === 'now')
-  expect(now.map(({ event, sentence }) => [event, plain(sentence)])).toEqual([
+  expect(now.map(({ event, sentence }) => [event, toPlainText(sentence)])).toEqual([
     [99, 'C2 sent no new command: too many are still unanswered.'],
   ])
 })

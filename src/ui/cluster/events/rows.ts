@@ -1,5 +1,5 @@
-import { tell, tellNothing } from '../../../content/narration/facts/tell.ts'
-import type { Sentence } from '../../../content/narration/sentence.ts'
+import { describeEventWithoutFacts, describeFact } from '../../../content/narration/facts/tell.ts'
+import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
@@ -16,7 +16,7 @@ export interface Row {
   readonly at: Micros
   /** The event that led to this one; −1 for the start of the run. */
   readonly cause: number
-  readonly sentence: Sentence
+  readonly sentence: EventSentence
   /** The server it is about. */
   readonly server: ServerId | null
   readonly tense: 'past' | 'now' | 'ahead'
@@ -103,27 +103,28 @@ function rowOf({ event, at, cause, fact }: FactRecord, i: number, tense: Row['te
 function wholeEvent({ happened }: Pick<Frame, 'happened'>): Row[] {
   if (happened === null) return []
   const { event, at, cause, facts, what } = happened
-  const sentences = facts.length > 0 || what === undefined ? facts.map(sentenceOf) : [tellNothing(what)]
+  const sentences =
+    facts.length > 0 || what === undefined ? facts.map(sentenceOf) : [describeEventWithoutFacts(what)]
   return sentences.map((sentence, i) => {
     return { key: `e${event}.${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense: 'now' }
   })
 }
 
-const sentences = new WeakMap<Fact, Sentence>()
+const sentences = new WeakMap<Fact, EventSentence>()
 
 /** Facts never change, so each is told once. */
-export function sentenceOf(fact: Fact): Sentence {
+export function sentenceOf(fact: Fact): EventSentence {
   let sentence = sentences.get(fact)
   if (sentence === undefined) {
-    sentence = tell(fact)
+    sentence = describeFact(fact)
     sentences.set(fact, sentence)
   }
   return sentence
 }
 
 /** Who the sentence is about, if that is a server. */
-function subjectOf({ who }: Sentence): ServerId | null {
-  return who.startsWith('S') ? serverId(Number(who.slice(1))) : null
+function subjectOf({ subject }: EventSentence): ServerId | null {
+  return subject.startsWith('S') ? serverId(Number(subject.slice(1))) : null
 }
 
 /** The term that a server led in when an event was over; `null` if it did not lead. */

@@ -1,6 +1,6 @@
 import { ChevronRight, SlidersHorizontal } from 'lucide-react'
 import { useState } from 'react'
-import { linkText } from '../../../content/narration/settings.ts'
+import { describeLinkSettings } from '../../../content/narration/settings.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { LinkSettings } from '../../../core/simulation/settings.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -67,7 +67,7 @@ function Link({ name, from, to, cut, own, cluster, open, onOpen }: LinkProps) {
     <li>
       <span className="mono inspector-link-name">{name}</span>
       <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
-        {cut ? 'cut' : own === null ? 'works' : linkText(own)}
+        {cut ? 'cut' : own === null ? 'works' : describeLinkSettings(own)}
       </span>
       <Button
         small

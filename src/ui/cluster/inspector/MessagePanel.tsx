@@ -1,5 +1,5 @@
 import { memo, useEffect, useRef, useState } from 'react'
-import { gistOf, messageTitle } from '../../../content/narration/messages.ts'
+import { formatMessageTitle, summarizeMessage } from '../../../content/narration/messages.ts'
 import { type Address, nameOf } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { Flight } from '../../../core/simulation/flight.ts'
@@ -88,8 +88,8 @@ const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; fra
 
 function Title({ flight }: { flight: Flight }) {
   const { message, name } = flight
-  const { what, detail } = gistOf(message)
-  const title = messageTitle(message.kind)
+  const { label, detail } = summarizeMessage(message)
+  const title = formatMessageTitle(message.kind)
   return (
     <header className="panel-title">
       <MessageIcon flight={flight} />
@@ -97,7 +97,7 @@ function Title({ flight }: { flight: Flight }) {
       <span className="mono">
         {nameOf(message.from)} → {nameOf(message.to)}
       </span>
-      <span>{`${what === title ? '' : what}${detail}`.trim()}</span>
+      <span>{`${label === title ? '' : label}${detail}`.trim()}</span>
       {name.copy > 0 && <span className="chip">copy {name.copy}</span>}
     </header>
   )

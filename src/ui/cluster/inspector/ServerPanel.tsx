@@ -1,4 +1,4 @@
-import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { select } from '../../../services/selection/selection.ts'
@@ -67,7 +67,7 @@ function Blame({ violation, server }: { violation: Frame['violation']; server: n
       : `, about ${indexes.length === 1 ? 'entry' : 'entries'} ${indexes.join(' and ')}`
   return (
     <p className="panel-blame">
-      <b>{PROPERTY_WORDS[violation.kind].name}</b> is violated here{entries}.{' '}
+      <b>{SAFETY_PROPERTY_TEXT[violation.kind].name}</b> is violated here{entries}.{' '}
       <Button small onClick={() => openPanel('safety')}>
         See Safety
       </Button>

@@ -1,8 +1,8 @@
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { endTitle, whyOver } from '../../../content/narration/safety/ending.ts'
-import { operationText } from '../../../content/narration/safety/evidence.ts'
-import { PROPERTY_WORDS, tellViolation } from '../../../content/narration/safety/safety.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeHaltReason, formatHaltTitle } from '../../../content/narration/safety/ending.ts'
+import { describeClientOperation } from '../../../content/narration/safety/evidence.ts'
+import { describeViolation, SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undo } from '../../../services/actions/edit.ts'
 import { goToEvents, play } from '../../../services/actions/navigate.ts'
@@ -30,7 +30,9 @@ export function BrokenHere({ frame, events }: Props) {
   const isHere = events === frame.events
   const isPromised = isPromisedIn(frame)
   const name =
-    violation === null ? endTitle(end?.fact ?? null) : `${PROPERTY_WORDS[violation.kind].name} is violated`
+    violation === null
+      ? formatHaltTitle(end?.fact ?? null)
+      : `${SAFETY_PROPERTY_TEXT[violation.kind].name} is violated`
   return (
     <section className="safety-broken" data-promised={isPromised} aria-label={name}>
       <div className="safety-what" role="status">
@@ -70,7 +72,7 @@ export function BrokenHere({ frame, events }: Props) {
 }
 
 function whatNow({ end, at }: Frame, isPromised: boolean): string {
-  if (end !== null) return `The run ends at ${msText(end.at)} ms. ${whyOver(end.fact)}`
+  if (end !== null) return `The run ends at ${msText(end.at)} ms. ${describeHaltReason(end.fact)}`
   if (!isPromised)
     return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
   return `Play has stopped at ${msText(at)} ms. The servers agree among themselves as before, so it can go on.`
@@ -80,14 +82,14 @@ function Words({ frame }: { frame: Frame }) {
   const run = useRun()
   const { violation, end } = frame
   if (violation !== null) {
-    const [what, why] = tellViolation(violation)
+    const [what, why] = describeViolation(violation)
     const breach = lastBreachBefore(run, frame)
     return (
       <>
         <p>{what}</p>
         {breach !== null && (
           <p>
-            At {msText(breach.at)} ms, {plain(tell(breach.fact))}
+            At {msText(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
           </p>
         )}
         <p className="safety-why">{why}</p>
@@ -95,10 +97,10 @@ function Words({ frame }: { frame: Frame }) {
     )
   }
   if (end === null || end.fact === null) return null
-  const sentence = tell(end.fact)
+  const sentence = describeFact(end.fact)
   return (
     <p>
-      {sentence.who} <Telling sentence={sentence} />
+      {sentence.subject} <Telling sentence={sentence} />
     </p>
   )
 }
@@ -133,7 +135,7 @@ function Evidence({ violation }: Pick<Frame, 'violation'>) {
           return (
             <li key={`${client} ${serial}`}>
               <button type="button" onClick={() => goToEvents(run, event + 1)}>
-                {operationText(operation)}
+                {describeClientOperation(operation)}
               </button>
             </li>
           )

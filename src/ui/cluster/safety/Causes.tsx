@@ -93,7 +93,7 @@ function Link({ link: { event, at, sentences }, isHere }: { link: Links[number];
         <time>{msText(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (
           <span key={i}>
-            <b>{sentence.who}</b> <Telling sentence={sentence} />
+            <b>{sentence.subject}</b> <Telling sentence={sentence} />
             {'. '}
           </span>
         ))}

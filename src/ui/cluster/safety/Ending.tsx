@@ -1,6 +1,6 @@
-import { tell } from '../../../content/narration/facts/tell.ts'
-import { tellViolation } from '../../../content/narration/safety/safety.ts'
-import { plain } from '../../../content/narration/sentence.ts'
+import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeViolation } from '../../../content/narration/safety/safety.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undo } from '../../../services/actions/edit.ts'
@@ -75,9 +75,12 @@ export function Ending() {
 function tellBroken(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
-    const [what, why] = tellViolation(violation)
+    const [what, why] = describeViolation(violation)
     const breach = lastBreachBefore(run, frame)
-    return [what, breach === null ? why : `At ${msText(breach.at)} ms, ${plain(tell(breach.fact))}`]
+    return [
+      what,
+      breach === null ? why : `At ${msText(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
+    ]
   }
-  return end === null || end.fact === null ? [] : [plain(tell(end.fact))]
+  return end === null || end.fact === null ? [] : [toPlainText(describeFact(end.fact))]
 }

@@ -1,6 +1,9 @@
-import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
-import { type PropertyState, stateOf } from '../../../content/narration/safety/states.ts'
-import { PAPER } from '../../../content/narration/sections.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import {
+  getSafetyPropertyStatus,
+  type SafetyPropertyStatus,
+} from '../../../content/narration/safety/states.ts'
+import { RAFT_PAPER_URL } from '../../../content/narration/sections.ts'
 import type { PropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
@@ -12,9 +15,9 @@ import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { BrokenHere } from './BrokenHere.tsx'
 import './safety.css'
 
-const IDS = Object.keys(PROPERTY_WORDS) as PropertyId[]
+const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
 const CLIENTS: readonly PropertyId[] = ['ExactlyOnce', 'Linearizability']
-const PROMISES = IDS.filter((id) => PROPERTY_WORDS[id].section === 'Fig. 3')
+const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const LEMMAS = IDS.filter((id) => !PROMISES.includes(id) && !CLIENTS.includes(id))
 
 /** What Raft promises, and whether it has been kept at every event so far. */
@@ -43,7 +46,7 @@ export function SafetyPanel() {
       )}
       <p className="safety-why">
         The names and sections are those of{' '}
-        <a href={PAPER} target="_blank" rel="noreferrer">
+        <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
           the Raft paper
         </a>{' '}
         by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
@@ -62,7 +65,7 @@ interface PropertiesProps {
 }
 
 function Properties({ ids, safety, name, note }: PropertiesProps) {
-  const states = ids.map((id) => stateOf(id, safety))
+  const states = ids.map((id) => getSafetyPropertyStatus(id, safety))
   const kept = states.filter(({ kind }) => kind === 'holds').length
   return (
     <section>
@@ -71,7 +74,7 @@ function Properties({ ids, safety, name, note }: PropertiesProps) {
       </h3>
       <ul className="safety-list">
         {ids.map((id, i) => (
-          <PropertyRow key={id} id={id} state={states[i] as PropertyState} />
+          <PropertyRow key={id} id={id} state={states[i] as SafetyPropertyStatus} />
         ))}
       </ul>
     </section>
@@ -80,9 +83,9 @@ function Properties({ ids, safety, name, note }: PropertiesProps) {
 
 const SIGNS = { holds: '✓', broken: '✗', unknown: '?' } as const
 
-function PropertyRow({ id, state }: { id: PropertyId; state: PropertyState }) {
+function PropertyRow({ id, state }: { id: PropertyId; state: SafetyPropertyStatus }) {
   const run = useRun()
-  const { name, statement, section } = PROPERTY_WORDS[id]
+  const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
   return (
     <li data-state={state.kind} data-promised={state.kind === 'broken' ? state.promised : undefined}>
       <span className="safety-state">

@@ -1,4 +1,4 @@
-import { messageTitle } from '../../../content/narration/messages.ts'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm } from '../../hooks/run-context.ts'
@@ -15,7 +15,7 @@ export function SelectedMessage() {
   return (
     <div className="tools-help">
       <span>
-        {messageTitle(kind)}, {nameOf(from)} → {nameOf(to)}
+        {formatMessageTitle(kind)}, {nameOf(from)} → {nameOf(to)}
       </span>
       <FlightActions message={flight.name} />
       <Slot name="messageActions" message={flight.name} compact />

@@ -1,5 +1,5 @@
 import { type CSSProperties, type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { messageTitle } from '../../../content/narration/messages.ts'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { canEdit } from '../../../services/actions/edit.ts'
@@ -220,5 +220,6 @@ function pointAtFlight(run: Run, event: PointerEvent<HTMLElement>, layout: Layou
   event.currentTarget.style.cursor = flight === null ? '' : 'pointer'
   const { from, to, kind } = flight?.message ?? {}
   const name = (id = 0) => (id <= 9 ? `S${id}` : `C${id - 10}`)
-  event.currentTarget.title = kind === undefined ? '' : `${messageTitle(kind)}, ${name(from)} to ${name(to)}`
+  event.currentTarget.title =
+    kind === undefined ? '' : `${formatMessageTitle(kind)}, ${name(from)} to ${name(to)}`
 }

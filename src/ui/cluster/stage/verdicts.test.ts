@@ -10,14 +10,14 @@ import { canProgress } from '../../../analysis/ask/progress.ts'
 import { clusterOf } from '../../../analysis/queries/world.ts'
 import { whoCanWin } from '../../../analysis/search/elections.ts'
 import {
-  type AnswerWords,
-  commitWords,
-  lossWords,
-  progressWords,
-  winnersWords,
+  describeCommitAnswer,
+  describeElectionWinners,
+  describeEntryLossAnswer,
+  describeProgressAnswer,
+  type ExplainedAnswer,
 } from '../../../content/narration/futures/asking.ts'
-import { tellCandidacy } from '../../../content/narration/futures/candidacy.ts'
-import { standstill } from '../../../content/narration/standstill.ts'
+import { describeCandidacy } from '../../../content/narration/futures/candidacy.ts'
+import { describeQuorumLoss } from '../../../content/narration/standstill.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/configuration.ts'
 import type { Entry, Log } from '../../../core/raft/log.ts'
@@ -108,7 +108,7 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
     )
   }
 
-  const line = standstill(frame) ?? ''
+  const line = describeQuorumLoss(frame) ?? ''
   check('standstill', (line === '') === isMajority(members, run.runs), line)
   if (line.includes('every server is down'))
     check(
@@ -124,13 +124,13 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
 function checkWinners(run: Run, check: Check): void {
   const { world } = run
   const candidacies = whoCanWin(world.setup, world.snapshot())
-  const headline = winnersWords(candidacies)
+  const headline = describeElectionWinners(candidacies)
   if (headline.startsWith('No server can')) check('no winner', !electsAnybody(run), headline)
   const replayed = run.random.pick(world.ids())
   for (const candidacy of candidacies) {
     const { server: id } = candidacy
     const host = run.host(id)
-    const said = `S${id} ${tellCandidacy(candidacy)}`
+    const said = `S${id} ${describeCandidacy(candidacy)}`
     check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(said), said)
     check('not running', /is down|is paused/.test(said) === !run.runs(id), said)
     if (/reaches no majority|cannot exchange/.test(said)) check('cut off', !run.reachesMajority(id), said)
@@ -146,7 +146,7 @@ function checkWinners(run: Run, check: Check): void {
 
 function checkProgress(run: Run, check: Check, members: VoterSets): void {
   const answer = canProgress(run.moment())
-  const said = textOf(progressWords(answer))
+  const said = textOf(describeProgressAnswer(answer))
   const hasNew = ({ commits }: Run) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
   if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), said)
@@ -164,7 +164,7 @@ function checkCommit(run: Run, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
   const answer = whatCommits(run.moment(), entry)
-  const said = textOf(commitWords(answer))
+  const said = textOf(describeCommitAnswer(answer))
   if (/^(Nothing|It is committed)/.test(said)) {
     check('is committed', run.isCommitted(entry), said)
     const isKnown = run.world.hosts.some(
@@ -193,7 +193,7 @@ function checkLoss(run: Run, check: Check): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkWinners(run, check)
   const answer = canBeLost(run.moment(), entry)
-  const said = textOf(lossWords(answer))
+  const said = textOf(describeEntryLossAnswer(answer))
   if (said.includes('it is committed')) check('is committed', run.isCommitted(entry), said)
   if (said.includes('Another entry')) check('is replaced', run.isReplaced(entry), said)
   if (/^No[.,]/.test(said)) check('never lost', !attack(run).isReplaced(entry), said)
@@ -372,7 +372,7 @@ const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - ba
 const has = (log: Log, { index, term }: Entry) =>
   entriesOf(log).some((one) => one.index === index && one.term === term)
 const leads = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
-const textOf = ({ answer, why }: AnswerWords) => [answer, ...why].join(' ')
+const textOf = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
 
 /** The servers in a text such as `S1–S3, S5`. */
 const idsIn = (text: string): ServerId[] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
 import { leadersText, PROPERTIES } from './Vitals.tsx'
@@ -21,6 +21,6 @@ test.for<[string, number, ReturnType<typeof server>[], string]>([
 })
 
 test('as many safety properties hold as Figure 3 has', () => {
-  const all = Object.values(PROPERTY_WORDS).filter(({ section }) => section === 'Fig. 3')
+  const all = Object.values(SAFETY_PROPERTY_TEXT).filter(({ section }) => section === 'Fig. 3')
   expect(PROPERTIES).toBe(all.length)
 })

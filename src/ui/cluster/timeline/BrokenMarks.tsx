@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { PROPERTY_WORDS } from '../../../content/narration/safety/safety.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import type { Note } from '../../../core/check/properties.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
@@ -30,7 +30,7 @@ export function BrokenMarks({ height, lanes, presenting }: Props) {
     <div className="broken-marks" ref={box}>
       {notes.map((note) => {
         if (note.kind === 'Untold') return null
-        const { name } = PROPERTY_WORDS[note.kind]
+        const { name } = SAFETY_PROPERTY_TEXT[note.kind]
         return (
           <button
             key={`${note.kind} ${note.event}`}

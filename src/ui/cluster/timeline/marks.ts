@@ -1,4 +1,4 @@
-import { actText } from '../../../content/narration/acts.ts'
+import { formatInterventionLabel } from '../../../content/narration/acts.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Pen } from '../../canvas/painting.ts'
 import { stack } from './labels.ts'
@@ -21,7 +21,7 @@ export function marksOf(
   const marks = [...moments].map(([at, acts]) => {
     const rank = Math.min(...acts.map(rankOf))
     const main = acts.find((act) => rankOf(act) === rank) as Intervention
-    const text = actText(main) + (acts.length > 1 ? ` +${acts.length - 1}` : '')
+    const text = formatInterventionLabel(main) + (acts.length > 1 ? ` +${acts.length - 1}` : '')
     return { at, text, width: context.measureText(text).width, rank, isCommand: rank === COMMAND }
   })
   const found = stack(

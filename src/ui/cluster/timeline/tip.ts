@@ -1,4 +1,4 @@
-import { messageTitle } from '../../../content/narration/messages.ts'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import { msText, serverName } from '../../components/format.ts'
@@ -35,7 +35,7 @@ export function tipText(
   if (mark !== null) return `${text}  ${mark.text}`
   if (sign !== null) return `${text}  ${serverName(sign.server)} ${SIGN_WORDS[sign.kind]}`
   if (record === undefined) return text
-  const kind = record.tone === 'heartbeat' ? 'Heartbeat' : messageTitle(record.kind)
+  const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
   const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''
   const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN[record.unseen]
   return `${text}  ${kind}${tone} ${nameOf(record.from)} → ${nameOf(record.to)}${end}`

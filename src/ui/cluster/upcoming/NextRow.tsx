@@ -10,7 +10,7 @@ import {
   Users,
 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
-import { aheadText } from '../../../content/narration/upcoming.ts'
+import { formatUpcomingEventLine } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
@@ -34,7 +34,7 @@ export const NextRow = memo(function NextRow({ next, script, selected }: Props) 
   const run = useRun()
   const ahead = aheadOf(next, script)
   if (ahead === null) return null
-  const words = aheadText(ahead).map((part, i) =>
+  const words = formatUpcomingEventLine(ahead).map((part, i) =>
     part.strong === true ? <b key={i}>{part.text}</b> : part.text,
   )
   const flight = 'flight' in next ? next.flight : null

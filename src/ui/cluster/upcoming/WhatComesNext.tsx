@@ -1,4 +1,4 @@
-import { whyOver } from '../../../content/narration/safety/ending.ts'
+import { describeHaltReason } from '../../../content/narration/safety/ending.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
@@ -57,7 +57,7 @@ function NothingNext() {
         <div className="panel-empty">
           <p>
             <b>The run ends here.</b>
-            {whyOver(end.fact)}
+            {describeHaltReason(end.fact)}
           </p>
           <Button small onClick={() => goToEvents(run, end.event)}>
             Go back before it

@@ -1,11 +1,11 @@
-import type { Ahead } from '../../../content/narration/upcoming.ts'
+import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Flight } from '../../../core/simulation/flight.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 
 /** What words need of something that is due. `null` where the script has just lost the line that was due. */
-export function aheadOf(next: Upcoming, script: readonly ScriptItem[]): Ahead | null {
+export function aheadOf(next: Upcoming, script: readonly ScriptItem[]): UpcomingEventInfo | null {
   if (next.kind !== 'Act') return next
   const act = script[next.index]?.act
   return act === undefined ? null : { kind: 'Act', act }

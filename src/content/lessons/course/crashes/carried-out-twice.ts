@@ -1,7 +1,7 @@
 import { clientId } from '../../../../core/base/ids.ts'
 import { at, drop, put, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
 import { entry } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** S1’s nth answer to C1 is lost on its way at `ms`, so C1 sends x←1 again. */
 const lostAnswer = (n: number, ms: number) => ({
@@ -15,66 +15,66 @@ const lostAnswer = (n: number, ms: number) => ({
   ],
 })
 
-export const carriedOutTwice: Lesson = {
+export const duplicateCommandLesson: Lesson = {
   id: 'carried-out-twice',
   title: 'Was my command carried out twice?',
-  about: 'Why a client numbers its commands',
+  description: 'Why a client numbers its commands',
   chapter: 'Crashes',
   minutes: 3,
-  picture: 'L1 f1 f1',
-  cures: 'A client may simply send a command again.',
+  thumbnail: 'L1 f1 f1',
+  misconception: 'A client may simply send a command again.',
   scenes: [
-    scene(
+    lessonScene(
       lostAnswer(1, 140),
-      stop(
+      lessonStep(
         190,
         'C1 sent x←1, and the servers carried it out. But the answer “done” was **lost** on its way to C1.',
         {
-          points: entry(1),
+          targets: entry(1),
           shows: ['logs'],
           claims: { committed: 1, data: [[1, 'x', '1']] },
         },
       ),
-      stop(345, 'Meanwhile C1 also sent **x←2**, and heard “done”. So x is 2 now.', {
-        points: entry(2),
+      lessonStep(345, 'Meanwhile C1 also sent **x←2**, and heard “done”. So x is 2 now.', {
+        targets: entry(2),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'C1 has no answer to x←1, so it sends x←1 again. What is x then?',
           ['1', 'The leader cannot see that this command is an old one. It carries it out again.', 'right'],
           ['2', 'The leader cannot see that this command is an old one. It carries it out again.'],
         ),
         claims: { data: [[1, 'x', '2']] },
       }),
-      stop(499, 'x is **1** again. The servers carried out x←1 twice, and the newer value 2 is gone.', {
-        points: [...entry(1), ...entry(3)],
+      lessonStep(499, 'x is **1** again. The servers carried out x←1 twice, and the newer value 2 is gone.', {
+        targets: [...entry(1), ...entry(3)],
         shows: ['logs'],
         claims: {
           data: [
             [1, 'x', '1'],
             [2, 'x', '1'],
           ],
-          broken: ['ExactlyOnce'],
+          violations: ['ExactlyOnce'],
         },
       }),
     ),
-    scene(
+    lessonScene(
       { ...lostAnswer(2, 200), settings: { sessions: true } },
-      stop(
+      lessonStep(
         395,
         'The same again, but now C1 first opens a **session**. In a session, each command has a number: x←1 is number 1, and x←2 is number 2.',
         {
-          points: [...entry(1), ...entry(2), ...entry(3)],
+          targets: [...entry(1), ...entry(2), ...entry(3)],
           shows: ['logs'],
           claims: { data: [[1, 'x', '2']] },
         },
       ),
-      stop(
+      lessonStep(
         500,
         'C1 sends number 1 again. The servers store it, but they know the number and **skip it**. x is still 2. C1 gets the first answer again.',
         {
-          points: entry(4),
+          targets: entry(4),
           shows: ['logs'],
-          claims: { data: [[1, 'x', '2']], broken: [] },
+          claims: { data: [[1, 'x', '2']], violations: [] },
         },
       ),
     ),

@@ -12,48 +12,56 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop, whatIf } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 12, settings: fresh.settings }
 const upToPut = [at(10, timeOut(1)), at(100, tell(1, put('x', '5')))]
 
-export const isMyRequestLost: Lesson = {
+export const isMyRequestLostLesson: Lesson = {
   id: 'is-my-request-lost',
   title: 'The leader crashed: is my request lost?',
-  about: 'Before copying, and after committing',
+  description: 'Before copying, and after committing',
   chapter: 'Crashes',
   minutes: 3,
-  picture: 'x L2 f2 f2 f2',
-  cures: 'No answer means that nothing happened.',
+  thumbnail: 'x L2 f2 f2 f2',
+  misconception: 'No answer means that nothing happened.',
   scenes: [
-    scene(
+    lessonScene(
       {
         ...cluster,
         script: [...upToPut, at(113, isolate(1)), at(114, crash(1)), at(200, heal), at(700, restart(1))],
       },
-      stop(112.5, 'C1 sends x←5 to the leader S1. S1 has written it, but **no other server** has it yet.', {
-        points: entry(2, 1),
+      lessonStep(
+        112.5,
+        'C1 sends x←5 to the leader S1. S1 has written it, but **no other server** has it yet.',
+        {
+          targets: entry(2, 1),
+          shows: ['logs'],
+          claims: { leaders: [1], stored: { index: 2, term: 1, on: [1] } },
+        },
+      ),
+      lessonStep(
+        340,
+        'S1 crashed. S2 leads now, and x←5 is **not in its log**. C1 still waits for an answer.',
+        {
+          targets: [...servers(2), ...entry(2, 1, 2)],
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'What should C1 do?',
+            ['Wait until S1 is back', 'S1 may never come back.'],
+            [
+              'Send x←5 again, to another server',
+              'C1 cannot know what happened, so it tries again. A follower would tell C1 which server leads.',
+              'right',
+            ],
+          ),
+          claims: { leaders: [2], down: [1], data: [[2, 'x', null]] },
+        },
+      ),
+      lessonStep(407, 'C1 sent x←5 again, to S2. Now it is **committed**, and C1 has heard “done”.', {
+        targets: entry(3),
         shows: ['logs'],
-        claims: { leaders: [1], stored: { index: 2, term: 1, on: [1] } },
-      }),
-      stop(340, 'S1 crashed. S2 leads now, and x←5 is **not in its log**. C1 still waits for an answer.', {
-        points: [...servers(2), ...entry(2, 1, 2)],
-        shows: ['logs'],
-        question: choice(
-          'What should C1 do?',
-          ['Wait until S1 is back', 'S1 may never come back.'],
-          [
-            'Send x←5 again, to another server',
-            'C1 cannot know what happened, so it tries again. A follower would tell C1 which server leads.',
-            'right',
-          ],
-        ),
-        claims: { leaders: [2], down: [1], data: [[2, 'x', null]] },
-      }),
-      stop(407, 'C1 sent x←5 again, to S2. Now it is **committed**, and C1 has heard “done”.', {
-        points: entry(3),
-        shows: ['logs'],
-        question: whatIf(
+        question: whatIfQuestion(
           'What if S2 crashes now, just as S1 did?',
           crash(2),
           690,
@@ -62,19 +70,19 @@ export const isMyRequestLost: Lesson = {
         claims: {
           committed: 3,
           data: [[2, 'x', '5']],
-          tried: { down: [1, 2], leaders: [4], data: [[4, 'x', '5']] },
+          afterWhatIf: { down: [1, 2], leaders: [4], data: [[4, 'x', '5']] },
         },
       }),
     ),
-    scene(
+    lessonScene(
       { ...cluster, script: [...upToPut, at(141, drop(1, clientId(11), 1)), at(146, crash(1))] },
-      stop(
+      lessonStep(
         145,
         'Another run. This time S1 **has committed** x←5. But its answer to C1 is lost, and now S1 will crash.',
         {
-          points: entry(2),
+          targets: entry(2),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'Will the next leader have x←5?',
             ['Yes', 'It is committed, so every later leader has it. But C1 does not know that.', 'right'],
             ['No', 'It is committed, so every later leader has it. But C1 does not know that.'],
@@ -82,11 +90,11 @@ export const isMyRequestLost: Lesson = {
           claims: { committed: 2, leaders: [1] },
         },
       ),
-      stop(
+      lessonStep(
         403,
         'S5 leads, and **x is 5**. Here, the entry of S1 was kept. In the first run, it was lost. Without an answer, a client cannot know which.',
         {
-          points: [...servers(5), ...entry(2)],
+          targets: [...servers(5), ...entry(2)],
           shows: ['logs'],
           claims: { leaders: [5], data: [[5, 'x', '5']] },
         },

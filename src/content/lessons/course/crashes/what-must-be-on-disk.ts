@@ -11,30 +11,34 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 18, servers: 3 }
 const before = [at(5, partition([1, 3], [2])), at(10, timeOut(1)), at(70, partition([2, 3], [1]))]
 const after = [at(80, timeOut(2)), at(200, heal)]
 
-export const whatMustBeOnDisk: Lesson = {
+export const whatMustBeOnDiskLesson: Lesson = {
   id: 'what-must-be-on-disk',
   title: 'What must be on disk?',
-  about: 'A vote that is forgotten makes two leaders',
+  description: 'A vote that is forgotten makes two leaders',
   chapter: 'Crashes',
   minutes: 3,
-  picture: 'L1 L1 f1',
-  cures: 'Only the log must survive a crash.',
+  thumbnail: 'L1 L1 f1',
+  misconception: 'Only the log must survive a crash.',
   scenes: [
-    scene(
+    lessonScene(
       { ...cluster, script: [...before, at(75, crash(3)), at(76, restart(3)), ...after] },
-      stop(60, 'S1 leads term 1. It has two of three votes: its own and **the vote of S3**. S2 is cut off.', {
-        points: servers(1, 3),
-        claims: { leaders: [1] },
-      }),
-      stop(77, 'Now S1 is cut off instead. S3 has crashed and **started again**.', {
-        points: servers(3),
-        question: choice(
+      lessonStep(
+        60,
+        'S1 leads term 1. It has two of three votes: its own and **the vote of S3**. S2 is cut off.',
+        {
+          targets: servers(1, 3),
+          claims: { leaders: [1] },
+        },
+      ),
+      lessonStep(77, 'Now S1 is cut off instead. S3 has crashed and **started again**.', {
+        targets: servers(3),
+        question: multipleChoiceQuestion(
           'S2 asks S3 for its vote in term 1. May S3 give it?',
           [
             'Yes',
@@ -48,36 +52,36 @@ export const whatMustBeOnDisk: Lesson = {
         ),
         claims: { leaders: [1], terms: { 3: 1 } },
       }),
-      stop(99, 'S3 **refuses**. Its vote is on its disk, so the crash did not erase it.', {
-        points: servers(2, 3),
+      lessonStep(99, 'S3 **refuses**. Its vote is on its disk, so the crash did not erase it.', {
+        targets: servers(2, 3),
         claims: { leaders: [1] },
       }),
     ),
-    scene(
+    lessonScene(
       { ...cluster, script: [...before, at(75, restartWithout(3, 'vote')), ...after] },
-      stop(
+      lessonStep(
         110,
         'The same again, but S3 has **forgotten its vote**. It votes for S2, and now there are two leaders in term 1. Raft promises that this never happens.',
         {
-          points: servers(1, 2),
-          claims: { leaders: [1, 2], terms: { 1: 1, 2: 1 }, broken: ['ElectionSafety'] },
+          targets: servers(1, 2),
+          claims: { leaders: [1, 2], terms: { 1: 1, 2: 1 }, violations: ['ElectionSafety'] },
         },
       ),
     ),
-    scene(
+    lessonScene(
       {
         seed: 12,
         servers: 3,
         settings: fresh.settings,
         script: [at(10, timeOut(1)), at(80, tell(1, put('x', '5'))), at(200, crash(2)), at(230, restart(2))],
       },
-      stop(
+      lessonStep(
         231,
         'Another cluster. S2 has just started again. It has its **term, its vote and its log** from its disk. Without its term, it could obey an old leader.',
         {
-          points: servers(2),
+          targets: servers(2),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'But S2 has forgotten which entries are committed. Is that bad?',
             ['Yes', 'The leader tells it. A new leader finds out by committing an entry of its own.'],
             ['No', 'The leader tells it. A new leader finds out by committing an entry of its own.', 'right'],
@@ -85,11 +89,11 @@ export const whatMustBeOnDisk: Lesson = {
           claims: { logs: { 2: '11' }, data: [[2, 'x', null]], leaders: [1] },
         },
       ),
-      stop(
+      lessonStep(
         290,
         'S2 has heard from the leader that both entries are committed. It can learn this again after any restart. _The paper keeps commitIndex in memory only._',
         {
-          points: [...entry(1, 2), ...entry(2, 2)],
+          targets: [...entry(1, 2), ...entry(2, 2)],
           shows: ['logs'],
           claims: { data: [[2, 'x', '5']] },
         },

@@ -1,32 +1,32 @@
 import { at, heal, isolate, put, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
   seed: 17,
   script: [at(10, timeOut(1)), at(200, isolate(2)), at(300, tell(1, put('x', '1'))), at(690, heal)],
 }
 
-export const returningServer: Lesson = {
+export const returningServerLesson: Lesson = {
   id: 'returning-server',
   title: 'Why does a returning server disturb?',
-  about: 'Terms that race ahead, and PreVote',
+  description: 'Terms that race ahead, and PreVote',
   chapter: 'Elections',
   minutes: 3,
-  picture: 'f3 c5 f3 L3 f3',
-  cures: 'A server without newer data cannot remove a leader.',
+  thumbnail: 'f3 c5 f3 L3 f3',
+  misconception: 'A server without newer data cannot remove a leader.',
   scenes: [
-    scene(
+    lessonScene(
       cluster,
-      stop(201, 'S1 leads term 1. Now **S2 is cut off** from all the others.', {
-        points: servers(2),
+      lessonStep(201, 'S1 leads term 1. Now **S2 is cut off** from all the others.', {
+        targets: servers(2),
         claims: { leaders: [1] },
       }),
-      stop(
+      lessonStep(
         382,
         'S2 hears no leader, so it starts **term 2**. But no server hears its question. The others go on without S2, and store x←1.',
         {
-          points: [...servers(2), ...entry(1)],
+          targets: [...servers(2), ...entry(1)],
           shows: ['logs'],
           claims: {
             terms: { 2: 2, 1: 1 },
@@ -35,13 +35,13 @@ export const returningServer: Lesson = {
           },
         },
       ),
-      stop(
+      lessonStep(
         680,
         'S2 tries again: it is in **term 3** now. The others are still in term 1, and S1 leads them.',
         {
-          points: servers(2),
+          targets: servers(2),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'The network will be repaired. Does S1 stay the leader?',
             ['Yes', 'A server that hears of a higher term joins it. A leader then stops leading.'],
             ['No', 'A server that hears of a higher term joins it. A leader then stops leading.', 'right'],
@@ -49,41 +49,41 @@ export const returningServer: Lesson = {
           claims: { terms: { 2: 3, 1: 1 }, leaders: [1] },
         },
       ),
-      stop(
+      lessonStep(
         760,
         'S1 heard of term 3 and **stopped leading**. But S2 cannot win: it lacks x←1, so the others refuse it.',
         {
-          points: [...servers(1, 2), ...entry(1)],
+          targets: [...servers(1, 2), ...entry(1)],
           shows: ['logs'],
           claims: { leaders: [], winners: [1, 3, 4, 5] },
         },
       ),
-      stop(
+      lessonStep(
         884,
         'S3 leads now. But for a while there was **no leader**, and clients had to wait. One returning server was enough.',
         {
-          points: servers(3),
+          targets: servers(3),
           shows: ['logs'],
           claims: { leaders: [3] },
         },
       ),
     ),
-    scene(
+    lessonScene(
       { ...cluster, settings: { preVote: true } },
-      stop(
+      lessonStep(
         680,
         'The same again, with **PreVote**. S2 may start a new term only if a majority says that S2 could win. It hears no answer, so it stays in term 1.',
         {
-          points: servers(2),
+          targets: servers(2),
           shows: ['logs'],
           claims: { terms: { 2: 1 }, leaders: [1] },
         },
       ),
-      stop(
+      lessonStep(
         760,
         'S2 is back, and **S1 still leads**. S2 follows it and gets x←1. Servers that still hear a leader say no to every PreVote.',
         {
-          points: [...servers(1, 2), ...entry(1, 2)],
+          targets: [...servers(1, 2), ...entry(1, 2)],
           shows: ['logs'],
           claims: { leaders: [1], terms: { 2: 1 } },
         },

@@ -2,31 +2,31 @@ import { millis } from '../../../../core/base/ids.ts'
 import { fresh } from '../../../../core/scenario/fresh.ts'
 import { at, change } from '../../../../core/scenario/script-builders.ts'
 import { servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-const HASTY = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }
-const USUAL = { electionTimeoutMin: millis(150), electionTimeoutMax: millis(300) }
+const SHORT_TIMEOUTS = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }
+const DEFAULT_TIMEOUTS = { electionTimeoutMin: millis(150), electionTimeoutMax: millis(300) }
 
-export const timeoutTooShort: Lesson = {
+export const timeoutTooShortLesson: Lesson = {
   id: 'timeout-too-short',
   title: 'What if the timeout is too short?',
-  about: 'Servers that cannot wait for an answer',
+  description: 'Servers that cannot wait for an answer',
   chapter: 'Elections',
   minutes: 2,
-  picture: 'c2 c3 c4 c3 c5',
-  cures: 'A shorter timeout always means a faster cluster.',
+  thumbnail: 'c2 c3 c4 c3 c5',
+  misconception: 'A shorter timeout always means a faster cluster.',
   scenes: [
-    scene(
+    lessonScene(
       {
         seed: fresh.seed,
-        settings: { ...fresh.settings, noOp: false, ...HASTY },
-        script: [at(200, change(USUAL))],
+        settings: { ...fresh.settings, noOp: false, ...SHORT_TIMEOUTS },
+        script: [at(200, change(DEFAULT_TIMEOUTS))],
       },
-      stop(
+      lessonStep(
         1,
         'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**. _This wait is called the election timeout._',
         {
-          question: choice(
+          question: multipleChoiceQuestion(
             'Will these servers soon have a leader?',
             ['Yes, they lose no time', 'A vote needs two messages, there and back. That takes 20 to 40 ms.'],
             ['No', 'A vote needs two messages, there and back. That takes 20 to 40 ms.', 'right'],
@@ -34,28 +34,28 @@ export const timeoutTooShort: Lesson = {
           claims: { leaders: [] },
         },
       ),
-      stop(
+      lessonStep(
         60,
         'Each server votes for itself and asks the others. **Before their answers arrive**, it starts the next term.',
         {
           claims: { leaders: [], terms: { 1: 2, 2: 2, 3: 2 } },
         },
       ),
-      stop(199, 'They have reached **term 9**, and there is still no leader.', {
-        points: servers(1, 2, 3),
+      lessonStep(199, 'They have reached **term 9**, and there is still no leader.', {
+        targets: servers(1, 2, 3),
         claims: { leaders: [], terms: { 1: 9, 2: 9, 3: 9 } },
       }),
-      stop(
+      lessonStep(
         240,
         'Now each ring lasts **150 to 300 ms**. That is about ten times as long as a message takes.',
         {
           claims: { leaders: [] },
         },
       ),
-      stop(
+      lessonStep(
         410,
         'S4 asked first, and the votes arrived in time. **S4 leads.** A much longer timeout would be bad too: after a crash, the others would notice late.',
-        { points: servers(4), claims: { leaders: [4], terms: { 4: 11 } } },
+        { targets: servers(4), claims: { leaders: [4], terms: { 4: 11 } } },
       ),
     ),
   ],

@@ -8,18 +8,18 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-export const twoLeaders: Lesson = {
+export const twoLeadersLesson: Lesson = {
   id: 'two-leaders',
   title: 'Can there be two leaders?',
-  about: 'Yes, but never in the same term',
+  description: 'Yes, but never in the same term',
   chapter: 'Elections',
   minutes: 3,
-  picture: 'L1 f1 f2 f2 L2 | 1 2',
-  cures: 'Raft guarantees that only one server believes it is the leader.',
+  thumbnail: 'L1 f1 f2 f2 L2 | 1 2',
+  misconception: 'Raft guarantees that only one server believes it is the leader.',
   scenes: [
-    scene(
+    lessonScene(
       {
         seed: 3,
         settings: steadfast,
@@ -32,15 +32,15 @@ export const twoLeaders: Lesson = {
           at(560, heal),
         ],
       },
-      stop(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {
-        points: [...servers(1), ...entry(1)],
+      lessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {
+        targets: [...servers(1), ...entry(1)],
         shows: ['logs'],
         claims: { leaders: [1], committed: 1, stored: { index: 1, term: 1, on: [1, 2, 3, 4, 5] } },
       }),
-      stop(270, 'The network breaks. S1 and S2 **cannot reach** the other three.', {
-        points: servers(1, 2),
+      lessonStep(270, 'The network breaks. S1 and S2 **cannot reach** the other three.', {
+        targets: servers(1, 2),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Does S1 stop leading?',
           ['Yes', 'S1 hears no answers from three servers, but it does not know why. It keeps trying.'],
           [
@@ -51,15 +51,15 @@ export const twoLeaders: Lesson = {
         ),
         claims: { leaders: [1] },
       }),
-      stop(379, 'S3, S4 and S5 hear no heartbeats, so they elect S5. Now there are **two leaders**.', {
-        points: servers(1, 5),
+      lessonStep(379, 'S3, S4 and S5 hear no heartbeats, so they elect S5. Now there are **two leaders**.', {
+        targets: servers(1, 5),
         shows: ['logs'],
         claims: { leaders: [1, 5], terms: { 1: 1, 5: 2 } },
       }),
-      stop(399, 'They lead **different terms**: S1 leads term 1, and S5 leads term 2.', {
-        points: servers(1, 5),
+      lessonStep(399, 'They lead **different terms**: S1 leads term 1, and S5 leads term 2.', {
+        targets: servers(1, 5),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Each of them gets a command. Which one will be committed?',
           ['S1’s', 'S1 reaches only two of five servers.'],
           ['S5’s', 'S5 reaches three of five servers, a majority.', 'right'],
@@ -67,25 +67,25 @@ export const twoLeaders: Lesson = {
         ),
         claims: { leaders: [1, 5] },
       }),
-      stop(
+      lessonStep(
         499,
         'S5’s entry y←3 is on three servers and **committed**. S1’s entry y←2 is only on two, and its client gets no answer.',
         {
-          points: entry(2),
+          targets: entry(2),
           shows: ['logs'],
           claims: { committed: 2, logs: { 1: '11', 2: '11', 3: '12', 4: '12', 5: '12' } },
         },
       ),
-      stop(574.5, 'The network is repaired. S1 hears of term 2, so it **stops leading at once**.', {
-        points: servers(1),
+      lessonStep(574.5, 'The network is repaired. S1 hears of term 2, so it **stops leading at once**.', {
+        targets: servers(1),
         shows: ['logs'],
         claims: { leaders: [5], terms: { 1: 2 } },
       }),
-      stop(
+      lessonStep(
         600,
         'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y is 2, so no promise is broken.',
         {
-          points: entry(2, 1, 2),
+          targets: entry(2, 1, 2),
           shows: ['logs'],
           claims: { logs: { 1: '12', 2: '12' }, leaders: [5] },
         },

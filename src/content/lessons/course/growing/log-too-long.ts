@@ -8,18 +8,18 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-export const logTooLong: Lesson = {
+export const logTooLongLesson: Lesson = {
   id: 'log-too-long',
   title: 'What if the log gets too long?',
-  about: 'Snapshots: the data instead of its history',
+  description: 'Snapshots: the data instead of its history',
   chapter: 'Growing up',
   minutes: 3,
-  picture: 'L1 f1 x',
-  cures: 'A server must keep its whole log forever.',
+  thumbnail: 'L1 f1 x',
+  misconception: 'A server must keep its whole log forever.',
   scenes: [
-    scene(
+    lessonScene(
       {
         seed: 5,
         servers: 3,
@@ -37,10 +37,10 @@ export const logTooLong: Lesson = {
           at(750, restart(3)),
         ],
       },
-      stop(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {
-        points: [1, 2, 3, 4, 5].flatMap((index) => entry(index, 1, 2)),
+      lessonStep(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {
+        targets: [1, 2, 3, 4, 5].flatMap((index) => entry(index, 1, 2)),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Which of these five commands still matter?',
           ['All of them', 'The older values of x and y have been replaced.'],
           ['Only the last ones for x and for y', 'The older values of x and y have been replaced.', 'right'],
@@ -55,11 +55,11 @@ export const logTooLong: Lesson = {
           ],
         },
       }),
-      stop(
+      lessonStep(
         500,
         'With entry 6, x became 4. Then S1 and S2 each saved their data: x = 4 and y = 2. This **snapshot** replaces the six committed entries.',
         {
-          points: servers(1, 2),
+          targets: servers(1, 2),
           shows: ['logs'],
           claims: {
             logs: { 1: '', 2: '' },
@@ -70,18 +70,18 @@ export const logTooLong: Lesson = {
           },
         },
       ),
-      stop(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
-        points: [...servers(3), ...entry(1, 3)],
+      lessonStep(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
+        targets: [...servers(3), ...entry(1, 3)],
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'How does S3 catch up?',
           ['It cannot', 'The leader has something better than the old entries.'],
           ['It gets the snapshot', 'The snapshot holds the result of entries 1 to 6.', 'right'],
         ),
         claims: { logs: { 1: '1', 2: '1', 3: '1' }, down: [] },
       }),
-      stop(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
-        points: servers(3),
+      lessonStep(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
+        targets: servers(3),
         shows: ['logs'],
         claims: {
           logs: { 3: '' },
@@ -91,8 +91,8 @@ export const logTooLong: Lesson = {
           ],
         },
       }),
-      stop(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
-        points: entry(7),
+      lessonStep(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
+        targets: entry(7),
         shows: ['logs'],
         claims: {
           data: [

@@ -1,9 +1,9 @@
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { addServer } from '../../../library/members.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { addServerExamples } from '../../../library/members.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
-  const found = addServer.find((one) => one.id === id)?.scenario
+  const found = addServerExamples.find((one) => one.id === id)?.scenario
   return {
     seed: 3,
     servers: 3,
@@ -13,65 +13,69 @@ const sceneOf = (id: string) => {
   }
 }
 
-export const newEmptyServer: Lesson = {
+export const newEmptyServerLesson: Lesson = {
   id: 'new-empty-server',
   title: 'Does a new, empty server hold the others up?',
-  about: 'Why newcomers first listen, and vote later',
+  description: 'Why newcomers first listen, and vote later',
   chapter: 'Growing up',
   minutes: 3,
-  picture: 'L2 f2 x f0',
-  cures: 'More servers always make a cluster safer.',
+  thumbnail: 'L2 f2 x f0',
+  misconception: 'More servers always make a cluster safer.',
   scenes: [
-    scene(
+    lessonScene(
       sceneOf('new-server'),
-      stop(199, 'S3 is down. But S1 and S2 are **two of three**, so they can still commit.', {
-        points: servers(1, 2),
+      lessonStep(199, 'S3 is down. But S1 and S2 are **two of three**, so they can still commit.', {
+        targets: servers(1, 2),
         shows: ['logs'],
         claims: { down: [3], committed: 13 },
       }),
-      stop(244, 'S4 has joined with an **empty log**. Now there are four members, and a majority is three.', {
-        points: servers(4),
-        shows: ['logs'],
-        question: choice(
-          'A client sends a command. Can it be committed?',
-          [
-            'Yes, at once',
-            'S3 is down, so S4 is needed too. But S4 must first get all the entries before it.',
-          ],
-          [
-            'Only when S4 has it too',
-            'S3 is down, so S4 is needed too. But S4 must first get all the entries before it.',
-            'right',
-          ],
-        ),
-        claims: { committed: 13, down: [3] },
-      }),
-      stop(
+      lessonStep(
+        244,
+        'S4 has joined with an **empty log**. Now there are four members, and a majority is three.',
+        {
+          targets: servers(4),
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'A client sends a command. Can it be committed?',
+            [
+              'Yes, at once',
+              'S3 is down, so S4 is needed too. But S4 must first get all the entries before it.',
+            ],
+            [
+              'Only when S4 has it too',
+              'S3 is down, so S4 is needed too. But S4 must first get all the entries before it.',
+              'right',
+            ],
+          ),
+          claims: { committed: 13, down: [3] },
+        },
+      ),
+      lessonStep(
         600,
         'Entry 15 has waited for more than **300 ms**. S4 has only eleven entries so far, and nothing new is committed.',
         {
-          points: [...entry(15, 1, 2), ...entry(11, 4)],
+          targets: [...entry(15, 1, 2), ...entry(11, 4)],
           shows: ['logs'],
           claims: { committed: 13, logs: { 4: '11111111111' } },
         },
       ),
     ),
-    scene(
+    lessonScene(
       sceneOf('new-server-catch-up'),
-      stop(
+      lessonStep(
         312,
         'The same again, but S4 first gets the log, and **has no vote** yet. S1 and S2 are still two of three. They commit the new command at once.',
         {
-          points: [...servers(4), ...entry(14, 1, 2)],
+          targets: [...servers(4), ...entry(14, 1, 2)],
           shows: ['logs'],
           claims: { committed: 14 },
         },
       ),
-      stop(
+      lessonStep(
         732,
         'S4 has the whole log, so now it becomes a **member** with a vote. No client had to wait for it.',
         {
-          points: servers(4),
+          targets: servers(4),
           shows: ['logs'],
           claims: { committed: 15 },
         },

@@ -9,7 +9,13 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop, which } from '../../lesson.ts'
+import {
+  type Lesson,
+  lessonScene,
+  lessonStep,
+  multipleChoiceQuestion,
+  pickServersQuestion,
+} from '../../lesson.ts'
 
 const cluster = {
   seed: 8,
@@ -25,29 +31,33 @@ const cluster = {
 }
 const settings = { ...steadfast, noOp: true, preVote: true }
 
-export const notAllAtOnce: Lesson = {
+export const jointConsensusLesson: Lesson = {
   id: 'not-all-at-once',
   title: 'Why not switch servers all at once?',
-  about: 'Two majorities that share no server',
+  description: 'Two majorities that share no server',
   chapter: 'Growing up',
   minutes: 4,
-  picture: 'L1 f2 L2 f1 f1 | 2 3',
-  cures: 'Adding servers is just a change of settings.',
+  thumbnail: 'L1 f2 L2 f1 f1 | 2 3',
+  misconception: 'Adding servers is just a change of settings.',
   scenes: [
-    scene(
+    lessonScene(
       { ...cluster, settings: { ...settings, membership: 'jump' } },
-      stop(204, 'Three servers run the cluster. S4 and S5 are new, and they will **join all at once**.', {
-        points: servers(4, 5),
-        shows: ['logs'],
-        claims: { leaders: [1], committed: 2 },
-      }),
-      stop(
+      lessonStep(
+        204,
+        'Three servers run the cluster. S4 and S5 are new, and they will **join all at once**.',
+        {
+          targets: servers(4, 5),
+          shows: ['logs'],
+          claims: { leaders: [1], committed: 2 },
+        },
+      ),
+      lessonStep(
         329,
         'Then the network breaks. S1, S4 and S5 know of the change and count **five** members. S2 and S3 do not know, and still count **three**.',
         {
-          points: servers(2, 3),
+          targets: servers(2, 3),
           shows: ['logs'],
-          question: which(
+          question: pickServersQuestion(
             'S1 leads three of five. Which servers could elect another leader?',
             [2, 3],
             'S2 and S3 are **two of three**. For them, that is a majority.',
@@ -55,25 +65,25 @@ export const notAllAtOnce: Lesson = {
           claims: { committed: 3, logs: { 1: '111', 2: '11', 3: '11' } },
         },
       ),
-      stop(
+      lessonStep(
         443,
         'They have elected S3. But S1 had already committed **x←1** on S1, S4 and S5. The new leader S3 does not have it, so it will be lost.',
         {
-          points: [...servers(1, 3), ...entry(4, 1, 4, 5)],
+          targets: [...servers(1, 3), ...entry(4, 1, 4, 5)],
           shows: ['logs'],
-          claims: { leaders: [1, 3], broken: ['LeaderCompleteness'], committed: 4, logs: { 3: '112' } },
+          claims: { leaders: [1, 3], violations: ['LeaderCompleteness'], committed: 4, logs: { 3: '112' } },
         },
       ),
     ),
-    scene(
+    lessonScene(
       { ...cluster, settings: { ...settings, membership: 'joint' } },
-      stop(
+      lessonStep(
         329,
         'The same again, with **joint consensus**. Now commits and elections need two majorities: two of the old three servers, and three of the new five.',
         {
-          points: servers(1, 4, 5),
+          targets: servers(1, 4, 5),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'S1 reaches S4 and S5. Can it commit x←1?',
             ['Yes', 'These are three of the new five, but only **one of the old three**.'],
             ['No', 'These are three of the new five, but only **one of the old three**.', 'right'],
@@ -81,22 +91,22 @@ export const notAllAtOnce: Lesson = {
           claims: { leaders: [1], committed: 2 },
         },
       ),
-      stop(
+      lessonStep(
         443,
         'Each server uses the latest configuration in its own log. S3 still has the old one, so two votes are enough, and it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
         {
-          points: [...servers(3), ...entry(4, 1, 4, 5)],
+          targets: [...servers(3), ...entry(4, 1, 4, 5)],
           shows: ['logs'],
-          claims: { leaders: [1, 3], committed: 2, broken: [] },
+          claims: { leaders: [1, 3], committed: 2, violations: [] },
         },
       ),
-      stop(
+      lessonStep(
         760,
         'The network is repaired. The change has failed, but **no committed entry was lost**. Adding one server at a time is also safe, if the previous change and an entry from the leader’s own term are committed first.',
         {
-          points: servers(1, 3),
+          targets: servers(1, 3),
           shows: ['logs'],
-          claims: { leaders: [3], broken: [], logs: { 1: '112' } },
+          claims: { leaders: [3], violations: [], logs: { 1: '112' } },
         },
       ),
     ),

@@ -1,26 +1,26 @@
 import { entry } from '../../../../core/scenario/target-builders.ts'
-import { figure7 } from '../../../library/figure-7.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { figure7Scenario } from '../../../library/figure-7.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-const { seed, servers: size, initial } = figure7
+const { seed, servers: size, initial } = figure7Scenario
 
-export const couldTheseLogsOccur: Lesson = {
+export const couldTheseLogsOccurLesson: Lesson = {
   id: 'could-these-logs-occur',
   title: 'Could these logs occur?',
-  about: 'Three rules that every log obeys',
+  description: 'Three rules that every log obeys',
   chapter: 'The log',
   minutes: 3,
-  picture: 'f2 f2 f4 f2 f3 f4 f5',
-  cures: 'After enough crashes, a log can look like anything.',
+  thumbnail: 'f2 f2 f4 f2 f3 f4 f5',
+  misconception: 'After enough crashes, a log can look like anything.',
   scenes: [
-    scene(
+    lessonScene(
       { seed, servers: size, initial: initial ?? [] },
-      stop(
+      lessonStep(
         1,
         'These logs are from the Raft paper (Figure 7). Each cell shows its term. The logs differ, but they **can** occur.',
         {
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'Could one of the logs read 1, 1, 3, 2?',
             ['Yes', 'A leader adds entries at the end, with its own term. And terms only go up.'],
             ['No', 'A leader adds entries at the end, with its own term. And terms only go up.', 'right'],
@@ -28,29 +28,33 @@ export const couldTheseLogsOccur: Lesson = {
           claims: { logs: { 2: '111445566', 6: '1114444' } },
         },
       ),
-      stop(2, 'Rule one: in every log, the **terms never go down**. In S7’s log, they go from 1 to 2 to 3.', {
-        points: [...entry(1, 7), ...entry(4, 7), ...entry(7, 7)],
+      lessonStep(
+        2,
+        'Rule one: in every log, the **terms never go down**. In S7’s log, they go from 1 to 2 to 3.',
+        {
+          targets: [...entry(1, 7), ...entry(4, 7), ...entry(7, 7)],
+          shows: ['logs'],
+          claims: { logs: { 7: '11122233333' } },
+        },
+      ),
+      lessonStep(3, 'In both S1 and S6, entry 5 is from term 4.', {
+        targets: entry(5, 1, 6),
         shows: ['logs'],
-        claims: { logs: { 7: '11122233333' } },
-      }),
-      stop(3, 'In both S1 and S6, entry 5 is from term 4.', {
-        points: entry(5, 1, 6),
-        shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Could these two entries hold different commands?',
           ['Yes', 'Term 4 had only one leader, and it wrote only one entry 5.'],
           ['No', 'Term 4 had only one leader, and it wrote only one entry 5.', 'right'],
         ),
         claims: { logs: { 1: '1114455666', 6: '1114444' } },
       }),
-      stop(4, 'Rule two: **same place and same term** means the same entry. All these are equal.', {
-        points: entry(5, 1, 2, 4, 5, 6),
+      lessonStep(4, 'Rule two: **same place and same term** means the same entry. All these are equal.', {
+        targets: entry(5, 1, 2, 4, 5, 6),
         shows: ['logs'],
       }),
-      stop(5, 'S4 and S5 both have entry 9 of term 6.', {
-        points: entry(9, 4, 5),
+      lessonStep(5, 'S4 and S5 both have entry 9 of term 6.', {
+        targets: entry(9, 4, 5),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Could the entries before it differ?',
           [
             'Yes',
@@ -64,11 +68,11 @@ export const couldTheseLogsOccur: Lesson = {
         ),
         claims: { logs: { 4: '11144556666', 5: '111445566677' } },
       }),
-      stop(
+      lessonStep(
         6,
         'Rule three: if one entry is the same, **everything before it is the same**. _Raft calls this Log Matching._',
         {
-          points: [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => entry(index, 4, 5)),
+          targets: [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => entry(index, 4, 5)),
           shows: ['logs'],
         },
       ),

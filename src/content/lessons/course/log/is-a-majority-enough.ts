@@ -1,22 +1,28 @@
 import { at, crash, heal, put, restart, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { figure8Cluster, figure8UpToC } from '../../../library/figure-8.ts'
-import { choice, type Lesson, scene, stop, winners } from '../../lesson.ts'
+import { figure8Cluster, figure8ScriptPrefix } from '../../../library/figure-8.ts'
+import {
+  electionWinnersQuestion,
+  type Lesson,
+  lessonScene,
+  lessonStep,
+  multipleChoiceQuestion,
+} from '../../lesson.ts'
 
-export const isAMajorityEnough: Lesson = {
+export const isAMajorityEnoughLesson: Lesson = {
   id: 'is-a-majority-enough',
   title: 'Is a majority enough?',
-  about: 'Figure 8, the trap in every exam',
+  description: 'Figure 8, the trap in every exam',
   chapter: 'The log',
   minutes: 5,
-  picture: 'x f1 f1 f0 L2',
-  cures: 'An entry that is on a majority of servers is committed.',
+  thumbnail: 'x f1 f1 f0 L2',
+  misconception: 'An entry that is on a majority of servers is committed.',
   scenes: [
-    scene(
+    lessonScene(
       {
         ...figure8Cluster,
         script: [
-          ...figure8UpToC,
+          ...figure8ScriptPrefix,
           at(380, crash(1)),
           at(382, heal),
           at(385, restart(5)),
@@ -24,27 +30,27 @@ export const isAMajorityEnough: Lesson = {
           at(425, timeOut(5)),
         ],
       },
-      stop(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
-        points: entry(2, 1, 2),
+      lessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
+        targets: entry(2, 1, 2),
         shows: ['logs'],
         claims: { down: [1], logs: { 1: '12', 2: '12', 3: '1', 4: '1', 5: '1' } },
       }),
-      stop(
+      lessonStep(
         201,
         'S5 won term 3 with the votes of S3 and S4. It wrote **y←3** into its own log. Then S5 crashed.',
         {
-          points: entry(2, 5),
+          targets: entry(2, 5),
           shows: ['logs'],
           claims: { down: [1, 5], logs: { 5: '13' } },
         },
       ),
-      stop(
+      lessonStep(
         350,
         'S1 is back and leads term 4. It copied y←2 to S3 too. Now **three of five** servers have y←2.',
         {
-          points: entry(2, 1, 2, 3),
+          targets: entry(2, 1, 2, 3),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'Can y←2 still be lost?',
             ['Yes', 'Let us see: S1 will crash again, and S5 will return.'],
             ['No', 'Let us see: S1 will crash again, and S5 will return.'],
@@ -52,53 +58,53 @@ export const isAMajorityEnough: Lesson = {
           claims: { leaders: [1], stored: { index: 2, term: 2, on: [1, 2, 3] }, committed: 0 },
         },
       ),
-      stop(386, 'S1 has crashed again, and **S5 is back**.', {
-        points: servers(5),
+      lessonStep(386, 'S1 has crashed again, and **S5 is back**.', {
+        targets: servers(5),
         shows: ['logs'],
-        question: winners(
+        question: electionWinnersQuestion(
           'Who can win the next election?',
           'S5 lacks y←2. But its last entry is of **term 3**, and that is newer than term 2.',
         ),
         claims: { down: [1], winners: [2, 3, 5] },
       }),
-      stop(
+      lessonStep(
         499,
         'S5 won and copied its log to the others. y←2 was on a majority, but S2 and S3 have **lost it**.',
         {
-          points: entry(2, 2, 3, 4, 5),
+          targets: entry(2, 2, 3, 4, 5),
           shows: ['logs'],
           claims: { leaders: [5], logs: { 2: '13', 3: '13', 4: '13', 5: '13' }, committed: 0 },
         },
       ),
     ),
-    scene(
+    lessonScene(
       {
         ...figure8Cluster,
         script: [
-          ...figure8UpToC,
+          ...figure8ScriptPrefix,
           at(352, tell(1, put('z', '4'))),
           at(420, crash(1)),
           at(422, heal),
           at(425, restart(5)),
         ],
       },
-      stop(
+      lessonStep(
         426,
         'The same again, with one difference. Before S1 crashed, it also copied **z←4** to S2 and S3. z←4 is of S1’s own term, term 4.',
         {
-          points: entry(3, 1, 2, 3),
+          targets: entry(3, 1, 2, 3),
           shows: ['logs'],
-          question: winners(
+          question: electionWinnersQuestion(
             'Who can win now?',
             'The logs of S2 and S3 end with **term 4**. That is newer than S5’s term 3, so they refuse S5.',
           ),
           claims: { winners: [2, 3], down: [1], stored: { index: 3, term: 4, on: [1, 2, 3] } },
         },
       ),
-      stop(
+      lessonStep(
         427,
         'So three copies of an **old** entry are not enough. A leader counts copies only of entries of its **own term**. Once z←4 gets committed, y←2 before it is committed too.',
-        { points: [...entry(2, 2, 3), ...entry(3, 2, 3)], shows: ['logs'], claims: { committed: 3 } },
+        { targets: [...entry(2, 2, 3), ...entry(3, 2, 3)], shows: ['logs'], claims: { committed: 3 } },
       ),
     ),
   ],

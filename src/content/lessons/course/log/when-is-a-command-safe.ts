@@ -9,64 +9,76 @@ import {
   timeOut,
 } from '../../../../core/scenario/script-builders.ts'
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: steadfast }
 const upToPut = [at(10, timeOut(1)), at(120, tell(1, put('x', '5')))]
 
-export const whenIsACommandSafe: Lesson = {
+export const whenIsACommandSafeLesson: Lesson = {
   id: 'when-is-a-command-safe',
   title: 'When is a command safe?',
-  about: 'Stored, committed, applied: three moments',
+  description: 'Stored, committed, applied: three moments',
   chapter: 'The log',
   minutes: 3,
-  picture: 'L1 f1 f1 f1 f1',
-  cures: 'A command is safe as soon as the leader has it.',
+  thumbnail: 'L1 f1 f1 f1 f1',
+  misconception: 'A command is safe as soon as the leader has it.',
   scenes: [
-    scene(
+    lessonScene(
       { ...cluster, script: [...upToPut, at(133, isolate(1)), at(133.5, crash(1)), at(200, heal)] },
-      stop(132, 'The client C1 sends the command x←5 to the leader S1. S1 writes it into **its own log**.', {
-        points: entry(1, 1),
-        shows: ['logs'],
-        question: choice(
-          'If S1 crashes now, is the command safe?',
-          ['Yes', 'No other server has it yet.'],
-          ['No', 'No other server has it yet.', 'right'],
-        ),
-        claims: { leaders: [1], stored: { index: 1, term: 1, on: [1] } },
-      }),
-      stop(318, 'S1 crashed, and its copies of x←5 never arrived. S2 leads now, and its log is **empty**.', {
-        points: [...servers(2), ...entry(1, 1)],
-        shows: ['logs'],
-        claims: { down: [1], leaders: [2], logs: { 2: '', 3: '', 4: '', 5: '' } },
-      }),
+      lessonStep(
+        132,
+        'The client C1 sends the command x←5 to the leader S1. S1 writes it into **its own log**.',
+        {
+          targets: entry(1, 1),
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'If S1 crashes now, is the command safe?',
+            ['Yes', 'No other server has it yet.'],
+            ['No', 'No other server has it yet.', 'right'],
+          ),
+          claims: { leaders: [1], stored: { index: 1, term: 1, on: [1] } },
+        },
+      ),
+      lessonStep(
+        318,
+        'S1 crashed, and its copies of x←5 never arrived. S2 leads now, and its log is **empty**.',
+        {
+          targets: [...servers(2), ...entry(1, 1)],
+          shows: ['logs'],
+          claims: { down: [1], leaders: [2], logs: { 2: '', 3: '', 4: '', 5: '' } },
+        },
+      ),
     ),
-    scene(
+    lessonScene(
       { ...cluster, script: upToPut },
-      stop(146, 'The same again, but S1 does not crash. Now **three of five** servers have stored x←5.', {
-        points: entry(1, 1, 2, 4),
-        shows: ['logs'],
-        question: choice(
-          'Is it safe now, even if S1 crashes?',
-          [
-            'Yes',
-            'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
-            'right',
-          ],
-          [
-            'No',
-            'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
-          ],
-        ),
-        claims: { stored: { index: 1, term: 1, on: [1, 2, 4] }, winners: [1, 2, 4] },
-      }),
-      stop(
+      lessonStep(
+        146,
+        'The same again, but S1 does not crash. Now **three of five** servers have stored x←5.',
+        {
+          targets: entry(1, 1, 2, 4),
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'Is it safe now, even if S1 crashes?',
+            [
+              'Yes',
+              'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
+              'right',
+            ],
+            [
+              'No',
+              'A new leader needs three votes. One of them must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
+            ],
+          ),
+          claims: { stored: { index: 1, term: 1, on: [1, 2, 4] }, winners: [1, 2, 4] },
+        },
+      ),
+      lessonStep(
         165,
         'S1 has counted three copies: the entry is **committed**. So S1 carries it out. Now x is 5 on S1.',
         {
-          points: entry(1, 1),
+          targets: entry(1, 1),
           shows: ['logs'],
-          question: choice(
+          question: multipleChoiceQuestion(
             'Do the followers know that it is committed?',
             ['Yes', 'They have stored it, but only the leader has counted the copies.'],
             ['Not yet', 'They have stored it, but only the leader has counted the copies.', 'right'],
@@ -80,11 +92,11 @@ export const whenIsACommandSafe: Lesson = {
           },
         },
       ),
-      stop(
+      lessonStep(
         220,
         'The leader’s next message told them. **Stored** means: it is in a log. **Committed**: it can no longer be lost. **Applied**: a server has carried it out.',
         {
-          points: entry(1),
+          targets: entry(1),
           shows: ['logs'],
           claims: {
             committed: 1,

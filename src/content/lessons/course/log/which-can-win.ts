@@ -1,21 +1,27 @@
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { figure7 } from '../../../library/figure-7.ts'
-import { choice, type Lesson, scene, stop, winners } from '../../lesson.ts'
+import { figure7Scenario } from '../../../library/figure-7.ts'
+import {
+  electionWinnersQuestion,
+  type Lesson,
+  lessonScene,
+  lessonStep,
+  multipleChoiceQuestion,
+} from '../../lesson.ts'
 
-const { seed, servers: size, initial, script } = figure7
+const { seed, servers: size, initial, script } = figure7Scenario
 
-export const whichCanWin: Lesson = {
+export const electionRestrictionLesson: Lesson = {
   id: 'which-can-win',
   title: 'Which of these servers can win?',
-  about: 'Figure 7: a longer log is not always newer',
+  description: 'Figure 7: a longer log is not always newer',
   chapter: 'The log',
   minutes: 4,
-  picture: 'f2 f2 f4 f2 f3 f4 f5',
-  cures: 'The server with the longest log wins.',
+  thumbnail: 'f2 f2 f4 f2 f3 f4 f5',
+  misconception: 'The server with the longest log wins.',
   scenes: [
-    scene(
+    lessonScene(
       { seed, servers: size, initial: initial ?? [], script },
-      stop(
+      lessonStep(
         1,
         'These seven servers have had many crashes. Each cell is an entry. Its number is the **term** in which a leader wrote it.',
         {
@@ -23,10 +29,10 @@ export const whichCanWin: Lesson = {
           claims: { logs: { 1: '1114455666', 7: '11122233333' }, leaders: [] },
         },
       ),
-      stop(2, 'S7 has eleven entries, and S1 has only ten.', {
-        points: [...entry(10, 1), ...entry(11, 7)],
+      lessonStep(2, 'S7 has eleven entries, and S1 has only ten.', {
+        targets: [...entry(10, 1), ...entry(11, 7)],
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Can S7 win an election?',
           ['Yes', 'Voters first compare the terms of the **last entries**. S7’s last entry is of term 3.'],
           [
@@ -37,11 +43,11 @@ export const whichCanWin: Lesson = {
         ),
         claims: { winners: [1, 2, 4, 5] },
       }),
-      stop(
+      lessonStep(
         3,
         'The log whose last entry has the **later term** is newer. If these terms are equal, the **longer** log is newer. _A candidate sends both: lastLogTerm and lastLogIndex._',
         {
-          points: [
+          targets: [
             ...entry(10, 1),
             ...entry(9, 2),
             ...entry(4, 3),
@@ -53,16 +59,16 @@ export const whichCanWin: Lesson = {
           shows: ['logs'],
         },
       ),
-      stop(4, 'A server votes only for a log **at least as new** as its own.', {
+      lessonStep(4, 'A server votes only for a log **at least as new** as its own.', {
         shows: ['logs'],
-        question: winners('Who can get four of seven votes?'),
+        question: electionWinnersQuestion('Who can get four of seven votes?'),
         claims: { winners: [1, 2, 4, 5] },
       }),
-      stop(
+      lessonStep(
         46,
         'S1 asked first, and **S1 leads** now. Only S4 and S5 refused: S4’s log is longer than S1’s, and S5’s ends with term 7.',
         {
-          points: [...servers(1), ...entry(10, 1), ...entry(11, 4), ...entry(12, 5)],
+          targets: [...servers(1), ...entry(10, 1), ...entry(11, 4), ...entry(12, 5)],
           shows: ['logs'],
           claims: { leaders: [1], logs: { 1: '1114455666', 4: '11144556666', 5: '111445566677' } },
         },

@@ -1,24 +1,24 @@
 import { entry, servers } from '../../../../core/scenario/target-builders.ts'
-import { figure7 } from '../../../library/figure-7.ts'
-import { choice, type Lesson, scene, stop } from '../../lesson.ts'
+import { figure7Scenario } from '../../../library/figure-7.ts'
+import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-const { seed, servers: size, initial, script } = figure7
+const { seed, servers: size, initial, script } = figure7Scenario
 
-export const whoseLogIsRight: Lesson = {
+export const whoseLogIsRightLesson: Lesson = {
   id: 'whose-log-is-right',
   title: 'Whose log is right after a crash?',
-  about: 'How a leader finds where two logs agree',
+  description: 'How a leader finds where two logs agree',
   chapter: 'The log',
   minutes: 4,
-  picture: 'L5 f2 f4 f5 f3 f4 f3',
-  cures: 'Servers merge their logs after a crash.',
+  thumbnail: 'L5 f2 f4 f5 f3 f4 f3',
+  misconception: 'Servers merge their logs after a crash.',
   scenes: [
-    scene(
+    lessonScene(
       { seed, servers: size, initial: initial ?? [], script },
-      stop(42, 'S1 leads term 8, and **six logs differ** from its own.', {
-        points: servers(1),
+      lessonStep(42, 'S1 leads term 8, and **six logs differ** from its own.', {
+        targets: servers(1),
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'Whose log is right?',
           ['The longest', 'S5 has the longest log, but S5 does not lead.'],
           ['The leader’s', 'The leader’s log is always right. The others must become like it.', 'right'],
@@ -26,15 +26,15 @@ export const whoseLogIsRight: Lesson = {
         ),
         claims: { leaders: [1], logs: { 5: '111445566677' } },
       }),
-      stop(
+      lessonStep(
         53,
         'Before S1 sends new entries, it asks S7: “Is your entry 10 of **term 6**, like mine?” _In the message: prevLogIndex 10, prevLogTerm 6. (lastLogIndex is for votes.)_',
-        { points: entry(10, 1, 7), shows: ['logs'] },
+        { targets: entry(10, 1, 7), shows: ['logs'] },
       ),
-      stop(54.6, 'S7’s entry 10 is of **term 3**, so S7 says no.', {
-        points: [...servers(7), ...entry(10, 1, 7)],
+      lessonStep(54.6, 'S7’s entry 10 is of **term 3**, so S7 says no.', {
+        targets: [...servers(7), ...entry(10, 1, 7)],
         shows: ['logs'],
-        question: choice(
+        question: multipleChoiceQuestion(
           'What does S1 do now?',
           ['It sends its whole log', 'That could be millions of entries.'],
           [
@@ -45,42 +45,46 @@ export const whoseLogIsRight: Lesson = {
         ),
         claims: { logs: { 7: '11122233333' } },
       }),
-      stop(
+      lessonStep(
         97,
         'S1 has come back to **entry 3**: up to there, the two logs are equal. S7 will erase the crossed-out entries after it.',
         {
-          points: [1, 2, 3].flatMap((index) => entry(index, 1, 7)),
+          targets: [1, 2, 3].flatMap((index) => entry(index, 1, 7)),
           shows: ['logs'],
           claims: { logs: { 1: '1114455666', 7: '11122233333' } },
         },
       ),
-      stop(106.1, 'S7 has **erased** all its entries after entry 3, and has taken S1’s entries instead.', {
-        points: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => entry(index, 7)),
-        shows: ['logs'],
-        question: choice(
-          'Could a committed entry be erased like this?',
-          [
-            'Yes',
-            'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
-          ],
-          [
-            'No',
-            'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
-            'right',
-          ],
-        ),
-        claims: { logs: { 1: '1114455666', 7: '1114455666' } },
-      }),
-      stop(144, 'S1 gets a command and adds it as **entry 11**. S4 and S5 have other entries there.', {
-        points: entry(11, 1, 4, 5),
+      lessonStep(
+        106.1,
+        'S7 has **erased** all its entries after entry 3, and has taken S1’s entries instead.',
+        {
+          targets: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => entry(index, 7)),
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'Could a committed entry be erased like this?',
+            [
+              'Yes',
+              'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
+            ],
+            [
+              'No',
+              'Every committed entry is on a majority whose logs are more up-to-date than any log without it. A candidate that lacks it cannot win.',
+              'right',
+            ],
+          ),
+          claims: { logs: { 1: '1114455666', 7: '1114455666' } },
+        },
+      ),
+      lessonStep(144, 'S1 gets a command and adds it as **entry 11**. S4 and S5 have other entries there.', {
+        targets: entry(11, 1, 4, 5),
         shows: ['logs'],
         claims: { logs: { 1: '11144556668', 4: '11144556666', 5: '111445566677' } },
       }),
-      stop(
+      lessonStep(
         240,
         '**All seven logs are equal.** Each entry that was erased had been on one server only, so none was committed.',
         {
-          points: entry(11),
+          targets: entry(11),
           shows: ['logs'],
           claims: {
             committed: 11,

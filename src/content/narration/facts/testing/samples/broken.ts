@@ -1,8 +1,8 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const figure3 = { server: 3, rule: 'Fig. 3' } as const
 
-export const broken = {
+export const BROKEN_RULE_FACT_SAMPLES = {
   RuleBroken: [{ server: 2, rule: '§5.2', broken: 'voteTwice' }],
   Impossible: [
     { ...figure3, what: { kind: 'TwoLeaders', term: 4, other: 2 } },
@@ -12,4 +12,4 @@ export const broken = {
     { ...figure3, what: { kind: 'ErasesCommitted', index: 5, commitIndex: 7, leader: 2 } },
     { ...figure3, what: { kind: 'Contradiction', assumed: 'the log has an entry 9' } },
   ],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>

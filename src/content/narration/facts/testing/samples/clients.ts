@@ -1,4 +1,4 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const put = { kind: 'Put', key: 'x', value: '3' } as const
 const get = { kind: 'Get', key: 'x' } as const
@@ -11,7 +11,7 @@ const skipped = { server: 1, rule: 'D 6.3', client: 11, index: 5, serial: 3 } as
 const read = { server: 1, rule: 'D 6.4', client: 11, key: 'x' } as const
 const found = { ...read, value: '3', index: 5 } as const
 
-export const clients = {
+export const CLIENT_FACT_SAMPLES = {
   CommandAppended: [{ ...atS3, rule: '§5.3', index: 7, term: 4 }],
   CommandRedirected: [
     { ...atS3, leader: 2 },
@@ -66,4 +66,4 @@ export const clients = {
     { ...found, value: null, way: { kind: 'local' } },
   ],
   ReadsDropped: [{ ...read, count: 1 }],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>

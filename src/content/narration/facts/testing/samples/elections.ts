@@ -1,20 +1,20 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const s5 = { server: 5, rule: '§5.2', term: 4 } as const
-const asks = { ...s5, waited: 212_440, again: false } as const
+const candidacy = { ...s5, waited: 212_440, again: false } as const
 const tally = { votes: 2, needed: 3, joint: null } as const
 const joint = { votes: 2, needed: 3, joint: { votes: 1, needed: 2 } } as const
 const behind = { kind: 'LogBehind', mine: { index: 7, term: 3 } } as const
 
-export const elections = {
+export const ELECTION_FACT_SAMPLES = {
   BecameCandidate: [
-    { ...asks, why: 'TimedOut' },
-    { ...asks, again: true, why: 'TimedOut' },
-    { ...asks, why: 'Forced' },
-    { ...asks, why: 'PreVotes' },
-    { ...asks, why: 'FewPreVotes' },
-    { ...asks, why: 'Transfer' },
-    { ...asks, waited: null, why: 'TimedOut' },
+    { ...candidacy, why: 'TimedOut' },
+    { ...candidacy, again: true, why: 'TimedOut' },
+    { ...candidacy, why: 'Forced' },
+    { ...candidacy, why: 'PreVotes' },
+    { ...candidacy, why: 'FewPreVotes' },
+    { ...candidacy, why: 'Transfer' },
+    { ...candidacy, waited: null, why: 'TimedOut' },
   ],
   LeaderHasNoElectionTimer: [s5],
   VoteRetried: [
@@ -64,9 +64,9 @@ export const elections = {
     { ...s5, rule: 'D 9.6', leader: 3 },
   ],
   PreVoteStarted: [
-    { ...asks, rule: 'D 9.6', forced: false },
-    { ...asks, rule: 'D 9.6', forced: false, again: true },
-    { ...asks, rule: 'D 9.6', forced: true },
+    { ...candidacy, rule: 'D 9.6', forced: false },
+    { ...candidacy, rule: 'D 9.6', forced: false, again: true },
+    { ...candidacy, rule: 'D 9.6', forced: true },
   ],
   PreVoteGranted: [
     { ...s5, rule: 'D 9.6', candidate: 1 },
@@ -89,4 +89,4 @@ export const elections = {
     { ...s5, rule: 'D 4.2.2', why: 'NoConfiguration' },
     { ...s5, rule: 'D 6.4.1', why: 'Lends' },
   ],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>

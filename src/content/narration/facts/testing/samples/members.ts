@@ -1,4 +1,4 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const three = { voters: [1, 2, 3], next: null } as const
 const four = { voters: [1, 2, 3, 4], next: null } as const
@@ -7,10 +7,10 @@ const one = { voters: [1], next: null } as const
 const changed = { server: 1, rule: '§6', index: 5, was: three } as const
 const change = { server: 1, rule: 'D 4.1' } as const
 const newcomer = { server: 1, rule: 'D 4.2.1', learners: [4] } as const
-const hand = { server: 1, rule: 'D 3.10', to: 3 } as const
-const told = { server: 3, rule: 'D 3.10', leader: 1 } as const
+const transfer = { server: 1, rule: 'D 3.10', to: 3 } as const
+const timeoutNow = { server: 3, rule: 'D 3.10', leader: 1 } as const
 
-export const members = {
+export const MEMBERSHIP_FACT_SAMPLES = {
   ConfigurationAppended: [
     { ...changed, configuration: four },
     { ...changed, configuration: both },
@@ -37,21 +37,21 @@ export const members = {
   ],
   CatchUpGivenUp: [{ ...newcomer, rounds: 1 }],
   TransferStarted: [
-    { ...hand, behind: false },
-    { ...hand, behind: true },
+    { ...transfer, behind: false },
+    { ...transfer, behind: true },
   ],
   TransferRefused: [
-    { ...hand, why: 'NotLeader' },
-    { ...hand, why: 'NotAVoter' },
-    { ...hand, to: 1, why: 'Itself' },
-    { ...hand, why: 'UnderWay' },
+    { ...transfer, why: 'NotLeader' },
+    { ...transfer, why: 'NotAVoter' },
+    { ...transfer, to: 1, why: 'Itself' },
+    { ...transfer, why: 'UnderWay' },
   ],
-  TimeoutNowSent: [hand],
-  TimeoutNowTaken: [told],
+  TimeoutNowSent: [transfer],
+  TimeoutNowTaken: [timeoutNow],
   TimeoutNowIgnored: [
-    { ...told, why: 'StaleTerm' },
-    { ...told, why: 'Leader' },
-    { ...told, why: 'NotAMember' },
+    { ...timeoutNow, why: 'StaleTerm' },
+    { ...timeoutNow, why: 'Leader' },
+    { ...timeoutNow, why: 'NotAMember' },
   ],
-  TransferAbandoned: [hand],
-} satisfies Partial<Samples>
+  TransferAbandoned: [transfer],
+} satisfies Partial<FactSamples>

@@ -1,16 +1,16 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
-const faster = { server: 3, rule: 'D 10.2.2' } as const
+const pipelining = { server: 3, rule: 'D 10.2.2' } as const
 
-export const speed = {
-  BatchStarted: [{ ...faster, due: 20_000 }],
-  BatchSent: [{ ...faster, first: 5, last: 7 }],
-  PipelineFull: [{ ...faster, to: 5, inFlight: 4 }],
+export const PERFORMANCE_FACT_SAMPLES = {
+  BatchStarted: [{ ...pipelining, due: 20_000 }],
+  BatchSent: [{ ...pipelining, first: 5, last: 7 }],
+  PipelineFull: [{ ...pipelining, to: 5, inFlight: 4 }],
   ModeChanged: [
-    { ...faster, follower: 5, mode: 'replicate', why: 'Matched' },
-    { ...faster, follower: 5, mode: 'probe', why: 'Refused' },
-    { ...faster, follower: 5, mode: 'probe', why: 'Unanswered' },
-    { ...faster, follower: 5, mode: 'probe', why: 'TurnedOff' },
+    { ...pipelining, follower: 5, mode: 'replicate', why: 'Matched' },
+    { ...pipelining, follower: 5, mode: 'probe', why: 'Refused' },
+    { ...pipelining, follower: 5, mode: 'probe', why: 'Unanswered' },
+    { ...pipelining, follower: 5, mode: 'probe', why: 'TurnedOff' },
   ],
-  WriteDone: [{ ...faster, rule: 'D 10.2.1', upTo: 7 }],
-} satisfies Partial<Samples>
+  WriteDone: [{ ...pipelining, rule: 'D 10.2.1', upTo: 7 }],
+} satisfies Partial<FactSamples>

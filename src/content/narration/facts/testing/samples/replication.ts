@@ -1,4 +1,4 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const s3 = { server: 3, rule: '§5.3' } as const
 const toS5 = { ...s3, to: 5, first: 5, last: 7 } as const
@@ -8,7 +8,7 @@ const reply = { ...s3, follower: 5, success: false } as const
 const commit = { server: 3, rule: '§5.4.2', first: 7, last: 7, storedOn: [1, 2, 3], earlier: 0 } as const
 const held = { server: 3, rule: '§5.4.2', index: 2, entryTerm: 2, term: 4 } as const
 
-export const replication = {
+export const REPLICATION_FACT_SAMPLES = {
   NoOpAppended: [{ ...s3, rule: '§8', index: 5, term: 4 }],
   HeartbeatsSent: [
     { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [] },
@@ -80,4 +80,4 @@ export const replication = {
   ],
   CommitLearned: [fromS3],
   Applied: [fromS3],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>

@@ -1,10 +1,10 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
 const snapshot = { server: 3, rule: '§7', lastIncludedIndex: 10 } as const
 const sent = { ...snapshot, to: 5, offset: 0, bytes: 45, total: 45 } as const
 const got = { ...snapshot, server: 5, leader: 3 } as const
 
-export const snapshots = {
+export const SNAPSHOT_FACT_SAMPLES = {
   SnapshotTaken: [{ ...snapshot, first: 6, last: 10, bytes: 45 }],
   SnapshotSent: [
     { ...sent, why: 'TooFarBehind' },
@@ -28,4 +28,4 @@ export const snapshots = {
     { ...snapshot, follower: 5 },
     { ...snapshot, follower: 5, laterTerm: true },
   ],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>

@@ -1,10 +1,10 @@
-import type { Samples } from './samples.ts'
+import type { FactSamples } from './samples.ts'
 
-const three = { voters: [1, 2, 3], next: null } as const
+const threeVoters = { voters: [1, 2, 3], next: null } as const
 const message = { from: 1, to: 4, message: 'RequestVote' } as const
 const slow = { latencyMin: 1000, latencyMax: 2000, loss: 1, duplicate: 0, reorder: 1_000_000 } as const
 
-export const world = {
+export const WORLD_FACT_SAMPLES = {
   MessageLost: [
     { ...message, why: 'Loss' },
     { ...message, why: 'Cut' },
@@ -37,7 +37,7 @@ export const world = {
     { server: 4, waiting: 0 },
     { server: 4, waiting: 1 },
   ],
-  Partitioned: [{ groups: [three.voters, [4, 5]] }, { groups: [three.voters] }],
+  Partitioned: [{ groups: [threeVoters.voters, [4, 5]] }, { groups: [threeVoters.voters] }],
   Isolated: [{ server: 4 }],
   LinkCut: [{ from: 1, to: 2 }],
   LinkMended: [{ from: 1, to: 2 }],
@@ -80,4 +80,4 @@ export const world = {
     { from: 1, to: 2, settings: null },
     { from: 1, to: 2, settings: slow },
   ],
-} satisfies Partial<Samples>
+} satisfies Partial<FactSamples>
