@@ -1,6 +1,6 @@
-import { Transport } from '../ui/cluster/playback/Transport.tsx'
-import { Ending } from '../ui/cluster/safety/Ending.tsx'
-import { Stage } from '../ui/cluster/stage/Stage.tsx'
+import { PlaybackBar } from '../ui/cluster/playback/Transport.tsx'
+import { ViolationBanner } from '../ui/cluster/safety/Ending.tsx'
+import { ClusterStage } from '../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
 import { useFocus } from '../ui/components/focus.ts'
 import { Area } from '../ui/errors/Area.tsx'
@@ -45,10 +45,10 @@ function Desk() {
       </Area>
       <main className="app-main">
         <div className="app-stage">
-          <Stage />
+          <ClusterStage />
           {hasEnded && (
             <Part>
-              <Ending />
+              <ViolationBanner />
             </Part>
           )}
         </div>
@@ -65,7 +65,7 @@ function Desk() {
       )}
       <footer className="app-time">
         <Area name="The playback bar">
-          <Transport />
+          <PlaybackBar />
         </Area>
         {curve && (
           <Part>

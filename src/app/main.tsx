@@ -6,7 +6,7 @@ import { type FrameSourcePort, startSimulationWorker } from '../engine/client/wo
 import { tellFaults } from '../services/ui-state/faults.ts'
 import { sayMissing } from '../services/ui-state/page.ts'
 import { paintElsewhere } from '../ui/canvas/painter.ts'
-import { startPainterWorker } from '../ui/cluster/painter/start-painter.ts'
+import { startRenderWorker } from '../ui/cluster/painter/start-painter.ts'
 import { registerFeatures } from '../ui/extensions/registry.ts'
 import { begin } from './begin.ts'
 import { workOffline } from './offline.ts'
@@ -23,7 +23,7 @@ export function open(first: FrameSourcePort): void {
   const root = document.getElementById('root')
   if (root === null) return
   supportPageTranslation()
-  paintElsewhere(startPainterWorker)
+  paintElsewhere(startRenderWorker)
   const run = new Run()
   tellFaults(run)
   addEventListener('vite:preloadError', sayMissing)
@@ -40,7 +40,7 @@ export async function embed(): Promise<void> {
   const { EmbedPage } = await import('../features/embed/EmbedPage.tsx')
   if (root === null) return
   supportPageTranslation()
-  paintElsewhere(startPainterWorker)
+  paintElsewhere(startRenderWorker)
   createRoot(root).render(
     <StrictMode>
       <EmbedPage />

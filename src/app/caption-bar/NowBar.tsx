@@ -5,7 +5,7 @@ import { attemptOf } from '../../features/course/state/challenge.ts'
 import { dismissWelcome, progress } from '../../services/persistence/progress.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lessonAddress } from '../../services/routing/routes.ts'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useWayBack } from './use-way-back.ts'
@@ -16,7 +16,7 @@ export function NowBar() {
   const isTrying = useStore(attemptOf(useRun()), (attempt) => attempt.challenge !== null)
   return (
     <section className="now" aria-label="Now">
-      <Now />
+      <EventCaption />
       {isTrying ? (
         <ChallengeBar />
       ) : back === null ? (

@@ -1,8 +1,8 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { actIn, leaveTour } from '../../services/tour/tour.ts'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -28,7 +28,7 @@ export function StoryBar() {
     const { steps, scenario } = run.state.getState()
     if (steps.length > 0 && legs[0]?.stop === scenario.stops[0]) return
     // All of the story is to be seen on the timeline.
-    camera.fit(legs.at(-1)?.stop.at ?? 0)
+    timelineCamera.fit(legs.at(-1)?.stop.at ?? 0)
     // Who has just come by a link begins at the top of the page.
     if (document.activeElement === document.body) return
     bar.current?.focus({ preventScroll: true })
@@ -44,7 +44,7 @@ export function StoryBar() {
             <StopWords />
           </>
         ) : (
-          <Now />
+          <EventCaption />
         )}
       </div>
       <Ways onward={useOnward()} />

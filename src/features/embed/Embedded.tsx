@@ -1,8 +1,8 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
-import { Logs } from '../../ui/cluster/logs/Logs.tsx'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { isSlotFilled, Slot } from '../../ui/extensions/registry.ts'
@@ -33,13 +33,13 @@ export function Embedded({ told, options, address }: Props) {
     <main className={options.hasLogs ? 'embed with-logs' : 'embed'}>
       <div className="embed-stage">
         <Area name="The cluster">
-          <Stage isLesson />
+          <ClusterStage isLesson />
         </Area>
       </div>
       {options.hasLogs && (
         <div className="embed-logs">
           <Area name="The log view">
-            <Logs plain />
+            <LogMatrix plain />
           </Area>
         </div>
       )}
@@ -68,7 +68,7 @@ function Words(): ReactNode {
   const isComing = useRunState(({ frame }) => frame === null)
   return (
     <section className="embed-words" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
-      {isAtStop ? <StopWords /> : !isComing && <Now />}
+      {isAtStop ? <StopWords /> : !isComing && <EventCaption />}
     </section>
   )
 }

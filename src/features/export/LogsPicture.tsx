@@ -3,8 +3,8 @@ import { leadersOf } from '../../analysis/queries/cluster.ts'
 import { commandText } from '../../core/raft/format-command.ts'
 import type { Entry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { cellText } from '../../ui/cluster/selectors/members.ts'
-import { CROWN } from '../../ui/cluster/stage/ServerGlyph.tsx'
+import { formatCompactConfiguration } from '../../ui/cluster/selectors/members.ts'
+import { CROWN_SVG_PATH } from '../../ui/cluster/stage/ServerGlyph.tsx'
 import { serverName, termColor } from '../../ui/components/format.ts'
 
 const NAMES = 58
@@ -46,7 +46,7 @@ export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
 }
 
 const wordsOf = ({ command }: Entry): string =>
-  command.kind === 'Configuration' ? cellText(command.configuration) : commandText(command)
+  command.kind === 'Configuration' ? formatCompactConfiguration(command.configuration) : commandText(command)
 
 /** The logs as on the page, with nothing that scrolls. */
 export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayout }) {
@@ -97,7 +97,7 @@ function Name({ server: { id, state, role, currentTerm } }: { server: ServerFram
       <text className="name" x={4} y={21}>
         {serverName(id)}
       </text>
-      {leads && <path transform="translate(27 10) scale(0.6)" d={CROWN} />}
+      {leads && <path transform="translate(27 10) scale(0.6)" d={CROWN_SVG_PATH} />}
       {state !== 'up' && (
         <text className="state" x={4} y={33}>
           {state === 'down' ? 'off' : 'paused'}

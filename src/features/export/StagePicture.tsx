@@ -1,15 +1,15 @@
 import { configurationSource } from '../../analysis/queries/cluster.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { ClientMarks } from '../../ui/cluster/stage/Clients.tsx'
-import { Cluster } from '../../ui/cluster/stage/Cluster.tsx'
-import { Roles } from '../../ui/cluster/stage/FlightLayer.tsx'
-import type { Layout } from '../../ui/cluster/stage/geometry.ts'
-import { LEAST_WORDS } from '../../ui/cluster/stage/glyph-size.ts'
-import { Transfer } from '../../ui/cluster/stage/Transfer.tsx'
+import { ClientGlyphs } from '../../ui/cluster/stage/Clients.tsx'
+import { ClusterDiagram } from '../../ui/cluster/stage/Cluster.tsx'
+import { RoleLabelOverlay } from '../../ui/cluster/stage/FlightLayer.tsx'
+import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
+import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/glyph-size.ts'
+import { LeadershipTransferArrow } from '../../ui/cluster/stage/Transfer.tsx'
 
 interface Props {
   readonly frame: Frame
-  readonly layout: Layout
+  readonly layout: StageLayout
   /** What `clientWords` tells of them. */
   readonly clients: string
   readonly isBlack: boolean
@@ -20,23 +20,23 @@ export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlac
   const speaker = configurationSource(servers)
   return (
     <>
-      <Cluster
+      <ClusterDiagram
         layout={layout}
-        words={LEAST_WORDS}
+        minFontSize={MIN_FONT_SIZE_PX}
         servers={servers}
         cuts={cuts}
         selection={null}
         groups={NONE}
-        of="picture"
-        isBlack={isBlack}
+        stageId="picture"
+        isMonochrome={isBlack}
         onPick={nothing}
       >
         {speaker?.office?.transfer != null && (
-          <Transfer leader={speaker} transfer={speaker.office.transfer} layout={layout} />
+          <LeadershipTransferArrow leader={speaker} transfer={speaker.office.transfer} layout={layout} />
         )}
-        <ClientMarks layout={layout} clients={clients} />
-      </Cluster>
-      <Roles layout={layout} of="picture" />
+        <ClientGlyphs layout={layout} clients={clients} />
+      </ClusterDiagram>
+      <RoleLabelOverlay layout={layout} stageId="picture" />
     </>
   )
 }

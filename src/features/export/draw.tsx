@@ -2,12 +2,12 @@ import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { clientWords } from '../../ui/cluster/stage/Clients.tsx'
-import { momentOf } from '../../ui/cluster/stage/flight-canvas.ts'
-import { layOut } from '../../ui/cluster/stage/geometry.ts'
-import { paintBursts, paintFlights, paintTimers } from '../../ui/cluster/stage/paint.ts'
-import { readPalette } from '../../ui/cluster/stage/palette.ts'
-import type { View } from '../../ui/cluster/timeline/view.ts'
+import { serializeClientStatuses } from '../../ui/cluster/stage/Clients.tsx'
+import { packStageScene } from '../../ui/cluster/stage/flight-canvas.ts'
+import { computeStageLayout } from '../../ui/cluster/stage/geometry.ts'
+import { drawInFlightMessages, drawMessageLosses, drawServerTimers } from '../../ui/cluster/stage/paint.ts'
+import { readStagePalette } from '../../ui/cluster/stage/palette.ts'
+import type { TimelineViewport } from '../../ui/cluster/timeline/view.ts'
 import { asSeen } from './as-seen.ts'
 import { painted } from './ink.ts'
 import { type LogsLayout, LogsPicture, layOutLogs } from './LogsPicture.tsx'
@@ -87,7 +87,12 @@ export class Easel {
     this.box.remove()
   }
 
-  draw({ places, logs, width, height }: Arrangement, moment: Moment, title: string, view?: View): Picture {
+  draw(
+    { places, logs, width, height }: Arrangement,
+    moment: Moment,
+    title: string,
+    view?: TimelineViewport,
+  ): Picture {
     const ground = painted('fill', getComputedStyle(this.box).getPropertyValue('--bg'))
     const drawn = places.map((place) => {
       const inside = this.part(place, moment, logs, view)
@@ -103,7 +108,12 @@ export class Easel {
     return { svg, width, height }
   }
 
-  private part({ part, width, height }: Place, moment: Moment, logs: LogsLayout, view?: View): string {
+  private part(
+    { part, width, height }: Place,
+    moment: Moment,
+    logs: LogsLayout,
+    view?: TimelineViewport,
+  ): string {
     const { frame, now } = moment
     switch (part) {
       case 'stage':
@@ -119,8 +129,8 @@ export class Easel {
   }
 
   private stage({ frame, now, slowdown }: Moment, width: number, height: number): string {
-    const layout = layOut(frame.servers.length, width, height, INSETS)
-    const clients = clientWords(this.run, frame.clients)
+    const layout = computeStageLayout(frame.servers.length, width, height, INSETS)
+    const clients = serializeClientStatuses(this.run, frame.clients)
     const isBlack = this.ink === 'black'
     flushSync(() =>
       this.root.render(<StagePicture frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
@@ -129,17 +139,17 @@ export class Easel {
     const moving = drawn((pen) => {
       const easel = {
         pen,
-        palette: readPalette(this.box),
+        palette: readStagePalette(this.box),
         sprites: null,
         layout,
         ratio: 1,
         trails: true,
         steps: false,
       }
-      const what = { ...momentOf(this.run, frame, now, slowdown), selected: -1 }
-      paintTimers(easel, what, now)
-      paintFlights(easel, what, now)
-      paintBursts(easel, what, now)
+      const what = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
+      drawServerTimers(easel, what, now)
+      drawInFlightMessages(easel, what, now)
+      drawMessageLosses(easel, what, now)
     })
     return servers + moving + roles
   }

@@ -1,19 +1,19 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Pen } from '../../ui/canvas/painting.ts'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
-import { ConditionIndex } from '../../ui/cluster/timeline/condition-index.ts'
-import { drawAxis } from '../../ui/cluster/timeline/draw-axis.ts'
-import { drawBand, drawGuides, drawLanes } from '../../ui/cluster/timeline/draw-lanes.ts'
-import { drawMarks } from '../../ui/cluster/timeline/draw-marks.ts'
-import { drawMessages } from '../../ui/cluster/timeline/draw-messages.ts'
-import { drawSigns } from '../../ui/cluster/timeline/draw-signs.ts'
-import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
-import { marksOf } from '../../ui/cluster/timeline/marks.ts'
-import { MessageIndex } from '../../ui/cluster/timeline/message-index.ts'
-import { linesIn } from '../../ui/cluster/timeline/message-lines.ts'
-import { readPalette } from '../../ui/cluster/timeline/palette.ts'
-import { SignIndex } from '../../ui/cluster/timeline/signs.ts'
-import type { View } from '../../ui/cluster/timeline/view.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
+import { ServerStatusIndex } from '../../ui/cluster/timeline/condition-index.ts'
+import { drawTimeAxis } from '../../ui/cluster/timeline/draw-axis.ts'
+import { drawLaneGuides, drawServerLanes, drawTermBand } from '../../ui/cluster/timeline/draw-lanes.ts'
+import { drawInterventionMarks } from '../../ui/cluster/timeline/draw-marks.ts'
+import { drawMessageLines } from '../../ui/cluster/timeline/draw-messages.ts'
+import { drawLaneIcons } from '../../ui/cluster/timeline/draw-signs.ts'
+import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
+import { layOutInterventionMarks } from '../../ui/cluster/timeline/marks.ts'
+import { MessageIntervalIndex } from '../../ui/cluster/timeline/message-index.ts'
+import { packMessageLines } from '../../ui/cluster/timeline/message-lines.ts'
+import { readTimelinePalette } from '../../ui/cluster/timeline/palette.ts'
+import { LaneIconIndex } from '../../ui/cluster/timeline/signs.ts'
+import type { TimelineViewport } from '../../ui/cluster/timeline/view.ts'
 import { serverName } from '../../ui/components/format.ts'
 import { number } from './numbers.ts'
 import { drawn } from './svg-pen.ts'
@@ -31,13 +31,13 @@ const INSET = 65
 export const timelineHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
 /** The time that a timeline shows up to a moment: as much as the page's own, which may be looking elsewhere. */
-export function viewUpTo(now: number, width: number): View {
-  const { start, span } = camera
+export function viewUpTo(now: number, width: number): TimelineViewport {
+  const { start, span } = timelineCamera
   const isInView = now > start && now <= start + span
   return viewBetween(Math.max(0, isInView ? start : now - span), now, width)
 }
 
-export function viewBetween(from: number, to: number, width: number): View {
+export function viewBetween(from: number, to: number, width: number): TimelineViewport {
   const length = Math.max(SHORTEST, to - from)
   const plot = width - NAMES
   return { start: from - SPARE * length, perPixel: ((1 + 2 * SPARE) * length) / plot, width: plot }
@@ -46,9 +46,9 @@ export function viewBetween(from: number, to: number, width: number): View {
 /** Draws what is on record, up to a moment. */
 export class TimelinePicture {
   private readonly run: Run
-  private readonly messages = new MessageIndex()
-  private readonly conditions = new ConditionIndex()
-  private readonly signs = new SignIndex()
+  private readonly messages = new MessageIntervalIndex()
+  private readonly conditions = new ServerStatusIndex()
+  private readonly signs = new LaneIconIndex()
 
   constructor(run: Run) {
     this.run = run
@@ -57,43 +57,53 @@ export class TimelinePicture {
   draw(
     now: number,
     servers: number,
-    { view, height }: { view: View; height: number },
+    { view, height }: { view: TimelineViewport; height: number },
     themed: Element,
   ): string {
     const { records, state } = this.run
     this.messages.update(records, () => undefined)
     this.conditions.update(records.conditions)
     this.signs.update(records.facts)
-    const layout = layoutOf(height, servers)
-    const palette = readPalette(themed)
+    const layout = computeTimelineLayout(height, servers)
+    const palette = readTimelinePalette(themed)
     const end = view.start + view.width * view.perPixel
     const script = state.getState().scenario.script.filter(({ at }) => at <= now)
-    const { lanes, reigns } = this.conditions.within(view.start, end, servers)
+    const { lanes, termStarts } = this.conditions.within(view.start, end, servers)
     const part = {
       lanes,
       // A term that began before is named where the picture begins.
-      reigns: reigns.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
+      reigns: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
       signs: this.signs.within(view.start, Math.min(end, now)),
     }
     const ground = (pen: Pen) => {
-      drawGuides(pen, layout, palette, view)
+      drawLaneGuides(pen, layout, palette, view)
       const { start, perPixel, width } = view
       pen.translate(INSET, 0)
-      drawAxis(pen, layout, palette, { start: start + INSET * perPixel, perPixel, width: width - 2 * INSET })
+      drawTimeAxis(pen, layout, palette, {
+        start: start + INSET * perPixel,
+        perPixel,
+        width: width - 2 * INSET,
+      })
     }
     const past = (pen: Pen) => {
-      drawMessages(pen, linesIn(this.messages, layout, view), layout, palette)
-      drawMarks(pen, marksOf(pen, script, view.perPixel, layout, palette), layout, palette, view)
-      drawLanes(pen, part, layout, palette, view)
-      drawBand(pen, part, layout, palette, view)
-      drawSigns(pen, part.signs, layout, palette, view)
+      drawMessageLines(pen, packMessageLines(this.messages, layout, view), layout, palette)
+      drawInterventionMarks(
+        pen,
+        layOutInterventionMarks(pen, script, view.perPixel, layout, palette),
+        layout,
+        palette,
+        view,
+      )
+      drawServerLanes(pen, part, layout, palette, view)
+      drawTermBand(pen, part, layout, palette, view)
+      drawLaneIcons(pen, part.signs, layout, palette, view)
     }
     const names = (pen: Pen) => {
       pen.font = `650 12px ${palette['font-ui']}`
       pen.textBaseline = 'middle'
       pen.fillStyle = palette.ink
       for (let server = 1; server <= servers; server++)
-        pen.fillText(serverName(server), 4, laneY(layout, server))
+        pen.fillText(serverName(server), 4, serverLaneY(layout, server))
       pen.font = `500 10.5px ${palette['font-ui']}`
       pen.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
     }

@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { Logs } from '../../ui/cluster/logs/Logs.tsx'
-import { momentOf } from '../../ui/cluster/stage/flight-canvas.ts'
-import { type Layout, layOut } from '../../ui/cluster/stage/geometry.ts'
-import { LEAST_WORDS } from '../../ui/cluster/stage/glyph-size.ts'
-import { Picture } from '../../ui/cluster/stage/Picture.tsx'
-import { readPalette } from '../../ui/cluster/stage/palette.ts'
-import { StagePainting } from '../../ui/cluster/stage/stage-painting.ts'
+import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
+import { packStageScene } from '../../ui/cluster/stage/flight-canvas.ts'
+import { computeStageLayout, type StageLayout } from '../../ui/cluster/stage/geometry.ts'
+import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/glyph-size.ts'
+import { LiveClusterDiagram } from '../../ui/cluster/stage/Picture.tsx'
+import { readStagePalette } from '../../ui/cluster/stage/palette.ts'
+import { StageRenderer } from '../../ui/cluster/stage/stage-painting.ts'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 
 interface Props {
@@ -19,19 +19,19 @@ interface Props {
 /** One moment of a run as it goes on paper: the cluster, and its logs beside it. */
 export function Still({ still, hasLogs, children }: Props) {
   const { frame } = still.state.getState()
-  const layout = layOut(frame?.servers.length ?? 0, RING.width, RING.height, RING.free)
+  const layout = computeStageLayout(frame?.servers.length ?? 0, RING.width, RING.height, RING.free)
   return (
     <RunContext value={still}>
       <div className="handout-still">
         {/* These are pictures, in which nothing can be pressed. */}
         <div className="stage" style={{ width: RING.width, height: RING.height }} inert>
-          <Picture layout={layout} words={LEAST_WORDS} isLesson beside={null} />
+          <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson beside={null} />
           <Flights layout={layout} />
         </div>
         <div>
           {hasLogs && (
             <div inert>
-              <Logs plain />
+              <LogMatrix plain />
             </div>
           )}
           {children}
@@ -47,17 +47,17 @@ const RING = { width: 320, height: 226, free: { top: 2, bottom: 10 } }
 const DOTS = 4
 
 /** The messages on their way, and the timers. */
-function Flights({ layout }: { layout: Layout }) {
+function Flights({ layout }: { layout: StageLayout }) {
   const run = useRun()
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
     const { frame } = run.state.getState()
     if (canvas.current === null || frame === null) return
     const { now } = run.player
-    const painting = new StagePainting(canvas.current)
-    const palette = readPalette(canvas.current)
+    const painting = new StageRenderer(canvas.current)
+    const palette = readStagePalette(canvas.current)
     painting.take({ kind: 'arrange', layout, palette, ratio: DOTS, calm: false })
-    painting.take({ kind: 'show', now, moment: momentOf(run, frame, now) })
+    painting.take({ kind: 'show', now, moment: packStageScene(run, frame, now) })
     painting.paint()
   }, [run, layout])
   return <canvas className="stage-flights" ref={canvas} />

@@ -3,7 +3,7 @@ import type { Point } from '../../analysis/search/curve.ts'
 import type { Outcome } from '../../analysis/search/outcome.ts'
 import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { CurvePlace } from './curve-place.ts'
@@ -60,7 +60,7 @@ function Plot() {
     if (to === null) return
     event.preventDefault()
     event.stopPropagation()
-    camera.follow(false)
+    timelineCamera.follow(false)
     setFocused(to)
     place.current?.focus(to)
   }

@@ -2,7 +2,7 @@ import { area, line } from 'd3'
 import type { Point } from '../../analysis/search/curve.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { intervalOf } from './interval.ts'
 
 /** Left free before a point that is brought into view, as a share of the width. */
@@ -52,18 +52,19 @@ export class CurvePlace {
 
   /** Brings a point into view, and gives it the keyboard. */
   focus(i: number): void {
-    const x = camera.xOf(this.places[i]?.at ?? 0)
-    if (x < 0 || x > camera.width) camera.pan(x - LEAD * camera.width, this.run.records.knownTo + camera.span)
+    const x = timelineCamera.xOf(this.places[i]?.at ?? 0)
+    if (x < 0 || x > timelineCamera.width)
+      timelineCamera.pan(x - LEAD * timelineCamera.width, this.run.records.knownTo + timelineCamera.span)
     this.plot.querySelectorAll<HTMLElement>('.likely-point')[i]?.focus({ preventScroll: true })
   }
 
   tick(now: number): void {
     const head = this.plot.querySelector<HTMLElement>('.likely-now')
-    if (head !== null) head.style.transform = `translateX(${camera.xOf(now)}px)`
+    if (head !== null) head.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
     const by = [
-      camera.start,
-      camera.perPixel,
-      camera.width,
+      timelineCamera.start,
+      timelineCamera.perPixel,
+      timelineCamera.width,
       this.height,
       this.places,
       this.run.records.knownTo,
@@ -72,18 +73,18 @@ export class CurvePlace {
     this.placedBy = by
     this.draw()
     for (const mark of this.plot.querySelectorAll<HTMLElement>('[data-at]')) {
-      const x = camera.xOf(Number(mark.dataset['at']))
+      const x = timelineCamera.xOf(Number(mark.dataset['at']))
       const y = this.yOf(Number(mark.dataset['share'] ?? 0.5))
       mark.style.transform = `translate(${x}px, ${y}px)`
-      mark.toggleAttribute('data-left', x > camera.width - ROOM)
+      mark.toggleAttribute('data-left', x > timelineCamera.width - ROOM)
       // What is out of sight is still to be reached by keyboard.
-      mark.style.opacity = x < -8 || x > camera.width + 8 ? '0' : ''
+      mark.style.opacity = x < -8 || x > timelineCamera.width + 8 ? '0' : ''
     }
   }
 
   private draw(): void {
     const places = this.toTheEnd()
-    const x = ({ at }: Place) => camera.xOf(at)
+    const x = ({ at }: Place) => timelineCamera.xOf(at)
     const y = (part: 'share' | 'low' | 'high') => (place: Place) => this.yOf(place[part])
     this.set('.likely-line', line(x, y('share'))(places))
     this.set('.likely-band', area(x, y('low'), y('high'))(places))

@@ -1,7 +1,7 @@
 import type { Tour } from '../../services/tour/tour.ts'
 import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
-import { Logs } from '../../ui/cluster/logs/Logs.tsx'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
@@ -41,11 +41,11 @@ export function Hall({ onward }: { onward: Onward | null }) {
     >
       <main className="hall-room">
         <div className="hall-stage">
-          <Stage />
+          <ClusterStage />
         </div>
         <aside className="hall-logs" aria-label="Logs">
           <Area name="The log view">
-            <Logs large plain={shows !== ''} />
+            <LogMatrix large plain={shows !== ''} />
           </Area>
         </aside>
         {hasTime && (

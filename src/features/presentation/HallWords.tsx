@@ -1,8 +1,8 @@
 import { type ReactNode, useRef } from 'react'
 import { forward } from '../../services/tour/questions.ts'
 import { beginning, comeBack } from '../../services/tour/tour.ts'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
-import { Ending } from '../../ui/cluster/safety/Ending.tsx'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { ViolationBanner } from '../../ui/cluster/safety/Ending.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop, useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
@@ -24,11 +24,19 @@ export function HallWords({ onward }: { onward: Onward | null }) {
     <section className="hall-words" aria-label={hasStops ? 'Story' : 'What happened'}>
       {/* What happens on the way could not be listened to. */}
       <div className="hall-fit" ref={box} aria-live={isAtStop || !hasStops ? 'polite' : 'off'}>
-        {isAway ? <Trying /> : isOver && isAtStop ? <End onward={onward} /> : isAtStop ? <AtStop /> : <Now />}
+        {isAway ? (
+          <Trying />
+        ) : isOver && isAtStop ? (
+          <End onward={onward} />
+        ) : isAtStop ? (
+          <AtStop />
+        ) : (
+          <EventCaption />
+        )}
       </div>
       {hasEnded && !isAtStop && (
         <Part>
-          <Ending />
+          <ViolationBanner />
         </Part>
       )}
     </section>
@@ -56,7 +64,7 @@ function Trying() {
   return (
     <>
       <p className="hall-trying">You are trying something</p>
-      <Now />
+      <EventCaption />
       <Answer onClick={() => void comeBack(run)}>Back to the story</Answer>
     </>
   )

@@ -6,7 +6,7 @@ import type { Question } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { triesWith } from '../../ui/cluster/actions/server-actions.ts'
+import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { durationText } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
@@ -102,7 +102,10 @@ function actsIn({ servers, flights, cuts }: Frame): readonly Group[] {
   ])
   const heal: Group = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
   return [
-    ...servers.map((server) => ({ name: nameOf(server.id), options: triesWith(server) })),
+    ...servers.map((server) => ({
+      name: nameOf(server.id),
+      options: listPossibleServerInterventions(server),
+    })),
     ...(messages.length === 0 ? [] : [{ name: 'Messages', options: messages }]),
     ...(cuts.length === 0 ? [] : [heal]),
   ]

@@ -1,11 +1,11 @@
 import { findHighlightTargets } from '../../content/narration/targets.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { FirstWords } from '../../services/tour/stops.ts'
-import { captionOf } from '../../ui/cluster/caption/use-caption.ts'
+import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
 
 /** A new stop begins with the sentence that the page has in view: often little is left to write. */
 export function firstWords(run: Run): FirstWords {
-  const { record, text } = captionOf(run).getState()
+  const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }
   return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargets(record.fact) }
 }

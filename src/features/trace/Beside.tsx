@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { openAnother } from '../../services/persistence/current.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { RunContext } from '../../ui/hooks/run-context.ts'
 import { stopCorrectRaft } from './state/correct-raft.ts'
@@ -30,7 +30,7 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
         <header>
           <h2>Your Raft</h2>
         </header>
-        <Stage beside={YOURS} />
+        <ClusterStage beside={YOURS} />
       </section>
       <section aria-label="A correct Raft">
         <header>
@@ -44,7 +44,7 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
           </Button>
         </header>
         <RunContext value={correct}>
-          <Stage beside={CORRECT} />
+          <ClusterStage beside={CORRECT} />
         </RunContext>
       </section>
     </div>

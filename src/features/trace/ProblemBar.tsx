@@ -1,5 +1,5 @@
 import { goToEvents } from '../../services/actions/navigate.ts'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
@@ -17,7 +17,7 @@ export function ProblemBar() {
   const next = problems.find((one) => one.events > events) ?? problems.find((one) => one !== problem)
   return (
     <section className="now" aria-label="Now" data-broken={problem !== null || undefined}>
-      {problem === null ? <Now /> : <ProblemWords problem={problem} />}
+      {problem === null ? <EventCaption /> : <ProblemWords problem={problem} />}
       {problem !== null && <Button onClick={() => showInPanel('.safety-broken')}>How it came about</Button>}
       {judged === null ? (
         <p className="trace-judging" role="status">

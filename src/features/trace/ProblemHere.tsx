@@ -1,5 +1,5 @@
 import { goToEvents } from '../../services/actions/navigate.ts'
-import { Causes } from '../../ui/cluster/safety/Causes.tsx'
+import { CausalChainList } from '../../ui/cluster/safety/Causes.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { someLines } from './report/lines.ts'
@@ -34,7 +34,7 @@ export function ProblemHere({ problem, events }: Props) {
         </section>
       )}
       <div className="safety-broken">
-        <Causes event={problem.events - 1} events={events} />
+        <CausalChainList event={problem.events - 1} events={events} />
       </div>
     </>
   )

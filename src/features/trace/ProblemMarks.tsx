@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { goToEvents } from '../../services/actions/navigate.ts'
-import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
-import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
+import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
+import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import '../../ui/cluster/timeline/broken-marks.css'
@@ -14,8 +14,8 @@ export function ProblemMarks() {
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(box, { height: 190 })
-  useMarks(box)
-  const layout = layoutOf(height, servers, false)
+  useTimelineMarkerPositions(box)
+  const layout = computeTimelineLayout(height, servers, false)
   return (
     <div className="broken-marks" ref={box}>
       {problems.map(({ line, sentence, at, server, events }) => (
@@ -30,7 +30,7 @@ export function ProblemMarks() {
           onPointerDown={(event) => event.stopPropagation()}
           onClick={() => goToEvents(run, events)}
         >
-          <i style={{ top: laneY(layout, server) }} />
+          <i style={{ top: serverLaneY(layout, server) }} />
         </button>
       ))}
     </div>

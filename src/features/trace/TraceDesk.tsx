@@ -3,9 +3,9 @@ import { useStore } from 'zustand'
 import { callServers } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { isPresenting, stopPresenting, usePage } from '../../services/ui-state/page.ts'
-import { Transport } from '../../ui/cluster/playback/Transport.tsx'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
+import { PlaybackBar } from '../../ui/cluster/playback/Transport.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
@@ -74,7 +74,7 @@ function Desk({ own }: { own: Run }) {
       <TraceHeader />
       <main className="app-main">
         <div className="app-stage">
-          {correct === null ? <Stage /> : <Beside correct={correct} own={own} />}
+          {correct === null ? <ClusterStage /> : <Beside correct={correct} own={own} />}
         </div>
         <Aside panels={PANELS} />
       </main>
@@ -83,7 +83,7 @@ function Desk({ own }: { own: Run }) {
       </Area>
       <footer className="app-time">
         <Area name="The playback bar">
-          <Transport />
+          <PlaybackBar />
         </Area>
         <Area name="The timeline">
           <Timeline>
@@ -101,11 +101,11 @@ const WIDE = 12
 /** Programs differ in how fast their messages are: the timeline shows them as long as those of a simulated run. */
 function useZoom(flight: number): void {
   useEffect(() => {
-    const { perPixel, start } = camera
-    if (flight > 0) camera.zoom((perPixel * WIDE) / flight, 0)
+    const { perPixel, start } = timelineCamera
+    if (flight > 0) timelineCamera.zoom((perPixel * WIDE) / flight, 0)
     return () => {
-      camera.zoom(camera.perPixel / perPixel, 0)
-      camera.start = start
+      timelineCamera.zoom(timelineCamera.perPixel / perPixel, 0)
+      timelineCamera.start = start
     }
   }, [flight])
 }

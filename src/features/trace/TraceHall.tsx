@@ -2,9 +2,9 @@ import { useRef } from 'react'
 import { jump } from '../../services/actions/navigate.ts'
 import { presenterBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
-import { Now } from '../../ui/cluster/caption/Now.tsx'
-import { Logs } from '../../ui/cluster/logs/Logs.tsx'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
@@ -42,17 +42,17 @@ export function TraceHall() {
     <div className="hall" data-idle={isIdle} data-logs data-broken={problem !== null || undefined}>
       <main className="hall-room">
         <div className="hall-stage">
-          <Stage />
+          <ClusterStage />
         </div>
         <aside className="hall-logs" aria-label="Logs">
           <Area name="The log view">
-            <Logs large />
+            <LogMatrix large />
           </Area>
         </aside>
       </main>
       <section className="hall-words" aria-label="What happened">
         <div className="hall-fit" ref={box} aria-live="polite">
-          {problem === null ? <Now /> : <ProblemWords problem={problem} />}
+          {problem === null ? <EventCaption /> : <ProblemWords problem={problem} />}
         </div>
       </section>
       <footer className="hall-foot">

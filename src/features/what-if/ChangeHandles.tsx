@@ -2,8 +2,8 @@ import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
 import { describeIntervention } from '../../content/narration/acts.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
-import { useMarks } from '../../ui/cluster/timeline/use-marks.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
+import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { moveAct } from './state/move.ts'
@@ -16,7 +16,7 @@ const STEP = 1000
 export function ChangeHandles() {
   const { acts } = useChange()
   const box = useRef<HTMLDivElement>(null)
-  useMarks(box)
+  useTimelineMarkerPositions(box)
   return (
     <div className="what-if-handles" ref={box}>
       {acts.map((item, place) => (
@@ -31,7 +31,7 @@ function Handle({ item }: { item: ScriptItem }) {
   const handle = useRef<HTMLDivElement>(null)
   const move = (at: number, goesOn: boolean) =>
     moveAct(run, item, Math.max(0, Math.round(at)) as Micros, goesOn)
-  usePull(handle, (x, goesOn) => move(camera.timeAt(x), goesOn))
+  usePull(handle, (x, goesOn) => move(timelineCamera.timeAt(x), goesOn))
   const onKey = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowRight' ? STEP : event.key === 'ArrowLeft' ? -STEP : 0
     if (by === 0) return

@@ -1,15 +1,15 @@
 import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
-import { isSame } from '../../ui/cluster/selectors/is-selected.ts'
-import { progress } from '../../ui/cluster/stage/flights.ts'
-import { type Layout, placeText, pointOnWay } from '../../ui/cluster/stage/geometry.ts'
-import { DISC } from '../../ui/cluster/stage/glyph-size.ts'
-import { wallOn } from '../../ui/cluster/stage/walls.ts'
+import { isSameMessageId } from '../../ui/cluster/selectors/is-selected.ts'
+import { messageProgressAt } from '../../ui/cluster/stage/flights.ts'
+import { formatSvgTransform, pointOnMessagePath, type StageLayout } from '../../ui/cluster/stage/geometry.ts'
+import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/glyph-size.ts'
+import { getCutMarkPosition } from '../../ui/cluster/stage/walls.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useCompared } from './use-pair.ts'
 
 interface Props {
-  readonly layout: Layout
+  readonly layout: StageLayout
   readonly side: 0 | 1
 }
 
@@ -31,12 +31,20 @@ export function DifferenceMarks({ layout, side }: Props) {
 }
 
 /** ≠ beside the server; in what it differs, a pointer that rests there is told. */
-function ServerMark({ id, aspects, layout }: { id: number; aspects: readonly Aspect[]; layout: Layout }) {
+function ServerMark({
+  id,
+  aspects,
+  layout,
+}: {
+  id: number
+  aspects: readonly Aspect[]
+  layout: StageLayout
+}) {
   const place = layout.servers[id - 1]
   if (place === undefined) return null
   return (
-    <g transform={placeText(place, layout.scale)}>
-      <g transform={`translate(${-DISC * 0.98} ${-DISC * 0.92})`}>
+    <g transform={formatSvgTransform(place, layout.scale)}>
+      <g transform={`translate(${-SERVER_DISC_RADIUS * 0.98} ${-SERVER_DISC_RADIUS * 0.92})`}>
         <Sign title={describeServerDifferences(aspects)} />
       </g>
     </g>
@@ -46,13 +54,18 @@ function ServerMark({ id, aspects, layout }: { id: number; aspects: readonly Asp
 /** How far from where a link is cut its ≠ stands, in px. */
 const BESIDE_WALL = 21
 
-function LinkMark({ from, to, layout }: { from: number; to: number; layout: Layout }) {
+function LinkMark({ from, to, layout }: { from: number; to: number; layout: StageLayout }) {
   const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
   if (a === undefined || b === undefined) return null
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const share = wallOn(layout, from, to) + BESIDE_WALL / (Math.hypot(dx, dy) || 1)
+  const share = getCutMarkPosition(layout, from, to) + BESIDE_WALL / (Math.hypot(dx, dy) || 1)
   return (
-    <g transform={placeText({ x: a.x + dx * share, y: a.y + dy * share }, Math.max(0.7, layout.scale))}>
+    <g
+      transform={formatSvgTransform(
+        { x: a.x + dx * share, y: a.y + dy * share },
+        Math.max(0.7, layout.scale),
+      )}
+    >
       <Sign title="This link is cut in one of the two only." />
     </g>
   )
@@ -67,7 +80,7 @@ const Sign = ({ title }: { title: string }) => (
 )
 
 /** A line below the entries that the other run has not, or has otherwise. */
-function EntryMarks({ layout, entries }: { layout: Layout; entries: Difference['entries'] }) {
+function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Difference['entries'] }) {
   const servers = useRunState(({ frame }) => frame?.servers)
   return servers?.map(({ id, tail, lastIndex, snapshot }) => {
     const place = layout.servers[id - 1]
@@ -76,12 +89,12 @@ function EntryMarks({ layout, entries }: { layout: Layout; entries: Difference['
     const cells = entries.filter(({ server, index }) => server === id && index >= first && index <= lastIndex)
     if (place === undefined || snapshot !== null || cells.length === 0) return null
     return (
-      <g key={id} transform={placeText(place, layout.scale)}>
+      <g key={id} transform={formatSvgTransform(place, layout.scale)}>
         {cells.map(({ index }) => (
           <path
             key={index}
             className="differs-entry"
-            d={`M${-shown * 6.5 + (index - first) * 13 + 1.5} ${DISC + 27}h10`}
+            d={`M${-shown * 6.5 + (index - first) * 13 + 1.5} ${SERVER_DISC_RADIUS + 27}h10`}
           />
         ))}
       </g>
@@ -90,14 +103,14 @@ function EntryMarks({ layout, entries }: { layout: Layout; entries: Difference['
 }
 
 /** Rings around messages that are in flight here alone, while time stands still. */
-function Messages({ layout, names }: { layout: Layout; names: Difference['messages'][0] }) {
+function Messages({ layout, names }: { layout: StageLayout; names: Difference['messages'][0] }) {
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
   return flights
-    ?.filter((flight) => names.some((name) => isSame(name, flight.name)))
+    ?.filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
     .map((flight) => {
       const { from, to } = flight.message
-      const { x, y } = pointOnWay(layout, from, to, progress(flight, run.player.now))
+      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressAt(flight, run.player.now))
       return (
         <circle
           key={flight.serial}

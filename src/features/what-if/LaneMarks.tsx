@@ -2,9 +2,9 @@ import { useEffect, useRef } from 'react'
 import type { Stretch } from '../../analysis/compare/lanes.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
-import { hallWords } from '../../ui/cluster/stage/geometry.ts'
-import { camera } from '../../ui/cluster/timeline/camera.ts'
-import { laneY, layoutOf } from '../../ui/cluster/timeline/layout.ts'
+import { presentationMinFontSize } from '../../ui/cluster/stage/geometry.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
+import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import { lanesApart } from './state/lanes.ts'
@@ -21,7 +21,7 @@ export function LaneMarks() {
   const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
   const text = useBoth(() => JSON.stringify(lanesApart(pair)))
   const box = useRef<HTMLDivElement>(null)
-  const room = presenting ? hallWords() : SIGN
+  const room = presenting ? presentationMinFontSize() : SIGN
   // Any render may add marks that have no position yet.
   useEffect(requestRedraw)
   useEffect(
@@ -32,8 +32,8 @@ export function LaneMarks() {
           const [stroke, sign] = line.children
           if (!(stroke instanceof HTMLElement && sign instanceof HTMLElement)) continue
           const { from, to } = line.dataset
-          const left = Math.max(0, camera.xOf(Number(from)))
-          const right = Math.min(camera.width, camera.xOf(Math.min(Number(to), now)))
+          const left = Math.max(0, timelineCamera.xOf(Number(from)))
+          const right = Math.min(timelineCamera.width, timelineCamera.xOf(Math.min(Number(to), now)))
           line.hidden = right <= left
           line.style.transform = `translateX(${left}px)`
           stroke.style.transform = `scaleX(${Math.max(0, right - left)})`
@@ -43,7 +43,7 @@ export function LaneMarks() {
     [run.player.onTick, room],
   )
   const { height } = useElementSize(box, { height: 190 })
-  const layout = layoutOf(height, servers, presenting)
+  const layout = computeTimelineLayout(height, servers, presenting)
   // A server that only the other run has, has no lane here.
   const stretches = (JSON.parse(text) as readonly Stretch[]).filter(({ server }) => server <= servers)
   return (
@@ -53,7 +53,7 @@ export function LaneMarks() {
           key={`${server} ${from}`}
           data-from={from}
           data-to={to}
-          style={{ top: laneY(layout, server) + 5 }}
+          style={{ top: serverLaneY(layout, server) + 5 }}
         >
           <i />
           <b>≠</b>

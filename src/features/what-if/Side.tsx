@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react'
 import { presentScenario } from '../../engine/client/run/current-view.ts'
-import type { Layout } from '../../ui/cluster/stage/geometry.ts'
-import { Stage } from '../../ui/cluster/stage/Stage.tsx'
+import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
+import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
@@ -24,7 +24,7 @@ export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comp
   const { text, were } = useChange()
   // The breakpoint at which what-if.css stacks the two runs.
   const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
-  const marks = useCallback((layout: Layout) => <DifferenceMarks layout={layout} side={side} />, [side])
+  const marks = useCallback((layout: StageLayout) => <DifferenceMarks layout={layout} side={side} />, [side])
   const beside = useMemo(
     () => ({
       name: isOther ? 'other' : 'own',
@@ -58,7 +58,7 @@ export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comp
         )}
       </header>
       <div className="what-if-stage">
-        <Stage beside={beside} />
+        <ClusterStage beside={beside} />
       </div>
       {/* Where there is little room, the one in which the change can be moved is enough. */}
       {(isOther || !isNarrow) && (

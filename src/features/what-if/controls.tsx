@@ -4,7 +4,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { activeComparison, isPresenting, startComparison, usePage } from '../../services/ui-state/page.ts'
-import { triesWith } from '../../ui/cluster/actions/server-actions.ts'
+import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import type { ServerAction, SlotProps } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -63,7 +63,7 @@ export function WhatIfLostButton({ message, compact }: SlotProps['messageActions
 /** Returns the submenu of faults to try on `server`, or nothing during a comparison. */
 export function whatIfServerActions(run: Run, server: ServerFrame): readonly ServerAction[] {
   if (activeComparison() !== null) return []
-  const does = triesWith(server).map(([label, act]) => ({
+  const does = listPossibleServerInterventions(server).map(([label, act]) => ({
     label,
     holds: null,
     does: () => tryWhatIf(run, act),

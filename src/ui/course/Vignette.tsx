@@ -1,4 +1,4 @@
-import { CROWN } from '../cluster/stage/ServerGlyph.tsx'
+import { CROWN_SVG_PATH } from '../cluster/stage/ServerGlyph.tsx'
 import { termColor } from '../components/format.ts'
 import './vignette.css'
 
@@ -46,7 +46,11 @@ function Dot({ x, y, word }: { x: number; y: number; word: string }) {
     <g style={{ stroke: color, fill: role === 'L' ? color : 'var(--surface)' }}>
       <circle cx={x} cy={y} r={RADIUS} strokeDasharray={role === 'c' ? '42 21' : undefined} />
       {role === 'L' && (
-        <path className="crown" transform={`translate(${x - 7} ${y - RADIUS - 11}) scale(0.54)`} d={CROWN} />
+        <path
+          className="crown"
+          transform={`translate(${x - 7} ${y - RADIUS - 11}) scale(0.54)`}
+          d={CROWN_SVG_PATH}
+        />
       )}
     </g>
   )

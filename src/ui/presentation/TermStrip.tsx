@@ -2,8 +2,8 @@ import { useEffect, useMemo, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { goToTime, stepEvent } from '../../services/actions/navigate.ts'
 import type { Tour } from '../../services/tour/tour.ts'
-import { ConditionIndex } from '../cluster/timeline/condition-index.ts'
-import { tellTime } from '../cluster/timeline/playhead.ts'
+import { ServerStatusIndex } from '../cluster/timeline/condition-index.ts'
+import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'
 import { termColor } from '../components/format.ts'
 import { useCalm, useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
@@ -26,7 +26,7 @@ export function TermStrip() {
         const { current } = strip
         if (current === null) return
         if (current.style.getPropertyValue('--now') !== share) current.style.setProperty('--now', share)
-        tellTime(run, current, now)
+        updateSliderAriaTime(run, current, now)
       }),
     [run, until],
   )
@@ -77,10 +77,10 @@ function untilOf(planned: number, now: number): number {
 
 function useReigns() {
   const run = useRun()
-  const index = useMemo(() => (run === null ? null : new ConditionIndex()), [run])
+  const index = useMemo(() => (run === null ? null : new ServerStatusIndex()), [run])
   useCalm(() => run.records.version)
   index?.update(run.records.conditions)
-  return [...(index?.reigns ?? [])]
+  return [...(index?.termStarts ?? [])]
 }
 
 function step(run: Run, event: React.KeyboardEvent): void {

@@ -7,8 +7,8 @@ import { handoutAddress } from '../../services/routing/routes.ts'
 import { forward } from '../../services/tour/questions.ts'
 import { type ActWithScenes, actIn, comeBack, go, jumpTo } from '../../services/tour/tour.ts'
 import { endComparison } from '../../services/ui-state/page.ts'
-import { Logs } from '../cluster/logs/Logs.tsx'
-import { Stage } from '../cluster/stage/Stage.tsx'
+import { LogMatrix } from '../cluster/logs/Logs.tsx'
+import { ClusterStage } from '../cluster/stage/Stage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
@@ -128,13 +128,13 @@ function Desk({ home, onward, onExplore }: OpenProps) {
       </header>
       <main className="lesson-main">
         <div className="lesson-stage">
-          <Stage isLesson />
+          <ClusterStage isLesson />
         </div>
         <div className="lesson-side">
           {shows.includes('logs') && (
             <div className="lesson-logs">
               <Area name="The log view">
-                <Logs plain />
+                <LogMatrix plain />
               </Area>
             </div>
           )}

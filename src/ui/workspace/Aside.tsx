@@ -1,13 +1,13 @@
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { openPanel, type Panel, usePage } from '../../services/ui-state/page.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
-import { Announcer } from '../cluster/events/Announcer.tsx'
-import { WhatHappened } from '../cluster/events/WhatHappened.tsx'
+import { ScreenReaderAnnouncer } from '../cluster/events/Announcer.tsx'
+import { EventListPanel } from '../cluster/events/WhatHappened.tsx'
 import { MessagePanel } from '../cluster/inspector/MessagePanel.tsx'
 import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
-import { Logs } from '../cluster/logs/Logs.tsx'
+import { LogMatrix } from '../cluster/logs/Logs.tsx'
 import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
-import { WhatComesNext } from '../cluster/upcoming/WhatComesNext.tsx'
+import { UpcomingEventsPanel } from '../cluster/upcoming/WhatComesNext.tsx'
 import { serverName } from '../components/format.ts'
 import { type Tab, Tabs } from '../components/Tabs.tsx'
 import { Area } from '../errors/Area.tsx'
@@ -21,7 +21,7 @@ export const EVENTS_PANEL: PanelDefinition = {
   id: 'happened',
   label: 'What happened',
   short: 'Happened',
-  Body: WhatHappened,
+  Body: EventListPanel,
 }
 
 /** The status of the safety properties. */
@@ -32,7 +32,7 @@ export type PanelList = readonly [PanelDefinition, ...PanelDefinition[]]
 
 const simulationPanels = (): PanelList => [
   EVENTS_PANEL,
-  { id: 'next', label: 'What comes next', short: 'Next', Body: WhatComesNext },
+  { id: 'next', label: 'What comes next', short: 'Next', Body: UpcomingEventsPanel },
   ...registeredFeatures().flatMap(({ panels }) => panels ?? []),
   { id: 'server', label: 'Server', Body: ServerPanel },
   { id: 'message', label: 'Message', Body: MessagePanel },
@@ -44,7 +44,7 @@ const simulationPanels = (): PanelList => [
 export const Aside = ({ panels = simulationPanels() }: { panels?: PanelList }) => (
   <aside className="app-side" aria-label="Logs and details">
     <Area name="The log view">
-      <Logs />
+      <LogMatrix />
     </Area>
     <Area name="The panel">
       <Panels panels={panels} />
@@ -70,7 +70,7 @@ function Panels({ panels }: { panels: PanelList }) {
           <Body />
         </Part>
       </Tabs>
-      {hasBegun && <Announcer />}
+      {hasBegun && <ScreenReaderAnnouncer />}
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pause } from '../../../services/actions/navigate.ts'
-import { Stage } from '../../../ui/cluster/stage/Stage.tsx'
+import { ClusterStage } from '../../../ui/cluster/stage/Stage.tsx'
 import { Notice } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
 import { Dialogs } from '../../../ui/workspace/Dialogs.tsx'
@@ -45,7 +45,7 @@ export function SpeakerPage({ hall }: { hall: string }) {
     <RunContext value={run}>
       <div className="speaker">
         <main className="speaker-stage">
-          <Stage />
+          <ClusterStage />
         </main>
         <aside className="speaker-side" aria-label="Notes">
           <Clock />

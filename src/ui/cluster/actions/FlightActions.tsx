@@ -5,20 +5,20 @@ import type { MessageName } from '../../../core/simulation/script.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
-import { isSame } from '../selectors/is-selected.ts'
+import { isSameMessageId } from '../selectors/is-selected.ts'
 import './flight-actions.css'
 
 /** How much later a delayed message arrives. */
-const DELAY = millis(50)
+const MESSAGE_DELAY = millis(50)
 
 interface Props {
   readonly message: MessageName
   /** With words beside the icons. */
-  readonly wordy?: boolean
+  readonly showLabels?: boolean
 }
 
 /** What can be done to a message on its way. */
-export const FlightActions = memo(function FlightActions({ message, wordy = false }: Props) {
+export const MessageActions = memo(function FlightActions({ message, showLabels = false }: Props) {
   const run = useRun()
   const { from, to, n, copy } = message
   const name: MessageName = { from, to, n, copy }
@@ -27,15 +27,15 @@ export const FlightActions = memo(function FlightActions({ message, wordy = fals
     {
       label: 'Delay by 50 ms',
       icon: <Hourglass />,
-      deed: () => act(run, { kind: 'Delay', message: name, by: DELAY }),
+      deed: () => act(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
     },
     { label: 'Double', icon: <CopyPlus />, deed: () => act(run, { kind: 'Duplicate', message: name }) },
     { label: 'Drop', icon: <Trash2 />, deed: () => act(run, { kind: 'Drop', message: name }) },
   ]
   return (
-    <span className={wordy ? 'panel-actions' : 'next-actions'}>
+    <span className={showLabels ? 'panel-actions' : 'next-actions'}>
       {actions.map(({ label, icon, deed }) =>
-        wordy ? (
+        showLabels ? (
           <Button key={label} small singleClick={label === 'Drop' || label === 'Deliver now'} onClick={deed}>
             {icon}
             {label}
@@ -55,8 +55,8 @@ export const FlightActions = memo(function FlightActions({ message, wordy = fals
       )}
     </span>
   )
-}, isUnchanged)
+}, arePropsEqual)
 
-function isUnchanged(a: Props, b: Props): boolean {
-  return a.wordy === b.wordy && isSame(a.message, b.message)
+function arePropsEqual(a: Props, b: Props): boolean {
+  return a.showLabels === b.showLabels && isSameMessageId(a.message, b.message)
 }

@@ -4,14 +4,14 @@ import { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { firstFrame } from '../../../engine/worker/testing/first-frame.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
-import { serverActions } from './server-actions.ts'
+import { listServerActions } from './server-actions.ts'
 
 /** What can be done to S1, by kind, with S1 or the whole frame changed. */
 function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (kind: string) => ServerAction {
   const all = { ...firstFrame({ ...fresh, servers: 3 }), ...frame }
   const [first] = all.servers
   if (first === undefined) throw new Error('there is no S1')
-  const actions = serverActions(new Run(), all, { ...first, ...server })
+  const actions = listServerActions(new Run(), all, { ...first, ...server })
   return (kind) => {
     const found = actions.find((action) => action.kind === kind)
     if (found === undefined) throw new Error(`there is no action ${kind}`)

@@ -34,15 +34,15 @@ import { openCommandBox } from '../../../services/selection/tools.ts'
 import { durationText } from '../../components/format.ts'
 import { shortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
-import { membersOf } from '../selectors/members.ts'
+import { getLatestMembers } from '../selectors/members.ts'
 
 /** So many, the first ones, are used most: on the stage they have buttons, and the rest are in a menu. */
-export const QUICK = 5
+export const QUICK_ACTION_COUNT = 5
 
 /** These break what Raft assumes of servers. */
-export const OUTSIDE_RAFT: readonly string[] = ['forget vote', 'lose disk']
+export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose disk']
 
-export function serverActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
+export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
   const isCutOff = isIsolated(frame, id)
@@ -99,14 +99,14 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
         does: () => act(run, { kind: 'Transfer', server: id, to }),
       })),
     },
-    membership(run, frame, id),
+    membershipAction(run, frame, id),
     ...registeredFeatures().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
     {
       kind: 'links',
       label: 'Cut links',
       icon: Scissors,
       whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
-      does: linksOf(frame, id).map(({ from, to, isCut }) => ({
+      does: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${nameOf(from)} → ${nameOf(to)}`,
         holds: isCut,
         does: () => act(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
@@ -117,7 +117,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       label: 'Disk latency',
       icon: HardDrive,
       whyNot: null,
-      does: including(DISKS, server.diskLatency).map((latency) => ({
+      does: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
         label:
           latency === null ? `cluster’s, ${durationText(frame.settings.diskLatency)}` : durationText(latency),
         holds: latency === server.diskLatency,
@@ -129,7 +129,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
       label: 'Clock speed',
       icon: Gauge,
       whyNot: null,
-      does: including(CLOCKS, server.clockRate).map((rate) => ({
+      does: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
         holds: rate === server.clockRate,
         does: () => act(run, { kind: 'SetClock', server: id, rate }),
@@ -154,7 +154,7 @@ export function serverActions(run: Run, frame: Frame, server: ServerFrame): read
 }
 
 /** What can befall a server now, and how that is said of it. */
-export function triesWith({
+export function listPossibleServerInterventions({
   id: server,
   state,
   role,
@@ -169,8 +169,8 @@ export function triesWith({
   return all.flatMap(([label, act, isPossible]) => (isPossible ? [[label, act] as const] : []))
 }
 
-function membership(run: Run, frame: Frame, id: ServerId): ServerAction {
-  const members = membersOf(frame)
+function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
+  const members = getLatestMembers(frame)
   const isMember = members.includes(id)
   const wanted = isMember ? members.filter((one) => one !== id) : [...members, id]
   return {
@@ -183,7 +183,7 @@ function membership(run: Run, frame: Frame, id: ServerId): ServerAction {
 }
 
 /** Both directions of every link of a server. */
-export function linksOf({ servers, cuts }: Frame, id: ServerId) {
+export function listServerLinks({ servers, cuts }: Frame, id: ServerId) {
   const others = servers.map((server) => server.id).filter((other) => other !== id)
   return others
     .flatMap((other) => [
@@ -194,11 +194,14 @@ export function linksOf({ servers, cuts }: Frame, id: ServerId) {
 }
 
 /** What one server's disk may take; `null` is what the cluster's disks take. */
-const DISKS: readonly (Micros | null)[] = [null, ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis)]
+const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
+  null,
+  ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis),
+]
 
 /** In thousandths of real speed. */
-const CLOCKS: readonly number[] = [500, 800, 1000, 1200, 2000]
+const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
 
 /** A scenario may bring a value that is not among the choices. */
-const including = <T>(choices: readonly T[], present: T): readonly T[] =>
-  choices.includes(present) ? choices : [...choices, present]
+const withCurrentValue = <T>(choices: readonly T[], current: T): readonly T[] =>
+  choices.includes(current) ? choices : [...choices, current]

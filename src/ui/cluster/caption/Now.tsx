@@ -8,7 +8,7 @@ import { useCaption } from './use-caption.ts'
 import './now.css'
 
 /** The current sentence. */
-export function Now() {
+export function EventCaption() {
   const run = useRun()
   const { record, text } = useCaption()
   const presenting = usePage(isPresenting)

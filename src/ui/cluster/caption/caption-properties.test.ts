@@ -20,13 +20,13 @@ import type { World } from '../../../core/simulation/world.ts'
 import type { News } from '../../../engine/protocol/protocol.ts'
 import { frameOf } from '../../../engine/worker/frame.ts'
 import type { Judged } from '../../../engine/worker/safety-frame.ts'
-import { captionAt } from './caption-at.ts'
+import { findCaptionFact } from './caption-at.ts'
 import { describeCaption } from './describe-caption.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
-const MOMENTS = LONG ? 100_000 : 5_000
+const SAMPLE_COUNT = LONG ? 100_000 : 5_000
 
-interface Moment {
+interface OracleContext {
   readonly world: World
   readonly fact: Fact
   /** The server that the fact is about. */
@@ -39,34 +39,34 @@ interface Moment {
 }
 
 /** A claim's wording, and its test, which gets the numbers that the pattern captured. */
-type Oracle = readonly [RegExp, (moment: Moment, a: number, b: number) => boolean]
+type Oracle = readonly [RegExp, (context: OracleContext, a: number, b: number) => boolean]
 
 const runs = ({ up, paused }: Host) => up && !paused
-const leads = ({ world }: Moment, one: Host) =>
+const leads = ({ world }: OracleContext, one: Host) =>
   runs(one) &&
   one.server.role === 'leader' &&
   !world.hosts.some(
     (other) =>
       runs(other) && other.server.role === 'leader' && other.server.currentTerm > one.server.currentTerm,
   )
-const reaches = ({ world }: Moment, a: Host, b: Host) =>
+const reaches = ({ world }: OracleContext, a: Host, b: Host) =>
   runs(a) && runs(b) && (a === b || !world.network.isCut(a.id, b.id))
-const termIn = ({ committed }: Moment, log: Log, index: number) =>
+const termIn = ({ committed }: OracleContext, log: Log, index: number) =>
   index > log.length ? -1 : index < log.base ? (committed.get(index) ?? 0) : termAt(log, logIndex(index))
-const agree = (m: Moment, a: Host, b: Host, index: number) =>
+const agree = (m: OracleContext, a: Host, b: Host, index: number) =>
   termIn(m, a.server.log, index) === termIn(m, b.server.log, index)
 
-function majority(m: Moment, { server }: Host, counts: (host: Host) => boolean): boolean {
+function majority(m: OracleContext, { server }: Host, counts: (host: Host) => boolean): boolean {
   const { voters, next } = configuration(server)
   return [voters, next ?? voters].every((set) => 2 * set.map(m.host).filter(counts).length > set.length)
 }
 
-const entryOf = ({ fact }: Moment) => fact as Extract<Fact, { kind: 'CommandAppended' }>
-const hasEntry = (m: Moment, log: Log) => termIn(m, log, entryOf(m).index) === entryOf(m).term
-const isCommitted = (m: Moment) => m.committed.get(entryOf(m).index) === entryOf(m).term
+const entryOf = ({ fact }: OracleContext) => fact as Extract<Fact, { kind: 'CommandAppended' }>
+const hasEntry = (m: OracleContext, log: Log) => termIn(m, log, entryOf(m).index) === entryOf(m).term
+const isCommitted = (m: OracleContext) => m.committed.get(entryOf(m).index) === entryOf(m).term
 const wouldVote = ({ server: { log: mine } }: Host, { server: { log: theirs } }: Host) =>
   lastTerm(theirs) > lastTerm(mine) || (lastTerm(theirs) === lastTerm(mine) && theirs.length >= mine.length)
-const countsLost = (m: Moment, leader: Host, follower: number) =>
+const countsLost = (m: OracleContext, leader: Host, follower: number) =>
   leader.server.role === 'leader' &&
   leader.server.peers.some(
     ({ id, matchIndex }) => id === follower && !agree(m, leader, m.host(id), matchIndex),
@@ -139,7 +139,8 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/Commands have to wait/, (m) => m.self.server.transfer !== null],
 ]
 
-const isHeld = ({ self }: Moment, to: number) => self.writing.held.some(({ message }) => message.to === to)
+const isHeld = ({ self }: OracleContext, to: number) =>
+  self.writing.held.some(({ message }) => message.to === to)
 
 /** For the lines of the event list, which describe the moment just after their event. */
 const EVENT_ORACLES: readonly Oracle[] = [
@@ -169,8 +170,8 @@ const plans = fc.oneof(safePlans, diskFaultPlans, crashPlans)
 test('captions are true of the moment on screen, and event lines of their own moment', () => {
   const falseClaims = new Map<RegExp, string>()
   const exercised = new Set<RegExp>()
-  let moments = 0
-  for (let seed = 1; moments < MOMENTS; seed++) {
+  let samples = 0
+  for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const trial = runPlan(plan as Plan, { mayBreak: true })
     const history: Judged = new History(trial.setup, (world) => new Judges(world))
@@ -191,7 +192,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
         .filter(isServer)
       const host = (id: number) => world.hostOf(id as ServerId) as Host
       const check = (oracles: readonly Oracle[], text: string, fact: Fact) => {
-        const moment = {
+        const context = {
           world,
           fact,
           host,
@@ -203,12 +204,12 @@ test('captions are true of the moment on screen, and event lines of their own mo
           const match = pattern.exec(text)
           if (match === null) continue
           exercised.add(pattern)
-          if (!isTrue(moment, Number(match[1]), Number(match[2])))
+          if (!isTrue(context, Number(match[1]), Number(match[2])))
             falseClaims.set(pattern, `seed ${seed}, event ${events}: ${pattern} in "${text}"`)
         }
       }
       for (const fact of happened?.facts ?? []) check(EVENT_ORACLES, toPlainText(describeFact(fact)), fact)
-      const latest = captionAt({ facts, factsUpTo: () => facts.length }, events)
+      const latest = findCaptionFact({ facts, factsUpTo: () => facts.length }, events)
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.
       if (shown === null || random(1) % 5 === 0) shown = latest
@@ -217,7 +218,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
         const { headline, detail } = describeCaption(record, frame)
         if (!headline.startsWith('Earlier:')) check(CAPTION_ORACLES, `${headline} ${detail}`, record.fact)
       }
-      moments++
+      samples++
     }
   }
   expect([...falseClaims.values()]).toEqual([])

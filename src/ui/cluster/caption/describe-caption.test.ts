@@ -10,7 +10,7 @@ import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/
 import type { News } from '../../../engine/protocol/protocol.ts'
 import { frameOf } from '../../../engine/worker/frame.ts'
 import type { Judged } from '../../../engine/worker/safety-frame.ts'
-import { captionAt } from './caption-at.ts'
+import { findCaptionFact } from './caption-at.ts'
 import { describeCaption } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
@@ -25,7 +25,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   }
   const { facts } = history.recording
   const frame = frameOf(history, 0, millis(untilMs), true, { first: 'head', columns: 1 }, {} as News)
-  const record = captionAt({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
+  const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
   const { headline, detail } = describeCaption(record, frame)
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
 }

@@ -3,33 +3,36 @@ import { findHighlightTargets } from '../../../content/narration/targets.ts'
 import type { Target } from '../../../core/scenario/stops.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../hooks/use-tour.ts'
-import { captionAt } from './caption-at.ts'
+import { findCaptionFact } from './caption-at.ts'
 
-const NOTHING: readonly Target[] = []
+const NO_TARGETS: readonly Target[] = []
 
 /**
  * What the words on the page speak of just now: those of a lesson's stop, or of the event that the viewer has paused at.
  * Nothing while time runs, since everything moves then.
  */
-export function useSpotlight(): readonly Target[] {
+export function useHighlightTargets(): readonly Target[] {
   const run = useRun()
-  const targets = useTour(({ index, legs }) => legs[index]?.stop.targets ?? NOTHING)
-  const atStop = useIsAtStop() ? targets : null
+  const targets = useTour(({ index, legs }) => legs[index]?.stop.targets ?? NO_TARGETS)
+  const stepTargets = useIsAtStop() ? targets : null
   const record = useRunState(({ frame, playing }) => {
-    if (playing || frame === null || atStop !== null) return null
-    const found = captionAt(run.records, frame.events)
+    if (playing || frame === null || stepTargets !== null) return null
+    const found = findCaptionFact(run.records, frame.events)
     return found?.event === frame.events - 1 ? found : null
   })
-  const spokenOf = useMemo(() => (record === null ? NOTHING : findHighlightTargets(record.fact)), [record])
-  return atStop ?? spokenOf
+  const eventTargets = useMemo(
+    () => (record === null ? NO_TARGETS : findHighlightTargets(record.fact)),
+    [record],
+  )
+  return stepTargets ?? eventTargets
 }
 
 /** The servers among them, as text: it changes only if they do. */
-export const litServers = (targets: readonly Target[]): string =>
+export const serializeHighlightedServers = (targets: readonly Target[]): string =>
   targets.map((target) => (target.kind === 'server' ? target.server : '')).join(' ')
 
 /** The indexes of the entries among them that one server has, as text. */
-export const litEntries = (targets: readonly Target[], server: number): string =>
+export const serializeHighlightedEntries = (targets: readonly Target[], server: number): string =>
   targets
     .map((target) => (target.kind === 'entry' && (target.server ?? server) === server ? target.index : ''))
     .join(' ')

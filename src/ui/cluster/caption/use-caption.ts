@@ -6,11 +6,11 @@ import { createState } from '../../../engine/client/run/create-state.ts'
 import { pacedOf } from '../../../engine/client/run/paced.ts'
 import { perRun } from '../../../engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { captionAt } from './caption-at.ts'
+import { findCaptionFact } from './caption-at.ts'
 import { type CaptionText, describeCaption } from './describe-caption.ts'
 
 /** How long a sentence stands while time runs, in real ms, unless a leader is elected or a rule is broken. */
-const STANDS_MS = 700
+const MIN_DISPLAY_MS = 700
 
 /** The fact on screen, and its words for the current frame. Both are `null` before the first notable event. */
 interface Caption {
@@ -19,13 +19,13 @@ interface Caption {
 }
 
 /** What is told of the run in one sentence: it keeps up with the clock, and yet it can be read. */
-export const useCaption = (): Caption => useStore(captionOf(useRun()))
+export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
-export const captionOf = perRun((run) => {
+export const getCaptionStore = perRun((run) => {
   const { live } = pacedOf(run)
   const caption = createState<Caption>({ record: null, text: null })
   /** What was looked at last, and when the sentence was told. */
-  let [epoch, events, toldAt] = [-1, 0, 0]
+  let [epoch, events, shownAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const show = (record: FactRecord | null): void => {
@@ -35,30 +35,30 @@ export const captionOf = perRun((run) => {
     if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
   }
 
-  const follow = (): void => {
+  const update = (): void => {
     clearTimeout(timer)
     const { frame, playing } = live.getState()
-    const goesOn = playing && frame !== null && frame.epoch === epoch && frame.events >= events
-    const record = frame && captionAt(run.records, frame.events, goesOn ? events : frame.events)
+    const isContinuous = playing && frame !== null && frame.epoch === epoch && frame.events >= events
+    const record = frame && findCaptionFact(run.records, frame.events, isContinuous ? events : frame.events)
     epoch = frame?.epoch ?? -1
     events = frame?.events ?? 0
     const before = caption.getState().record
     if (record === before) return show(before)
-    const left = toldAt + STANDS_MS - performance.now()
+    const remainingMs = shownAt + MIN_DISPLAY_MS - performance.now()
     if (
-      goesOn &&
-      left > 0 &&
+      isContinuous &&
+      remainingMs > 0 &&
       before !== null &&
       record !== null &&
       !shouldInterruptNarration(record.fact, before.fact)
     ) {
-      timer = setTimeout(follow, Math.ceil(left))
+      timer = setTimeout(update, Math.ceil(remainingMs))
       return show(before)
     }
-    toldAt = performance.now()
+    shownAt = performance.now()
     show(record)
   }
-  follow()
-  live.subscribe(follow)
+  update()
+  live.subscribe(update)
   return caption
 })

@@ -5,31 +5,31 @@ import { useCalm } from '../../hooks/run-context.ts'
 import { CommandBox } from './CommandBox.tsx'
 import './clients.css'
 import { OperationRow } from './OperationRow.tsx'
-import { SteadyRate } from './SteadyRate.tsx'
+import { RateSlider } from './SteadyRate.tsx'
 
 /** How many finished commands are listed. */
-const LATEST = 6
+const MAX_FINISHED_SHOWN = 6
 
 /** The two clients: what they are asked to send, what they wait for, and what became of it (§8). */
 export function ClientsPanel() {
   const frame = useCalm((state) => state.frame)
   if (frame === null) return null
-  const [byHand, steady] = frame.clients
+  const [manual, steady] = frame.clients
   return (
     <div className="panel">
-      {byHand !== undefined && <ByHand frame={frame} client={byHand} />}
-      {steady !== undefined && <Steady frame={frame} client={steady} />}
+      {manual !== undefined && <ManualClient frame={frame} client={manual} />}
+      {steady !== undefined && <SteadyClient frame={frame} client={steady} />}
     </div>
   )
 }
 
-function ByHand({ frame, client }: { frame: Frame; client: ClientFrame }) {
+function ManualClient({ frame, client }: { frame: Frame; client: ClientFrame }) {
   const [to, setTo] = useState<ServerId | null>(null)
   const server = frame.servers.some(({ id }) => id === to) ? to : null
   return (
     <section>
       <h3>
-        C1, your commands <Belief client={client} />
+        C1, your commands <KnownLeader client={client} />
       </h3>
       <label className="clients-to">
         Send to
@@ -49,30 +49,30 @@ function ByHand({ frame, client }: { frame: Frame; client: ClientFrame }) {
         </select>
       </label>
       <CommandBox id="command-box" name="Command for the cluster" server={server} />
-      <Operations client={client} none="No command sent yet. Try put x 3." />
+      <OperationList client={client} none="No command sent yet. Try put x 3." />
     </section>
   )
 }
 
-function Steady({ frame, client }: { frame: Frame; client: ClientFrame }) {
+function SteadyClient({ frame, client }: { frame: Frame; client: ClientFrame }) {
   const rate = frame.settings.clientRate
   const none = rate === 0 ? 'It is off. Set a rate to start it.' : 'Its first command is due soon.'
   return (
     <section>
       <h3>
-        C2, a steady stream <Belief client={client} />
+        C2, a steady stream <KnownLeader client={client} />
       </h3>
-      <SteadyRate rate={rate} />
-      <Operations client={client} none={none} />
+      <RateSlider rate={rate} />
+      <OperationList client={client} none={none} />
     </section>
   )
 }
 
-function Belief({ client: { leader } }: { client: ClientFrame }) {
+function KnownLeader({ client: { leader } }: { client: ClientFrame }) {
   return <small>{leader === null ? 'knows no leader' : `thinks ${nameOf(leader)} is the leader`}</small>
 }
 
-function Operations({ client, none }: { client: ClientFrame; none: string }) {
+function OperationList({ client, none }: { client: ClientFrame; none: string }) {
   const { open, done } = client
   if (open.length + done.length === 0) return <p className="clients-none">{none}</p>
   return (
@@ -81,7 +81,7 @@ function Operations({ client, none }: { client: ClientFrame; none: string }) {
         <OperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}
       {done
-        .slice(-LATEST)
+        .slice(-MAX_FINISHED_SHOWN)
         .reverse()
         .map((operation) => (
           <OperationRow key={operation.serial} client={client.id} operation={operation} />

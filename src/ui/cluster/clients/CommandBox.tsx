@@ -8,8 +8,8 @@ import '../../components/kit.css'
 import './clients.css'
 
 /** What was sent from any command box, oldest first: the up arrow brings it back. */
-const sent: string[] = []
-const MOST_KEPT = 50
+const commandHistory: string[] = []
+const MAX_HISTORY_LENGTH = 50
 
 interface Props {
   /** The receiver; `null` for the server that the client believes to lead. */
@@ -17,42 +17,46 @@ interface Props {
   /** What it is called. */
   readonly name: string
   /** What its button says. */
-  readonly send?: string
+  readonly submitLabel?: string
   /** Where it opens to be typed in at once: what Escape does. */
-  readonly onLeave?: () => void
+  readonly onEscape?: () => void
   /** So that the focus can be put there. */
   readonly id?: string
 }
 
 /** Where commands for the cluster are typed. */
-export function CommandBox({ server, name, send: sendText = 'Send', onLeave, id }: Props) {
+export function CommandBox({ server, name, submitLabel: sendText = 'Send', onEscape, id }: Props) {
   const run = useRun()
   const ownId = useId()
   const inputId = id ?? ownId
   const [text, setText] = useState('')
   const [error, setError] = useState<string | null>(null)
   /** How many commands back the up arrow has gone. */
-  const back = useRef(0)
+  const historyOffset = useRef(0)
   const input = useRef<HTMLInputElement>(null)
-  const isOpened = onLeave !== undefined
+  const autoFocus = onEscape !== undefined
   useEffect(() => {
-    if (isOpened) input.current?.focus()
-  }, [isOpened])
+    if (autoFocus) input.current?.focus()
+  }, [autoFocus])
   const send = () => {
     const parsed = parseClientCommand(text)
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError('The run has ended. Go back to an earlier moment first.')
     act(run, { kind: 'Command', server, command: parsed.command })
-    if (sent.at(-1) !== text) sent.push(text)
-    if (sent.length > MOST_KEPT) sent.shift()
-    back.current = 0
+    if (commandHistory.at(-1) !== text) commandHistory.push(text)
+    if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
+    historyOffset.current = 0
     setText('')
     setError(null)
   }
   const recall = (by: 1 | -1) => {
-    back.current = Math.max(0, Math.min(sent.length, back.current + by))
-    setText(back.current === 0 ? '' : (sent[sent.length - back.current] ?? ''))
+    historyOffset.current = Math.max(0, Math.min(commandHistory.length, historyOffset.current + by))
+    setText(
+      historyOffset.current === 0
+        ? ''
+        : (commandHistory[commandHistory.length - historyOffset.current] ?? ''),
+    )
     setError(null)
   }
   return (
@@ -82,7 +86,7 @@ export function CommandBox({ server, name, send: sendText = 'Send', onLeave, id 
         }}
         onKeyDown={(event) => {
           onArrow(event, recall)
-          if (event.key === 'Escape') onLeave?.()
+          if (event.key === 'Escape') onEscape?.()
         }}
       />
       <button type="submit" className="button">

@@ -8,27 +8,27 @@ import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { durationText } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { Countdown, Elapsed } from '../panels/Countdown.tsx'
-import { isStale } from './is-stale.ts'
+import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { isStaleRead } from './is-stale.ts'
 
-interface Props {
+interface OperationRowProps {
   readonly client: ClientId
   readonly operation: Operation
 }
 
 /** One command of a client, from its first try to its answer. */
-export const OperationRow = memo(function OperationRow({ client, operation }: Props) {
+export const OperationRow = memo(function OperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { command, state, serial, cause } = operation
   const open = state === 'waiting' || state === 'backing off'
   return (
     <li data-state={state}>
       <span className="operation-mark" aria-hidden="true">
-        {MARKS[state]}
+        {STATUS_SYMBOLS[state]}
       </span>
       <span className="mono operation-command">{commandWords(command)}</span>
       <span className="operation-state">
-        <State client={client} operation={operation} />
+        <OperationStatus client={client} operation={operation} />
       </span>
       {open ? (
         <Button
@@ -51,10 +51,10 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Pr
       )}
     </li>
   )
-}, isUnchanged)
+}, arePropsEqual)
 
 /** An operation changes only through events, and each frame brings a copy of it. */
-function isUnchanged(a: Props, b: Props): boolean {
+function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
   const [old, now] = [a.operation, b.operation]
   return (
     old.serial === now.serial &&
@@ -64,7 +64,7 @@ function isUnchanged(a: Props, b: Props): boolean {
   )
 }
 
-const MARKS: Readonly<Record<Operation['state'], string>> = {
+const STATUS_SYMBOLS: Readonly<Record<Operation['state'], string>> = {
   waiting: '…',
   'backing off': '…',
   'no session': '…',
@@ -72,7 +72,7 @@ const MARKS: Readonly<Record<Operation['state'], string>> = {
   'given up': '✗',
 }
 
-function State({ client, operation }: Props) {
+function OperationStatus({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { state, server, attempt, issuedAt, dueAt, result, command } = operation
   const inSession = operation.session === null ? '' : `, session ${operation.session}`
@@ -81,7 +81,7 @@ function State({ client, operation }: Props) {
     case 'waiting':
       return (
         <>
-          waiting <Elapsed at={issuedAt} /> for {nameOf(server)}
+          waiting <ElapsedTime at={issuedAt} /> for {nameOf(server)}
           {tried}
         </>
       )
@@ -96,7 +96,7 @@ function State({ client, operation }: Props) {
     case 'answered':
       return (
         <>
-          {isStale(run, client, operation) && <b className="operation-stale">stale: </b>}
+          {isStaleRead(run, client, operation) && <b className="operation-stale">stale: </b>}
           {result === null ? 'done' : resultText(command, result)}, from {nameOf(server)} after{' '}
           {durationText(dueAt - issuedAt)}
           {tried}

@@ -2,10 +2,10 @@ import { useEffect, useRef, useState } from 'react'
 import { act } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
-const MOST = 100
+const MAX_COMMANDS_PER_SECOND = 100
 
 /** How many commands a second the steady client sends. While the slider is dragged nothing is done yet. */
-export function SteadyRate({ rate }: { rate: number }) {
+export function RateSlider({ rate }: { rate: number }) {
   const run = useRun()
   const [dragged, setDragged] = useState<number | null>(null)
   const slider = useRef<HTMLInputElement>(null)
@@ -28,7 +28,7 @@ export function SteadyRate({ rate }: { rate: number }) {
         ref={slider}
         type="range"
         min={0}
-        max={Math.max(MOST, rate)}
+        max={Math.max(MAX_COMMANDS_PER_SECOND, rate)}
         step={1}
         value={shown}
         aria-valuetext={`${shown} commands per second`}

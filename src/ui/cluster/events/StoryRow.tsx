@@ -6,26 +6,26 @@ import { Section } from '../../components/Section.tsx'
 import { Telling } from '../../components/Telling.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
-import type { Row } from './rows.ts'
+import type { EventListRow } from './rows.ts'
 
-export interface StoryRowProps {
+export interface EventRowProps {
   readonly event: number
   readonly at: number
   readonly cause: number
   readonly sentence: EventSentence
   /** The colour of the term that its server leads; `null` if it does not lead. */
   readonly color: string | null
-  readonly tense: Row['tense']
+  readonly tense: EventListRow['tense']
   /** The last of what has happened. */
   readonly latest: boolean
   /** Where to ask why: at the first line of the last event. */
-  readonly asks: boolean
+  readonly showCauseLink: boolean
 }
 
 /** One thing that happened: when, who, what and why, and where the paper says so. A click goes there. */
-export const StoryRow = memo(function StoryRow(props: StoryRowProps) {
+export const EventRow = memo(function StoryRow(props: EventRowProps) {
   const run = useRun()
-  const { event, at, cause, sentence, color, tense, latest, asks } = props
+  const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
   return (
     <li
       className="story-row"
@@ -46,11 +46,11 @@ export const StoryRow = memo(function StoryRow(props: StoryRowProps) {
         className="story-go"
         tabIndex={latest ? 0 : -1}
         onClick={() => goToEvents(run, event + 1)}
-        onKeyDown={walkRows}
+        onKeyDown={moveRowFocus}
       >
         <Telling sentence={sentence} />
       </button>
-      {asks && cause >= 0 && (
+      {showCauseLink && cause >= 0 && (
         <button
           type="button"
           className="story-why"
@@ -68,7 +68,7 @@ export const StoryRow = memo(function StoryRow(props: StoryRowProps) {
 })
 
 /** Something that is due, if nobody interferes. */
-export const ComingRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
+export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
     <li className="story-row" data-tense="ahead">
       <time>
@@ -84,7 +84,7 @@ export const ComingRow = memo(function ComingRow({ at, sentence }: { at: number;
 })
 
 /** Up and down move between the rows; the Tab key goes past them. */
-function walkRows(event: KeyboardEvent<HTMLElement>): void {
+function moveRowFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
   const lists = event.currentTarget.closest('.story-lists')
   const buttons = [...(lists?.querySelectorAll<HTMLElement>('.story-go') ?? [])]

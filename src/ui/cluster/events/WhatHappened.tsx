@@ -7,122 +7,151 @@ import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { aheadOf } from '../upcoming/ahead.ts'
+import { resolveUpcomingEvent } from '../upcoming/ahead.ts'
 import {
-  type Filter,
-  leadsIn,
-  PAST_CROWDED,
-  type Row,
-  type Story as StoryLines,
-  storyAround,
+  buildEventListWindow,
+  type EventListFilter,
+  type EventListRow,
+  findLeaderTermAt,
+  PAST_ROWS_UNDER_LOAD,
+  type EventListWindow as StoryLines,
 } from './rows.ts'
-import { ComingRow, StoryRow } from './StoryRow.tsx'
+import { EventRow, PreviewRow } from './StoryRow.tsx'
 import './story.css'
-import { useFollowing } from './use-following.ts'
+import { useAutoScroll } from './use-following.ts'
 
 /** How many pending events are foretold below the last line. */
-const FORETOLD = 3
+const PREVIEW_ROW_COUNT = 3
 /** How many more lines of the past are shown at a time. */
-const EARLIER = 40
+const PAGE_SIZE = 40
 /** From this slowdown on there is time to read the quiet lines too. */
-const SLOW = 50
+const READABLE_SLOWDOWN = 50
 
 /** What happened as a list of sentences, with the present event marked and what is known to follow below. */
-export function WhatHappened() {
+export function EventListPanel() {
   const frame = useCalm((state) => state.frame)
-  const [filter, setFilter] = useState<Filter>('all')
+  const [filter, setFilter] = useState<EventListFilter>('all')
   if (frame === null) return <p className="panel story-wait">The cluster is being started…</p>
   return (
     <div className="story">
-      <Story frame={frame} filter={filter} />
+      <EventList frame={frame} filter={filter} />
       <fieldset className="story-filter">
         <legend className="unseen">What is listed</legend>
         <FilterButton
           filter="main"
           label="Main"
           title="Only what a lecture stops at"
-          now={filter}
-          set={setFilter}
+          current={filter}
+          onSelect={setFilter}
         />
-        <FilterButton filter="all" label="All" title="The smaller steps too" now={filter} set={setFilter} />
+        <FilterButton
+          filter="all"
+          label="All"
+          title="The smaller steps too"
+          current={filter}
+          onSelect={setFilter}
+        />
       </fieldset>
     </div>
   )
 }
 
 interface FilterButtonProps {
-  readonly filter: Filter
+  readonly filter: EventListFilter
   readonly label: string
   readonly title: string
-  readonly now: Filter
-  readonly set: (filter: Filter) => void
+  readonly current: EventListFilter
+  readonly onSelect: (filter: EventListFilter) => void
 }
 
-function FilterButton({ filter, label, title, now, set }: FilterButtonProps) {
+function FilterButton({ filter, label, title, current, onSelect }: FilterButtonProps) {
   return (
-    <Button small look="quiet" title={title} aria-pressed={filter === now} onClick={() => set(filter)}>
+    <Button
+      small
+      look="quiet"
+      title={title}
+      aria-pressed={filter === current}
+      onClick={() => onSelect(filter)}
+    >
       {label}
     </Button>
   )
 }
 
-function Story({ frame, filter }: { frame: Frame; filter: Filter }) {
+function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useCalm((state) => state.playing)
-  const slow = useCalm((state) => state.slowdown >= SLOW)
-  const whole = !playing || (filter === 'all' && slow)
+  const slow = useCalm((state) => state.slowdown >= READABLE_SLOWDOWN)
+  const expandCurrent = !playing || (filter === 'all' && slow)
   /** The number of the first fact to show while the viewer reads elsewhere; `null` while the list follows the present. */
-  const [held, setHeld] = useState<number | null>(null)
+  const [pinnedAt, setHeld] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
-  const lacking = run.records.lacksFactsUpTo(frame.events)
-  const from = held === null ? null : Math.max(0, held - run.records.forgotten.facts)
-  const most = pacedOf(run).isCrowded() ? PAST_CROWDED : undefined
-  const story = storyAround(run.records.facts, upTo, frame, filter, whole, from, lacking, most)
+  const isLoading = run.records.lacksFactsUpTo(frame.events)
+  const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.forgotten.facts)
+  const pastRows = pacedOf(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
+  const story = buildEventListWindow(
+    run.records.facts,
+    upTo,
+    frame,
+    filter,
+    expandCurrent,
+    from,
+    isLoading,
+    pastRows,
+  )
   const atFrontier = upTo === run.records.facts.length && frame.end === null && !story.cut
-  if (story.rows.length === 0 && !lacking) return <NothingYet frame={frame} />
-  return <Lines story={story} frame={frame} playing={playing} atFrontier={atFrontier} setHeld={setHeld} />
+  if (story.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
+  return (
+    <ScrollingRows
+      list={story}
+      frame={frame}
+      playing={playing}
+      atFrontier={atFrontier}
+      setPinnedAt={setHeld}
+    />
+  )
 }
 
-interface LinesProps {
-  readonly story: StoryLines
+interface ScrollingRowsProps {
+  readonly list: StoryLines
   readonly frame: Frame
   readonly playing: boolean
   readonly atFrontier: boolean
-  readonly setHeld: Dispatch<SetStateAction<number | null>>
+  readonly setPinnedAt: Dispatch<SetStateAction<number | null>>
 }
 
 /** The past, and after it what follows: two lists that scroll as one. */
-function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
+function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { forgotten } = run.records
-  const { rows, first, more, gap, cut } = story
+  const { rows, first, more, gap, cut } = list
   const scroller = useRef<HTMLDivElement>(null)
-  const { away, setAway, onScroll, inView } = useFollowing(scroller, frame.events, playing, cut)
+  const { away, setAway, onScroll, inView } = useAutoScroll(scroller, frame.events, playing, cut)
   useLayoutEffect(
-    () => setHeld((old) => (away ? (old ?? forgotten.facts + first) : null)),
-    [away, first, forgotten, setHeld],
+    () => setPinnedAt((old) => (away ? (old ?? forgotten.facts + first) : null)),
+    [away, first, forgotten, setPinnedAt],
   )
-  const ends = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
-  const last = cut ? undefined : rows[ends - 1]
+  const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
+  const last = cut ? undefined : rows[pastEnd - 1]
   // Where all lines change at once, those out of view would cost as much as the others, and new rows more than new words.
-  const isRushing = pacedOf(run).isCrowded() && !away
-  const begins = isRushing ? Math.max(0, ends - inView.past) : 0
-  const lineOf = (row: Row, i: number, lines: readonly Row[]) => (
-    <StoryRow
-      key={isRushing ? `place ${i}` : row.key}
+  const recyclesRows = pacedOf(run).isCrowded() && !away
+  const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
+  const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
+    <EventRow
+      key={recyclesRows ? `place ${i}` : row.key}
       event={row.event}
       at={row.at}
       cause={row.cause}
       sentence={row.sentence}
-      color={colorOf(run, row)}
+      color={leaderColor(run, row)}
       tense={row.tense}
       latest={row === last}
-      asks={row.event === last?.event && lines[i - 1]?.event !== row.event}
+      showCauseLink={row.event === last?.event && lines[i - 1]?.event !== row.event}
     />
   )
   const showEarlier = () => {
     setAway(true)
-    setHeld(forgotten.facts + Math.max(0, first - EARLIER))
+    setPinnedAt(forgotten.facts + Math.max(0, first - PAGE_SIZE))
   }
   return (
     <>
@@ -140,11 +169,15 @@ function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
                 )}
               </li>
             )}
-            {rows.slice(begins, ends).map(lineOf)}
+            {rows.slice(pastStart, pastEnd).map(renderRow)}
           </ol>
-          <ol className="story-list" aria-label="What follows" hidden={ends === rows.length && !atFrontier}>
-            {rows.slice(ends, playing && !away ? ends + inView.ahead : undefined).map(lineOf)}
-            {atFrontier && <Foretold frame={frame} />}
+          <ol
+            className="story-list"
+            aria-label="What follows"
+            hidden={pastEnd === rows.length && !atFrontier}
+          >
+            {rows.slice(pastEnd, playing && !away ? pastEnd + inView.ahead : undefined).map(renderRow)}
+            {atFrontier && <UpcomingPreview frame={frame} />}
           </ol>
         </div>
       </div>
@@ -157,19 +190,19 @@ function Lines({ story, frame, playing, atFrontier, setHeld }: LinesProps) {
   )
 }
 
-function Foretold({ frame }: { frame: Frame }) {
+function UpcomingPreview({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
   // It would be over before anybody has read it.
-  const isTooFast = useCalm(({ playing, slowdown }) => playing && slowdown < SLOW)
+  const isTooFast = useCalm(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
   if (isTooFast) return <li className="story-more story-hint">Pause or slow down to see what comes next.</li>
   // The rows stay and get other words: that costs less than new rows, ten times a second.
-  return frame.upcoming.slice(0, FORETOLD).map((next, place) => {
-    const ahead = aheadOf(next, script)
-    return ahead && <ComingRow key={place} at={next.at} sentence={describeUpcomingEvent(ahead)} />
+  return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
+    const ahead = resolveUpcomingEvent(next, script)
+    return ahead && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(ahead)} />
   })
 }
 
-function NothingYet({ frame }: { frame: Frame }) {
+function EmptyState({ frame }: { frame: Frame }) {
   const run = useRun()
   return (
     <div className="panel">
@@ -186,8 +219,8 @@ function NothingYet({ frame }: { frame: Frame }) {
   )
 }
 
-function colorOf(run: Run, { server, event }: Row): string | null {
+function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   if (server === null) return null
-  const term = leadsIn(run.records.conditions, server, event)
+  const term = findLeaderTermAt(run.records.conditions, server, event)
   return term === null ? null : termColor(term)
 }

@@ -4,7 +4,7 @@ import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import { STEADY_CLIENT } from '../../../core/simulation/clients.ts'
 import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { leadsIn, storyAround } from './rows.ts'
+import { buildEventListWindow, findLeaderTermAt } from './rows.ts'
 
 const crashed = (server: number): Fact => ({
   kind: 'ServerCrashed',
@@ -48,7 +48,7 @@ const at = (events: number, own: readonly Fact[] = []) => {
 }
 
 test('the past ends with the present event, and what is known to follow comes after it', () => {
-  const { rows, more, cut } = storyAround(facts, 100, at(100), 'all', false, null)
+  const { rows, more, cut } = buildEventListWindow(facts, 100, at(100), 'all', false, null)
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
   expect(rows[39]?.event).toBe(99)
@@ -56,13 +56,13 @@ test('the past ends with the present event, and what is known to follow comes af
 })
 
 test('the main story has beats alone', () => {
-  const { rows } = storyAround(facts, 100, at(100), 'main', false, null)
+  const { rows } = buildEventListWindow(facts, 100, at(100), 'main', false, null)
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
 test('a whole event is told with its quiet parts, and once', () => {
-  const { rows } = storyAround(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
+  const { rows } = buildEventListWindow(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
@@ -73,7 +73,9 @@ test('an event that did nothing is told in a line, so that the present is marked
     ...at(100),
     happened: { ...at(100).happened, what: { kind: 'Client', client: STEADY_CLIENT } as never },
   }
-  const now = storyAround(facts, 100, idle, 'main', true, null).rows.filter(({ tense }) => tense === 'now')
+  const now = buildEventListWindow(facts, 100, idle, 'main', true, null).rows.filter(
+    ({ tense }) => tense === 'now',
+  )
   expect(now.map(({ event, sentence }) => [event, toPlainText(sentence)])).toEqual([
     [99, 'C2 sent no new command: too many are still unanswered.'],
   ])
@@ -81,20 +83,28 @@ test('an event that did nothing is told in a line, so that the present is marked
 
 test('while the records before the present are still on their way, no others stand in their place', () => {
   const known = facts.slice(0, 50)
-  const { rows, more, gap, cut } = storyAround(known, 50, at(300, [moved(2), quiet]), 'all', true, null, true)
+  const { rows, more, gap, cut } = buildEventListWindow(
+    known,
+    50,
+    at(300, [moved(2), quiet]),
+    'all',
+    true,
+    null,
+    true,
+  )
   expect(rows.map(({ event, tense }) => [event, tense])).toEqual([
     [299, 'now'],
     [299, 'now'],
   ])
   expect({ more, gap, cut }).toEqual({ more: true, gap: true, cut: false })
-  const held = storyAround(known, 50, at(300), 'all', true, 20, true)
+  const held = buildEventListWindow(known, 50, at(300), 'all', true, 20, true)
   expect([held.rows.length, held.rows.at(-1)?.event, held.gap, held.cut]).toEqual([30, 49, false, true])
 })
 
 test('a list that is held begins where it did, and ends before the present if that is far', () => {
-  const near = storyAround(facts, 100, at(100), 'all', false, 30)
+  const near = buildEventListWindow(facts, 100, at(100), 'all', false, 30)
   expect([near.rows[0]?.event, near.first, near.cut]).toEqual([30, 30, false])
-  const far = storyAround(facts, 300, at(300), 'all', true, 0)
+  const far = buildEventListWindow(facts, 300, at(300), 'all', true, 0)
   expect([far.rows[0]?.event, far.more, far.cut]).toEqual([0, false, true])
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
@@ -115,7 +125,7 @@ test('a server leads from the event that made it leader to the next change of it
     condition(7, 2, 'candidate', 4),
     condition(9, 1, 'follower', 4),
   ]
-  const terms = [4, 5, 8, 9].map((event) => leadsIn(conditions, serverId(1), event))
+  const terms = [4, 5, 8, 9].map((event) => findLeaderTermAt(conditions, serverId(1), event))
   expect(terms).toEqual([null, 3, 3, null])
-  expect(leadsIn(conditions, serverId(3), 9)).toBeNull()
+  expect(findLeaderTermAt(conditions, serverId(3), 9)).toBeNull()
 })

@@ -6,10 +6,10 @@ import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
-export type Filter = 'main' | 'all'
+export type EventListFilter = 'main' | 'all'
 
 /** One line of the story. */
-export interface Row {
+export interface EventListRow {
   readonly key: string
   /** Which event it tells of. */
   readonly event: number
@@ -23,20 +23,20 @@ export interface Row {
 }
 
 /** How many lines of the past and of the known future are shown. */
-const PAST = 40
-const AHEAD = 8
+const PAST_ROWS = 40
+const FUTURE_ROWS = 8
 /** As many of the past are shown while they come faster than anybody reads: enough to fill the view. */
-export const PAST_CROWDED = 14
+export const PAST_ROWS_UNDER_LOAD = 14
 /** The first line changes only after so many facts: until then, all lines keep their place while more are added. */
-const AT_ONCE = 20
+const START_ALIGNMENT = 20
 /** How many facts are looked at for those that pass the filter. */
-const SEARCHED = 1000
+const MAX_FACTS_SCANNED = 1000
 
 /** How many facts a list goes on for that the viewer has scrolled back to. */
-const HELD = 240
+const MAX_PINNED_FACTS = 240
 
-export interface Story {
-  readonly rows: readonly Row[]
+export interface EventListWindow {
+  readonly rows: readonly EventListRow[]
   /** The first fact shown, as an index: to hold it, or to show more before it. */
   readonly first: number
   /** There is more before it. */
@@ -52,72 +52,85 @@ export interface Story {
  * present event did, with its quiet parts if `whole`; and what is known to follow. `lacking` facts are those that
  * should be the last of the `upTo`. Of the past there are about `most` lines.
  */
-export function storyAround(
+export function buildEventListWindow(
   facts: readonly FactRecord[],
   upTo: number,
   frame: Pick<Frame, 'events' | 'happened'>,
-  filter: Filter,
-  whole: boolean,
+  filter: EventListFilter,
+  expandCurrent: boolean,
   from: number | null,
-  lacking = false,
-  most = PAST,
-): Story {
-  const present = frame.events - 1
-  const shown = ({ fact }: FactRecord): boolean => filter === 'all' || sentenceOf(fact).weight === 'beat'
-  const end = from === null ? upTo : Math.min(upTo, from + HELD)
-  const past: Row[] = []
+  isLoading = false,
+  pastRows = PAST_ROWS,
+): EventListWindow {
+  const currentEvent = frame.events - 1
+  const passesFilter = ({ fact }: FactRecord): boolean =>
+    filter === 'all' || describeFactCached(fact).weight === 'beat'
+  const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
+  const past: EventListRow[] = []
   let first = end
-  const gap = lacking && from === null
-  const until = gap ? first : Math.max(0, from ?? upTo - SEARCHED)
-  while (first > until && (from !== null || past.length < most || (most === PAST && first % AT_ONCE !== 0))) {
+  const gap = isLoading && from === null
+  const until = gap ? first : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
+  while (
+    first > until &&
+    (from !== null || past.length < pastRows || (pastRows === PAST_ROWS && first % START_ALIGNMENT !== 0))
+  ) {
     const record = facts[--first]
-    if (record === undefined || !shown(record) || (whole && record.event === present)) continue
-    past.push(rowOf(record, first, record.event === present ? 'now' : 'past'))
+    if (record === undefined || !passesFilter(record) || (expandCurrent && record.event === currentEvent))
+      continue
+    past.push(rowOf(record, first, record.event === currentEvent ? 'now' : 'past'))
   }
   past.reverse()
   const more = first > 0 || gap
-  if (end < upTo || (lacking && !gap)) return { rows: past, first, more, gap, cut: true }
-  if (whole) past.push(...wholeEvent(frame))
-  return { rows: [...past, ...knownAhead(facts, upTo, shown)], first, more, gap, cut: false }
+  if (end < upTo || (isLoading && !gap)) return { rows: past, first, more, gap, cut: true }
+  if (expandCurrent) past.push(...currentEventRows(frame))
+  return { rows: [...past, ...futureRows(facts, upTo, passesFilter)], first, more, gap, cut: false }
 }
 
-function knownAhead(
+function futureRows(
   facts: readonly FactRecord[],
   upTo: number,
-  shown: (record: FactRecord) => boolean,
-): readonly Row[] {
-  const ahead: Row[] = []
-  for (let i = upTo; i < Math.min(facts.length, upTo + SEARCHED) && ahead.length < AHEAD; i++) {
+  passesFilter: (record: FactRecord) => boolean,
+): readonly EventListRow[] {
+  const ahead: EventListRow[] = []
+  for (
+    let i = upTo;
+    i < Math.min(facts.length, upTo + MAX_FACTS_SCANNED) && ahead.length < FUTURE_ROWS;
+    i++
+  ) {
     const record = facts[i]
-    if (record !== undefined && shown(record)) ahead.push(rowOf(record, i, 'ahead'))
+    if (record !== undefined && passesFilter(record)) ahead.push(rowOf(record, i, 'ahead'))
   }
   return ahead
 }
 
-function rowOf({ event, at, cause, fact }: FactRecord, i: number, tense: Row['tense']): Row {
-  const sentence = sentenceOf(fact)
+function rowOf(
+  { event, at, cause, fact }: FactRecord,
+  i: number,
+  tense: EventListRow['tense'],
+): EventListRow {
+  const sentence = describeFactCached(fact)
   return { key: `f${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense }
 }
 
 /** All that the present event did, the quiet parts too; where that is nothing, that. */
-function wholeEvent({ happened }: Pick<Frame, 'happened'>): Row[] {
+function currentEventRows({ happened }: Pick<Frame, 'happened'>): EventListRow[] {
   if (happened === null) return []
   const { event, at, cause, facts, what } = happened
   const sentences =
-    facts.length > 0 || what === undefined ? facts.map(sentenceOf) : [describeEventWithoutFacts(what)]
+    facts.length > 0 || what === undefined ? facts.map(describeFactCached) : [describeEventWithoutFacts(what)]
   return sentences.map((sentence, i) => {
     return { key: `e${event}.${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense: 'now' }
   })
 }
 
-const sentences = new WeakMap<Fact, EventSentence>()
+const sentenceCache = new WeakMap<Fact, EventSentence>()
 
 /** Facts never change, so each is told once. */
-export function sentenceOf(fact: Fact): EventSentence {
-  let sentence = sentences.get(fact)
+export function describeFactCached(fact: Fact): EventSentence {
+  let sentence = sentenceCache.get(fact)
   if (sentence === undefined) {
     sentence = describeFact(fact)
-    sentences.set(fact, sentence)
+    sentenceCache.set(fact, sentence)
   }
   return sentence
 }
@@ -128,12 +141,16 @@ function subjectOf({ subject }: EventSentence): ServerId | null {
 }
 
 /** The term that a server led in when an event was over; `null` if it did not lead. */
-export function leadsIn(conditions: readonly Condition[], server: ServerId, event: number): number | null {
-  const over = countWhile(conditions, (condition) => condition.event <= event)
+export function findLeaderTermAt(
+  changes: readonly Condition[],
+  server: ServerId,
+  event: number,
+): number | null {
+  const over = countWhile(changes, (change) => change.event <= event)
   for (let i = over - 1; i >= 0; i--) {
-    const condition = conditions[i]
-    if (condition?.server === server)
-      return condition.role === 'leader' && condition.state !== 'down' ? condition.term : null
+    const change = changes[i]
+    if (change?.server === server)
+      return change.role === 'leader' && change.state !== 'down' ? change.term : null
   }
   return null
 }

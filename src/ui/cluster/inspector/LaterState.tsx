@@ -3,13 +3,13 @@ import { type Micros, nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { isVoter, majorityOf } from '../../../core/raft/configuration.ts'
 import type { Frame, OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
-import { Countdown, Elapsed } from '../panels/Countdown.tsx'
-import { setText } from '../selectors/members.ts'
+import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { formatServerRanges } from '../selectors/members.ts'
 import { Field } from './Field.tsx'
-import { teacherOf } from './teacher.ts'
+import { findCatchUpLeader } from './teacher.ts'
 
 /** What the log stands on, and what is on its way to its place (§7). Nothing where there is neither. */
-export function SnapshotState({ server: { snapshot, incoming } }: { server: ServerFrame }) {
+export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerFrame }) {
   if (snapshot === null && incoming === null) return null
   return (
     <section>
@@ -35,7 +35,7 @@ export function SnapshotState({ server: { snapshot, incoming } }: { server: Serv
                 : snapshot.store.map(([key, value]) => `${key} = ${value}`).join(', ')}
             </Field>
             <Field name="sessions">{snapshot.sessions}</Field>
-            <Field name="voters">{setText(snapshot.voters)}</Field>
+            <Field name="voters">{formatServerRanges(snapshot.voters)}</Field>
           </>
         )}
         {incoming !== null && (
@@ -50,7 +50,7 @@ export function SnapshotState({ server: { snapshot, incoming } }: { server: Serv
 }
 
 /** What is in memory and not on the disk (D 10.2.1). */
-export function WritingState({ server }: { server: ServerFrame }) {
+export function PendingWriteSection({ server }: { server: ServerFrame }) {
   const { writing, state, lastIndex } = server
   if (writing === null) return null
   const { until, durableIndex, durableTerm, held } = writing
@@ -76,12 +76,12 @@ export function WritingState({ server }: { server: ServerFrame }) {
 }
 
 /** The cluster as this server knows it (§6); nothing as long as it is what the cluster was set up as. */
-export function MembersState({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { members, office, id } = server
   const { index, voters, next, committed } = members
-  const teacher = teacherOf(frame, id)
-  const isFirst = index === 0 && voters.length === frame.servers.length
-  if (isFirst && office?.change == null) return null
+  const catchUpLeader = findCatchUpLeader(frame, id)
+  const isInitial = index === 0 && voters.length === frame.servers.length
+  if (isInitial && office?.change == null) return null
   const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
   const change = office?.change ?? null
   return (
@@ -97,28 +97,28 @@ export function MembersState({ frame, server }: { frame: Frame; server: ServerFr
         {voters.length === 0 ? (
           <Field name="voters">none known</Field>
         ) : (
-          <SetField name={next === null ? 'voters' : 'C-old'} set={voters} />
+          <VoterSetField name={next === null ? 'voters' : 'C-old'} set={voters} />
         )}
-        {next !== null && <SetField name="C-new" set={next} />}
-        <Field name="its own vote">{ownVote(isVoter(members, id), teacher !== null)}</Field>
-        {teacher !== null && (
+        {next !== null && <VoterSetField name="C-new" set={next} />}
+        <Field name="its own vote">{describeOwnVote(isVoter(members, id), catchUpLeader !== null)}</Field>
+        {catchUpLeader !== null && (
           <Field name="learns from">
-            {nameOf(teacher.id)}
+            {nameOf(catchUpLeader.id)}
             <small>
-              round {teacher.round}, up to entry {teacher.upTo}
+              round {catchUpLeader.round}, up to entry {catchUpLeader.upTo}
             </small>
           </Field>
         )}
         {change !== null && (
           <>
             <Field name="learners">
-              {setText(change.learners)}
+              {formatServerRanges(change.learners)}
               <small>round {change.round}</small>
             </Field>
             <Field name="round ends at">entry {change.upTo}</Field>
-            <Field name="target">{setText(change.target)}</Field>
+            <Field name="target">{formatServerRanges(change.target)}</Field>
             <Field name="abandoned in">
-              <Until at={change.due} server={server} />
+              <Deadline at={change.due} server={server} />
             </Field>
           </>
         )}
@@ -127,14 +127,14 @@ export function MembersState({ frame, server }: { frame: Frame; server: ServerFr
   )
 }
 
-function ownVote(counts: boolean, learns: boolean): string {
+function describeOwnVote(counts: boolean, learns: boolean): string {
   if (counts) return 'counts'
   return learns ? 'none yet' : 'none: not a member'
 }
 
-const SetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
+const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
   <Field name={name}>
-    {setText(set)}
+    {formatServerRanges(set)}
     <small>
       majority {majorityOf(set)} of {set.length}
     </small>
@@ -142,10 +142,10 @@ const SetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => 
 )
 
 /** What a leader does beside replication: its lease, its look for a majority, the handing over, batches. */
-export function OfficeState({ server }: { server: ServerFrame }) {
+export function LeaderStateSection({ server }: { server: ServerFrame }) {
   const { office } = server
   if (office === null || server.state === 'down') return null
-  const fields = officeFields(office, server)
+  const fields = leaderFields(office, server)
   if (fields.length === 0 && office.reads.length === 0) return null
   return (
     <section>
@@ -164,7 +164,7 @@ export function OfficeState({ server }: { server: ServerFrame }) {
             <small>
               {index === null
                 ? 'until an entry of its own term is committed'
-                : `for ${nameOf(client)}, until ${majorityWords(server)} answers`}
+                : `for ${nameOf(client)}, until ${describeQuorum(server)} answers`}
             </small>
           </Field>
         ))}
@@ -174,13 +174,13 @@ export function OfficeState({ server }: { server: ServerFrame }) {
 }
 
 /** In joint consensus it takes a majority of either set (§6). */
-const majorityWords = ({ members }: ServerFrame): string =>
+const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
-function officeFields(office: OfficeFrame, server: ServerFrame): [string, ReactNode][] {
+function leaderFields(office: OfficeFrame, server: ServerFrame): [string, ReactNode][] {
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = office
   const fields: [string, ReactNode][] = []
-  const until = (at: Micros) => <Until at={at} server={server} />
+  const until = (at: Micros) => <Deadline at={at} server={server} />
   if (leaseUntil !== null) fields.push(['lease left', until(leaseUntil)])
   if (quorumDue !== Infinity) fields.push(['CheckQuorum in', until(quorumDue)])
   if (batchDue !== Infinity) {
@@ -209,25 +209,25 @@ function officeFields(office: OfficeFrame, server: ServerFrame): [string, ReactN
   return fields
 }
 
-const Until = ({ at, server: { state } }: { at: Micros; server: ServerFrame }) =>
+const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }) =>
   state === 'up' ? <Countdown at={at} /> : 'stopped'
 
 /** When it last heard from a leader: for an election timeout after that it refuses other candidates (D 4.2.3, 9.6). */
-export function LeaderHeard({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
   const matters = preVote || checkQuorum || reads === 'lease'
   if (!matters || role === 'leader' || state === 'down' || heardAt < 0) return null
   return (
     <Field name="leader heard">
-      <Elapsed at={heardAt} />
+      <ElapsedTime at={heardAt} />
       <small>ago; for {durationText(frame.settings.electionTimeoutMin)} it refuses other candidates</small>
     </Field>
   )
 }
 
 /** Client sessions, a part of the replicated state (D 6.3). */
-export function SessionsState({ server: { sessions } }: { server: ServerFrame }) {
+export function SessionsSection({ server: { sessions } }: { server: ServerFrame }) {
   if (sessions.length === 0) return null
   return (
     <section>

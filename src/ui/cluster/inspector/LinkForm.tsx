@@ -5,7 +5,7 @@ import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 
-interface Props {
+interface LinkFormProps {
   readonly from: ServerId
   readonly to: ServerId
   readonly own: LinkSettings | null
@@ -33,13 +33,18 @@ const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; m
   ]
 
 /** Settings of one direction of one link, put in force together. */
-export function LinkForm({ from, to, own, cluster, onDone }: Props) {
+export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
   const run = useRun()
   const id = useId()
   const settings = own ?? cluster
   const onSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    act(run, { kind: 'SetLink', from, to, settings: read(new FormData(event.currentTarget), settings) })
+    act(run, {
+      kind: 'SetLink',
+      from,
+      to,
+      settings: parseLinkSettings(new FormData(event.currentTarget), settings),
+    })
     onDone()
   }
   const reset = () => {
@@ -80,16 +85,16 @@ export function LinkForm({ from, to, own, cluster, onDone }: Props) {
   )
 }
 
-function read(data: FormData, old: LinkSettings): LinkSettings {
+function parseLinkSettings(data: FormData, old: LinkSettings): LinkSettings {
   const value = (key: Key): number => {
     const field = FIELDS.find((candidate) => candidate.key === key)
     const number = Number(data.get(key))
     return field === undefined || Number.isNaN(number) ? old[key] : Math.round(number * field.scale)
   }
-  const [least, most] = [value('latencyMin'), value('latencyMax')]
+  const [min, max] = [value('latencyMin'), value('latencyMax')]
   return {
-    latencyMin: micros(Math.min(least, most)),
-    latencyMax: micros(Math.max(least, most)),
+    latencyMin: micros(Math.min(min, max)),
+    latencyMax: micros(Math.max(min, max)),
     loss: value('loss'),
     duplicate: value('duplicate'),
     reorder: value('reorder'),

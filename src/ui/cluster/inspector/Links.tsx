@@ -7,7 +7,7 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
-import { linksOf } from '../actions/server-actions.ts'
+import { listServerLinks } from '../actions/server-actions.ts'
 import { LinkForm } from './LinkForm.tsx'
 
 interface Props {
@@ -16,9 +16,9 @@ interface Props {
 }
 
 /** Both directions of every link of a server: to cut, to repair, and to give settings of their own. */
-export function Links({ frame, server }: Props) {
+export function ServerLinksSection({ frame, server }: Props) {
   const [open, setOpen] = useState<string | null>(null)
-  const links = linksOf(frame, server)
+  const links = listServerLinks(frame, server)
   const cuts = links.filter(({ isCut }) => isCut).length
   return (
     <details className="inspector-links">
@@ -31,7 +31,7 @@ export function Links({ frame, server }: Props) {
           const key = `${nameOf(from)} → ${nameOf(to)}`
           const own = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
           return (
-            <Link
+            <LinkRow
               key={key}
               name={key}
               from={from}
@@ -49,7 +49,7 @@ export function Links({ frame, server }: Props) {
   )
 }
 
-interface LinkProps {
+interface LinkRowProps {
   readonly name: string
   readonly from: ServerId
   readonly to: ServerId
@@ -61,7 +61,7 @@ interface LinkProps {
   readonly onOpen: () => void
 }
 
-function Link({ name, from, to, cut, own, cluster, open, onOpen }: LinkProps) {
+function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowProps) {
   const run = useRun()
   return (
     <li>

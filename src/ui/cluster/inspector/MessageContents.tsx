@@ -3,8 +3,8 @@ import { commandText } from '../../../core/raft/format-command.ts'
 import type { Entry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import { termColor } from '../../components/format.ts'
-import { cellText } from '../selectors/members.ts'
-import { fieldsOf } from './message-fields.ts'
+import { formatCompactConfiguration } from '../selectors/members.ts'
+import { listMessageFields } from './message-fields.ts'
 
 /** What a message carries, by the paper's names. */
 export const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
@@ -12,7 +12,7 @@ export const MessageContents = memo(function MessageContents({ message }: { mess
     <section>
       <h3>Contents</h3>
       <dl className="inspector-fields">
-        {fieldsOf(message).map(({ name, value, note }) => (
+        {listMessageFields(message).map(({ name, value, note }) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>
@@ -46,7 +46,9 @@ function Entries({ entries }: { entries: readonly Entry[] }) {
               >
                 <small>{index}</small>
                 <b style={{ color: termColor(term) }}>{term}</b>
-                {command.kind === 'Configuration' ? cellText(command.configuration) : commandText(command)}
+                {command.kind === 'Configuration'
+                  ? formatCompactConfiguration(command.configuration)
+                  : commandText(command)}
               </li>
             ))}
           </ol>

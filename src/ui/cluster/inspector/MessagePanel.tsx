@@ -11,10 +11,10 @@ import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { FlightActions } from '../actions/FlightActions.tsx'
-import { isSame } from '../selectors/is-selected.ts'
+import { MessageActions } from '../actions/FlightActions.tsx'
+import { isSameMessageId } from '../selectors/is-selected.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
-import { NextRow } from '../upcoming/NextRow.tsx'
+import { UpcomingEventRow } from '../upcoming/NextRow.tsx'
 import '../upcoming/next.css'
 import './inspector.css'
 import { MessageContents } from './MessageContents.tsx'
@@ -27,11 +27,15 @@ export function MessagePanel() {
   const name = useCalm((state) => (state.selection?.kind === 'message' ? state.selection.message : null))
   const known = useLastKnown(frame, name)
   if (frame === null) return null
-  if (name === null) return <ChooseMessage frame={frame} />
-  const flight = findFlight(frame, name)
+  if (name === null) return <MessagePicker frame={frame} />
+  const flight = findMessage(frame, name)
   return (
     <div className="panel">
-      {flight === null ? <Gone name={name} known={known} /> : <OnItsWay flight={flight} frame={frame} />}
+      {flight === null ? (
+        <NotInFlightDetails name={name} known={known} />
+      ) : (
+        <InFlightDetails flight={flight} frame={frame} />
+      )}
       <div className="inspector-ways">
         {flight !== null && flight.cause >= 0 && (
           <button type="button" className="panel-link" onClick={() => goToEvents(run, flight.cause + 1)}>
@@ -46,9 +50,9 @@ export function MessagePanel() {
   )
 }
 
-function findFlight({ flights, servers }: Frame, name: MessageName): Flight | null {
+function findMessage({ flights, servers }: Frame, name: MessageName): Flight | null {
   const waiting = servers.flatMap((server) => server.waiting)
-  return [...flights, ...waiting].find((flight) => isSame(flight.name, name)) ?? null
+  return [...flights, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
 }
 
 /** The selected message as it last was on its way, so that it can still be read when it has arrived. */
@@ -56,15 +60,15 @@ function useLastKnown(frame: Frame | null, name: MessageName | null): Flight | n
   const last = useRef<Flight | null>(null)
   const [known, setKnown] = useState<Flight | null>(null)
   useEffect(() => {
-    const flight = frame === null || name === null ? null : findFlight(frame, name)
+    const flight = frame === null || name === null ? null : findMessage(frame, name)
     if (flight !== null) last.current = flight
-    const stillIt = last.current !== null && name !== null && isSame(last.current.name, name)
-    setKnown(stillIt ? last.current : null)
+    const isStillSelected = last.current !== null && name !== null && isSameMessageId(last.current.name, name)
+    setKnown(isStillSelected ? last.current : null)
   }, [frame, name])
   return known
 }
 
-const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; frame: Frame }) {
+const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: Flight; frame: Frame }) {
   const { message } = flight
   const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
@@ -75,7 +79,7 @@ const OnItsWay = memo(function OnItsWay({ flight, frame }: { flight: Flight; fra
       ) : (
         <>
           <MessageProgress flight={flight} />
-          <FlightActions message={flight.name} wordy />
+          <MessageActions message={flight.name} showLabels />
           <span className="panel-actions">
             <Slot name="messageActions" message={flight.name} compact={false} />
           </span>
@@ -103,34 +107,34 @@ function Title({ flight }: { flight: Flight }) {
   )
 }
 
-function Gone({ name, known }: { name: MessageName; known: Flight | null }) {
+function NotInFlightDetails({ name, known }: { name: MessageName; known: Flight | null }) {
   const run = useRun()
-  const record = run.records.messages.findLast((one) => isSame(one, name))
+  const record = run.records.messages.findLast((one) => isSameMessageId(one, name))
   const now = useCalm((state) => state.frame?.time ?? 0)
   return (
     <>
-      {known === null ? <p className="panel-title">{wayOf(name)}</p> : <Title flight={known} />}
+      {known === null ? <p className="panel-title">{formatEndpoints(name)}</p> : <Title flight={known} />}
       <div className="panel-empty">
         <p>
           <b>It is not in flight now.</b>
-          {record === undefined ? 'The run so far has not sent it.' : fateOf(record, now)}
+          {record === undefined ? 'The run so far has not sent it.' : describeDelivery(record, now)}
         </p>
-        {record !== undefined && <Ways record={record} />}
+        {record !== undefined && <SeekButtons record={record} />}
       </div>
       {known !== null && <MessageContents message={known.message} />}
     </>
   )
 }
 
-function fateOf({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
+function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
   if (now < sentAt) return `It is sent at ${msText(sentAt)} ms.`
   if (lost) return `It was sent at ${msText(sentAt)} ms and lost at ${msText(endsAt)} ms.`
   return `It was sent at ${msText(sentAt)} ms and reached ${nameOf(to)} at ${msText(endsAt)} ms.`
 }
 
-function Ways({ record }: { record: MessageRecord }) {
+function SeekButtons({ record }: { record: MessageRecord }) {
   const run = useRun()
-  const goToItsEnd = () => {
+  const seekToDelivery = () => {
     pause(run)
     goToTime(run, record.endsAt)
   }
@@ -141,17 +145,17 @@ function Ways({ record }: { record: MessageRecord }) {
           Go to the moment it was sent
         </Button>
       )}
-      <Button small onClick={goToItsEnd}>
+      <Button small onClick={seekToDelivery}>
         Go to the moment it {record.lost ? 'was lost' : 'arrived'}
       </Button>
     </span>
   )
 }
 
-const wayOf = ({ from, to }: MessageName): string =>
+const formatEndpoints = ({ from, to }: MessageName): string =>
   `Message ${nameOf(from as Address)} → ${nameOf(to as Address)}`
 
-function ChooseMessage({ frame }: { frame: Frame }) {
+function MessagePicker({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
   const messages = frame.upcoming.filter((next): next is Upcoming & { flight: Flight } => 'flight' in next)
   if (messages.length === 0) {
@@ -166,7 +170,7 @@ function ChooseMessage({ frame }: { frame: Frame }) {
       <p>Choose a message, here or on the stage.</p>
       <ol className="next-list" aria-label="Messages in flight">
         {messages.map((next) => (
-          <NextRow key={next.flight.serial} next={next} script={script} selected={false} />
+          <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />
         ))}
       </ol>
     </div>

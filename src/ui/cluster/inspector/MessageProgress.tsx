@@ -4,7 +4,7 @@ import type { Flight } from '../../../core/simulation/flight.ts'
 import { msText } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
-import { progress } from '../stage/flights.ts'
+import { messageProgressAt } from '../stage/flights.ts'
 
 /** How far a message has come, as a bar from sender to receiver. */
 export function MessageProgress({ flight }: { flight: Flight }) {
@@ -13,7 +13,7 @@ export function MessageProgress({ flight }: { flight: Flight }) {
   useLayoutEffect(
     () =>
       run.player.onTick((now) => {
-        bar.current?.style.setProperty('scale', `${progress(flight, now).toFixed(4)} 1`)
+        bar.current?.style.setProperty('scale', `${messageProgressAt(flight, now).toFixed(4)} 1`)
       }),
     [flight, run.player.onTick],
   )
@@ -26,7 +26,7 @@ export function MessageProgress({ flight }: { flight: Flight }) {
         {lost !== null && (
           <span
             className="message-loss"
-            style={{ left: `${progress(flight, at) * 100}%` }}
+            style={{ left: `${messageProgressAt(flight, at) * 100}%` }}
             aria-hidden="true"
           >
             ×

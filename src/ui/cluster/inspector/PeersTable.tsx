@@ -3,7 +3,7 @@ import { type Micros, nameOf } from '../../../core/base/ids.ts'
 import { majorityOf } from '../../../core/raft/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { Countdown, Elapsed } from '../panels/Countdown.tsx'
+import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 
 interface Props {
   readonly server: ServerFrame
@@ -12,7 +12,7 @@ interface Props {
 
 interface Column {
   readonly name: string
-  readonly of: (peer: PeerFrame) => ReactNode
+  readonly render: (peer: PeerFrame) => ReactNode
 }
 
 /** What a leader or a candidate keeps about each other server. */
@@ -25,7 +25,7 @@ export function PeersTable({ server, settings }: Props) {
     <section>
       <h3>
         {leads ? 'Its followers' : role === 'candidate' ? 'Votes' : 'Pre-votes'}{' '}
-        <small>{leads ? 'in memory, reset by each election' : votesText(server)}</small>
+        <small>{leads ? 'in memory, reset by each election' : formatVoteTally(server)}</small>
       </h3>
       <table className={columns.length > 5 ? 'inspector-peers many' : 'inspector-peers'}>
         <thead>
@@ -42,8 +42,8 @@ export function PeersTable({ server, settings }: Props) {
           {peers.map((peer) => (
             <tr key={peer.id} data-vote={leads ? undefined : peer.vote}>
               <th scope="row">{nameOf(peer.id)}</th>
-              {columns.map(({ name, of }) => (
-                <td key={name}>{of(peer)}</td>
+              {columns.map(({ name, render }) => (
+                <td key={name}>{render(peer)}</td>
               ))}
             </tr>
           ))}
@@ -57,10 +57,10 @@ export function PeersTable({ server, settings }: Props) {
 function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Settings): Column[] {
   const runs = state === 'up'
   const columns: Column[] = [
-    { name: 'nextIndex', of: ({ nextIndex }) => nextIndex },
+    { name: 'nextIndex', render: ({ nextIndex }) => nextIndex },
     {
       name: 'matchIndex',
-      of: ({ matchIndex }) => (
+      render: ({ matchIndex }) => (
         <>
           {matchIndex}
           {matchIndex === lastIndex && <span className="inspector-full"> all</span>}
@@ -69,34 +69,38 @@ function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Setti
     },
   ]
   if (settings.pipeline > 0 || peers.some(({ mode }) => mode === 'snapshot'))
-    columns.push({ name: 'mode', of: modeText })
+    columns.push({ name: 'mode', render: formatReplicationMode })
   if (settings.pipeline > 0)
-    columns.push({ name: 'in flight', of: ({ inFlight }) => `${inFlight}/${settings.pipeline}` })
+    columns.push({ name: 'in flight', render: ({ inFlight }) => `${inFlight}/${settings.pipeline}` })
   if (settings.checkQuorum || settings.reads === 'lease')
     columns.push({
       name: 'heard ago',
-      of: ({ heardAt }) => (heardAt < 0 ? <None>never</None> : <Elapsed at={heardAt} />),
+      render: ({ heardAt }) => (heardAt < 0 ? <None>never</None> : <ElapsedTime at={heardAt} />),
     })
   return [
     ...columns,
-    { name: 'heartbeat in', of: ({ heartbeatDue }) => <Due at={heartbeatDue} runs={runs} /> },
-    { name: 'retry in', of: ({ retryDue }) => <Due at={retryDue} runs={runs} /> },
+    { name: 'heartbeat in', render: ({ heartbeatDue }) => <Due at={heartbeatDue} runs={runs} /> },
+    { name: 'retry in', render: ({ retryDue }) => <Due at={retryDue} runs={runs} /> },
   ]
 }
 
 const candidateColumns = ({ state }: ServerFrame): Column[] => [
-  { name: 'answer', of: ({ vote }) => <span className="inspector-vote">{VOTES[vote]}</span> },
-  { name: 'retry in', of: ({ retryDue }) => <Due at={retryDue} runs={state === 'up'} /> },
+  { name: 'answer', render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
+  { name: 'retry in', render: ({ retryDue }) => <Due at={retryDue} runs={state === 'up'} /> },
 ]
 
-const VOTES = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
+const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
 
 /** `probe`, `replicate`, `snapshot 40 of 116 B` */
-export const modeText = ({ mode, sending }: Pick<PeerFrame, 'mode' | 'sending'>): string =>
+export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrame, 'mode' | 'sending'>): string =>
   sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
 
 /** `2 of the 3 it needs, its own included`; in joint consensus, of either set. */
-export function votesText({ id, peers, members }: Pick<ServerFrame, 'id' | 'peers' | 'members'>): string {
+export function formatVoteTally({
+  id,
+  peers,
+  members,
+}: Pick<ServerFrame, 'id' | 'peers' | 'members'>): string {
   const { voters, next } = members
   const grants = (one: number) =>
     one === id || peers.some((peer) => peer.id === one && peer.vote === 'granted')

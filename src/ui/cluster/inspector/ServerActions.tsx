@@ -3,36 +3,38 @@ import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { Button } from '../../components/Button.tsx'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { OUTSIDE_RAFT, serverActions } from '../actions/server-actions.ts'
+import { listServerActions, STORAGE_LOSS_ACTION_KINDS } from '../actions/server-actions.ts'
 
 /** The panel has parts of their own for these. */
-const ELSEWHERE: readonly ServerAction['kind'][] = ['command', 'links']
+const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
 
 /** What can be done to a server, in words. */
-export function ServerActions({ frame, server }: { frame: Frame; server: ServerFrame }) {
-  const actions = serverActions(useRun(), frame, server).filter(({ kind }) => !ELSEWHERE.includes(kind))
-  const isOutside = ({ kind }: ServerAction) => OUTSIDE_RAFT.includes(kind)
+export function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const actions = listServerActions(useRun(), frame, server).filter(
+    ({ kind }) => !OMITTED_ACTIONS.includes(kind),
+  )
+  const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
   return (
     <>
       <fieldset className="panel-actions">
         <legend className="unseen">Actions</legend>
         {actions
-          .filter((action) => !isOutside(action))
+          .filter((action) => !losesStorage(action))
           .map((action) => (
-            <Action key={action.kind} action={action} />
+            <ActionControl key={action.kind} action={action} />
           ))}
       </fieldset>
       <fieldset className="panel-actions">
         <legend className="inspector-outside">Outside Raft’s assumptions</legend>
-        {actions.filter(isOutside).map((action) => (
-          <Action key={action.kind} action={action} />
+        {actions.filter(losesStorage).map((action) => (
+          <ActionControl key={action.kind} action={action} />
         ))}
       </fieldset>
     </>
   )
 }
 
-function Action({ action }: { action: ServerAction }) {
+function ActionControl({ action }: { action: ServerAction }) {
   const { kind, label, icon: Icon, whyNot, does } = action
   if (typeof does !== 'function' && whyNot === null) return <Choices label={label} choices={does} />
   return (
@@ -51,8 +53,8 @@ function Action({ action }: { action: ServerAction }) {
 /** A list where one of them holds, else a button for each. */
 function Choices({ label, choices }: { label: string; choices: Exclude<ServerAction['does'], () => void> }) {
   const id = useId()
-  const present = choices.findIndex(({ holds }) => holds)
-  if (present === -1)
+  const selectedIndex = choices.findIndex(({ holds }) => holds)
+  if (selectedIndex === -1)
     return (
       <fieldset className="inspector-choices">
         <legend className="unseen">{label}</legend>
@@ -70,7 +72,7 @@ function Choices({ label, choices }: { label: string; choices: Exclude<ServerAct
       <select
         id={id}
         className="panel-select small"
-        value={present}
+        value={selectedIndex}
         onChange={({ target }) => choices[Number(target.value)]?.does()}
       >
         {choices.map((choice, i) => (

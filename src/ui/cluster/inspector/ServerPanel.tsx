@@ -7,14 +7,20 @@ import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
-import { indexesOf, serversIn } from '../safety/blame.ts'
-import { type Standing, standingOf } from '../selectors/members.ts'
+import { logIndexesInViolation, serversInViolation } from '../safety/blame.ts'
+import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
 import './inspector.css'
-import { MembersState, OfficeState, SessionsState, SnapshotState, WritingState } from './LaterState.tsx'
-import { Links } from './Links.tsx'
+import {
+  LeaderStateSection,
+  MembershipSection,
+  PendingWriteSection,
+  SessionsSection,
+  SnapshotSection,
+} from './LaterState.tsx'
+import { ServerLinksSection } from './Links.tsx'
 import { PeersTable } from './PeersTable.tsx'
-import { ServerActions } from './ServerActions.tsx'
-import { DiskState, MemoryState, Store } from './ServerState.tsx'
+import { ActionButtons } from './ServerActions.tsx'
+import { KeyValueStoreSection, PersistentStateSection, VolatileStateSection } from './ServerState.tsx'
 
 /** The exact state of the selected server, by the paper's names, and what can be done to it. */
 export function ServerPanel() {
@@ -23,7 +29,7 @@ export function ServerPanel() {
   if (frame === null) return null
   const id = selection?.kind === 'server' ? selection.server : null
   const server = frame.servers.find((candidate) => candidate.id === id)
-  return server === undefined ? <ChooseServer frame={frame} /> : <Inspector frame={frame} server={server} />
+  return server === undefined ? <ServerPicker frame={frame} /> : <Inspector frame={frame} server={server} />
 }
 
 function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
@@ -33,34 +39,34 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
     <div className="panel">
       <header className="panel-title">
         <b>{nameOf(id)}</b>
-        <Condition frame={frame} server={server} />
+        <ServerStatusLine frame={frame} server={server} />
       </header>
-      <Blame violation={frame.violation} server={id} />
-      <ServerActions frame={frame} server={server} />
-      <DiskState frame={frame} server={server} />
-      <SnapshotState server={server} />
-      <WritingState server={server} />
-      <MemoryState frame={frame} server={server} />
-      <MembersState frame={frame} server={server} />
-      <OfficeState server={server} />
+      <ViolationNote violation={frame.violation} server={id} />
+      <ActionButtons frame={frame} server={server} />
+      <PersistentStateSection frame={frame} server={server} />
+      <SnapshotSection server={server} />
+      <PendingWriteSection server={server} />
+      <VolatileStateSection frame={frame} server={server} />
+      <MembershipSection frame={frame} server={server} />
+      <LeaderStateSection server={server} />
       <PeersTable server={server} settings={frame.settings} />
-      <Store server={server} />
-      <SessionsState server={server} />
+      <KeyValueStoreSection server={server} />
+      <SessionsSection server={server} />
       <section>
         <h3>
           Send it a command <small>from client C1, even if it is not the leader</small>
         </h3>
         <CommandBox key={id} server={id} name={`Command for ${nameOf(id)}`} />
       </section>
-      {!alone && <Links key={id} frame={frame} server={id} />}
+      {!alone && <ServerLinksSection key={id} frame={frame} server={id} />}
     </div>
   )
 }
 
 /** The server is one of those that the promise broken here is about. */
-function Blame({ violation, server }: { violation: Frame['violation']; server: number }) {
-  if (violation === null || !serversIn(violation).includes(server)) return null
-  const indexes = indexesOf(violation)
+function ViolationNote({ violation, server }: { violation: Frame['violation']; server: number }) {
+  if (violation === null || !serversInViolation(violation).includes(server)) return null
+  const indexes = logIndexesInViolation(violation)
   const entries =
     indexes.length === 0
       ? ''
@@ -75,22 +81,22 @@ function Blame({ violation, server }: { violation: Frame['violation']; server: n
   )
 }
 
-function Condition({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { role, state, currentTerm, waitingCount } = server
   if (state === 'down') return <span>Crashed: its memory is lost, its disk is kept</span>
-  const words = `${nameAs(role, standingOf(frame.servers, server))}, term ${currentTerm}`
+  const label = `${describeRole(role, getMembershipStatus(frame.servers, server))}, term ${currentTerm}`
   const waits = waitingCount === 1 ? 'one message waits' : `${waitingCount} messages wait`
   return (
     <>
       <span style={role === 'leader' ? { color: termColor(currentTerm), fontWeight: 600 } : undefined}>
-        {words}
+        {label}
       </span>
       {state === 'paused' && <span className="chip">Paused, {waits}</span>}
     </>
   )
 }
 
-const ROLES = {
+const ROLE_LABELS = {
   follower: 'Follower',
   'pre-candidate': 'Pre-candidate: asks whether it could win',
   candidate: 'Candidate',
@@ -98,17 +104,17 @@ const ROLES = {
 } as const
 
 /** Its role, and whether its vote counts, and with whom. */
-function nameAs(
+function describeRole(
   role: ServerFrame['role'],
-  { standing, to }: { readonly standing: Standing; readonly to: string },
+  { standing, to }: { readonly standing: MembershipStatus; readonly to: string },
 ): string {
-  const name = ROLES[role]
+  const name = ROLE_LABELS[role]
   if (standing === 'learner') return role === 'follower' ? 'Learner (non-voting)' : `${name}, non-voting`
   if (standing === 'outside') return role === 'follower' ? 'Not a member' : `${name}, not a member`
   return to === '' ? name : `${name}, member for ${to}`
 }
 
-function ChooseServer({ frame }: { frame: Frame }) {
+function ServerPicker({ frame }: { frame: Frame }) {
   const run = useRun()
   return (
     <div className="panel">

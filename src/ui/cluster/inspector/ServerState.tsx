@@ -4,10 +4,10 @@ import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { Field } from './Field.tsx'
-import { LeaderHeard } from './LaterState.tsx'
+import { LeaderHeardField } from './LaterState.tsx'
 
 /** Figure 2, "Persistent state on all servers". */
-export function DiskState({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing } = server
   const latency = diskLatency ?? frame.settings.diskLatency
   return (
@@ -41,7 +41,7 @@ export function DiskState({ frame, server }: { frame: Frame; server: ServerFrame
 }
 
 /** Figure 2, "Volatile state on all servers", and what else a server keeps in memory. */
-export function MemoryState({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const lost = state === 'down' ? 'lost in the crash; this is what it restarts with' : 'lost in a crash'
   return (
@@ -58,7 +58,7 @@ export function MemoryState({ frame, server }: { frame: Frame; server: ServerFra
           <ElectionTimer server={server} />
         </Field>
         <Field name="clock">{clockRate / 10} %</Field>
-        <LeaderHeard frame={frame} server={server} />
+        <LeaderHeardField frame={frame} server={server} />
       </dl>
     </section>
   )
@@ -77,7 +77,7 @@ function ElectionTimer({ server: { state, role, electionDue } }: { server: Serve
 }
 
 /** The state machine's contents. */
-export function Store({ server: { store, lastApplied } }: { server: ServerFrame }) {
+export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerFrame }) {
   return (
     <section>
       <h3>

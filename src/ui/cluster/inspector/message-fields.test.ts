@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, serverId, term } from '../../../core/base/ids.ts'
 import type { Message } from '../../../core/raft/messages.ts'
-import { fieldsOf } from './message-fields.ts'
+import { listMessageFields } from './message-fields.ts'
 
 const [s1, s2] = [serverId(1), serverId(2)]
 const textOf = (message: Message): string =>
-  fieldsOf(message)
+  listMessageFields(message)
     .map(({ name, value }) => `${name} ${value}`)
     .join(', ')
 

@@ -3,27 +3,27 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { commandWords, whyNoChange } from '../../../core/raft/format-command.ts'
 import type { ClientReply, Message } from '../../../core/raft/messages.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
-import { cellText } from '../selectors/members.ts'
+import { formatCompactConfiguration } from '../selectors/members.ts'
 
 /** One field of a message. Those that are not the paper's say what they are for. */
-export interface Field {
+export interface MessageField {
   readonly name: string
   readonly value: string
   readonly note?: string
 }
 
 /** The fields of a message but for the entries, with the paper's names. */
-export function fieldsOf(message: Message): readonly Field[] {
-  return [...ownFields(message), leaderField(message)]
+export function listMessageFields(message: Message): readonly MessageField[] {
+  return [...kindSpecificFields(message), leaderField(message)]
 }
 
-function leaderField({ kind, leader }: Message): Field {
+function leaderField({ kind, leader }: Message): MessageField {
   const note =
     kind === 'ClientReply' ? 'the server the client should ask' : 'the leader as the sender knows it'
-  return { name: 'leader', value: server(leader), note }
+  return { name: 'leader', value: formatLeader(leader), note }
 }
 
-function ownFields(message: Message): Field[] {
+function kindSpecificFields(message: Message): MessageField[] {
   switch (message.kind) {
     case 'RequestVote':
       return [
@@ -99,7 +99,7 @@ function ownFields(message: Message): Field[] {
       ]
     case 'ClientReply':
       return [
-        field('result', resultWords(message)),
+        field('result', describeResult(message)),
         field('serial', message.serial, 'the command it answers'),
         ...(message.result === null ? [] : [field('upTo', message.upTo, 'the last entry it reflects')]),
       ]
@@ -108,7 +108,7 @@ function ownFields(message: Message): Field[] {
   }
 }
 
-function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): Field[] {
+function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): MessageField[] {
   const { term, success, rpcId, requestTerm, prevLogIndex, lastVouchedIndex, conflict } = message
   const fields = [
     field('term', term),
@@ -126,23 +126,23 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): F
   return fields
 }
 
-function field(name: string, value: string | number | boolean, note?: string): Field {
+function field(name: string, value: string | number | boolean, note?: string): MessageField {
   return note === undefined ? { name, value: String(value) } : { name, value: String(value), note }
 }
 
-const server = (id: ServerId | null): string => (id === null ? 'none known' : nameOf(id))
+const formatLeader = (id: ServerId | null): string => (id === null ? 'none known' : nameOf(id))
 
 /** What the bytes of a snapshot are of. */
-const snapshotFields = ({ store, sessions, configuration }: Snapshot): Field[] => [
+const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageField[] => [
   field(
     'store',
     store.size === 0 ? 'empty' : [...store].map(([key, value]) => `${key} = ${value}`).join(', '),
   ),
   field('sessions', sessions.size),
-  field('members', cellText(configuration.configuration)),
+  field('members', formatCompactConfiguration(configuration.configuration)),
 ]
 
-function resultWords({ result, leader, from }: ClientReply): string {
+function describeResult({ result, leader, from }: ClientReply): string {
   if (result === null) return leader === from ? 'none: not now, ask again' : 'none: it is not the leader'
   switch (result.kind) {
     case 'Done':

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { logIndex, serverId, term } from '../../../core/base/ids.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { teacherOf } from './teacher.ts'
+import { findCatchUpLeader } from './teacher.ts'
 
 const leader = (id: number, in_: number, learner: number, state: ServerFrame['state'] = 'up') =>
   ({
@@ -13,6 +13,6 @@ const leader = (id: number, in_: number, learner: number, state: ServerFrame['st
 
 test('a learner learns from the latest leader that brings it up to date (D 4.2.1)', () => {
   const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]
-  expect(teacherOf({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
-  expect(teacherOf({ servers }, serverId(5))).toBe(null)
+  expect(findCatchUpLeader({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
+  expect(findCatchUpLeader({ servers }, serverId(5))).toBe(null)
 })

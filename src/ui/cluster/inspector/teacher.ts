@@ -1,18 +1,21 @@
 import type { LogIndex, ServerId } from '../../../core/base/ids.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
-interface Teacher {
+interface CatchUpLeader {
   readonly id: ServerId
   readonly round: number
   readonly upTo: LogIndex
 }
 
 /** The leader that brings a server up to date before it gets a vote (D 4.2.1); `null` where none does. */
-export function teacherOf({ servers }: Pick<Frame, 'servers'>, learner: ServerId): Teacher | null {
-  const teachers = servers
+export function findCatchUpLeader(
+  { servers }: Pick<Frame, 'servers'>,
+  learner: ServerId,
+): CatchUpLeader | null {
+  const leaders = servers
     .filter(({ state, office }) => state !== 'down' && office?.change?.learners.includes(learner) === true)
     .sort((a, b) => b.currentTerm - a.currentTerm)
-  const [first] = teachers
+  const [first] = leaders
   const change = first?.office?.change
   return first === undefined || change == null
     ? null

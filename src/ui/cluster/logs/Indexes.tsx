@@ -1,8 +1,8 @@
 import { memo } from 'react'
-import { placedAt } from './places.ts'
-import { SPARE } from './sizes.ts'
+import { logOffsetStyle } from './places.ts'
+import { OVERSCAN_COLUMNS } from './sizes.ts'
 
-interface Props {
+interface IndexHeaderProps {
   readonly first: number
   readonly columns: number
   readonly column: number
@@ -10,9 +10,9 @@ interface Props {
 }
 
 /** The numbers over the columns, and a faint guide below each. */
-export const Indexes = memo(function Indexes({ first, columns, column, last }: Props) {
-  const from = Math.max(1, first - SPARE)
-  const to = Math.min(last, first + columns + SPARE)
+export const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
+  const from = Math.max(1, first - OVERSCAN_COLUMNS)
+  const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
   return (
     <tr className="logs-indexes" aria-rowindex={1}>
       {Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i).map((index) => (
@@ -21,7 +21,7 @@ export const Indexes = memo(function Indexes({ first, columns, column, last }: P
           className="logs-index"
           scope="col"
           aria-colindex={index}
-          style={placedAt((index - 1) * column)}
+          style={logOffsetStyle((index - 1) * column)}
         >
           {index}
         </th>

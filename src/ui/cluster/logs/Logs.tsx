@@ -4,17 +4,26 @@ import { Button } from '../../components/Button.tsx'
 import { useMediaQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
-import { litEntries, useSpotlight } from '../caption/spotlight.ts'
-import { standingOf } from '../selectors/members.ts'
-import { useDrawnServers } from '../selectors/use-drawn-servers.ts'
-import { Indexes } from './Indexes.tsx'
-import { Overview } from './Overview.tsx'
-import { cellId, type Place, placeOf, show } from './places.ts'
-import { Row } from './Row.tsx'
-import { leaderOf, peerOf, RowName } from './RowName.tsx'
-import { columnsIn, columnsOf, fitted, isOneLine, LARGE_COLUMNS, SPARE, sizesFor, styleOf } from './sizes.ts'
-import { useKeys } from './use-keys.ts'
-import { useScroll } from './use-scroll.ts'
+import { serializeHighlightedEntries, useHighlightTargets } from '../caption/spotlight.ts'
+import { getMembershipStatus } from '../selectors/members.ts'
+import { useStableServersSelector } from '../selectors/use-drawn-servers.ts'
+import { IndexHeader } from './Indexes.tsx'
+import { Scrollbar } from './Overview.tsx'
+import { activateLogCell, findClickedLogCell, type LogCellPosition, logCellElementId } from './places.ts'
+import { LogRow } from './Row.tsx'
+import { findPeer, latestLeader, RowHeader } from './RowName.tsx'
+import {
+  computeFittedLogSizes,
+  computeLogSizes,
+  countLogColumns,
+  countVisibleLogColumns,
+  hasSingleLineCells,
+  logSizesToCssVariables,
+  OVERSCAN_COLUMNS,
+  PRESENTATION_LOG_COLUMNS,
+} from './sizes.ts'
+import { useLogKeyboardNavigation } from './use-keys.ts'
+import { useLogScroll } from './use-scroll.ts'
 import './Logs.css'
 import './large.css'
 import './low.css'
@@ -27,7 +36,7 @@ interface Props {
 }
 
 /** The log matrix: a row per server, a column per index, as in Figure 7 of the paper. */
-export function Logs({ large = false, plain = false }: Props) {
+export function LogMatrix({ large = false, plain = false }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
@@ -60,7 +69,7 @@ function Heading({ children }: { children?: ReactNode }) {
 }
 
 /** What the leader's marks below the rows mean. */
-function Key({ isPipelined }: { isPipelined: boolean }) {
+function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   return (
     <span className="logs-key" title="What the leader keeps of each follower: nextIndex and matchIndex">
       <i className="next" /> next
@@ -75,12 +84,12 @@ function Key({ isPipelined }: { isPipelined: boolean }) {
 }
 
 /** What makes a table one that takes the keyboard: the arrows move about in it. */
-const asGrid = (active: string | undefined) =>
+const gridAttributes = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
 function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
-  const servers = useRunState(useDrawnServers())
+  const servers = useRunState(useStableServersSelector())
   const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
@@ -88,59 +97,61 @@ function Matrix({ large, plain }: Required<Props>) {
   const { width } = useElementSize(view, { width: 560 }, 'parent')
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
-  const isWritten = useRunState(({ scenario }) => scenario.initial !== null)
+  const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
   const longest = Math.max(...servers.map((server) => server.lastIndex))
   // Of long logs that were written down to begin with, an audience is shown the terms.
-  const termsOnly = large && isWritten && longest >= LARGE_COLUMNS
+  const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
   const sizes =
     plain && !large
-      ? fitted(width, servers.length, longest, isLow)
-      : { ...sizesFor(width, servers.length, { large, terms: termsOnly, low: isLow }), termsOnly }
-  const visible = columnsIn(width, sizes)
-  const columns = columnsOf(longest, width, sizes)
+      ? computeFittedLogSizes(width, servers.length, longest, isLow)
+      : { ...computeLogSizes(width, servers.length, { large, terms: termsOnly, low: isLow }), termsOnly }
+  const visible = countVisibleLogColumns(width, sizes)
+  const columns = countLogColumns(longest, width, sizes)
   const total = sizes.names + columns * sizes.column
-  const scroll = useScroll(view, track, sizes.column, Math.max(0, total - width))
+  const scroll = useLogScroll(view, track, sizes.column, Math.max(0, total - width))
   const { isAtHead } = scroll
   const firstShown = Math.floor(scroll.left / sizes.column) + 1
-  const leader = leaderOf(servers)
-  const knowing = plain ? null : leader
+  const leader = latestLeader(servers)
+  const markerSource = plain ? null : leader
   const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
 
   useEffect(() => {
-    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - SPARE))
-    run.player.setWindow({ first, columns: visible + SPARE * (isAtHead ? 1 : 2) })
+    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - OVERSCAN_COLUMNS))
+    run.player.setWindow({ first, columns: visible + OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
   }, [isAtHead, firstShown, visible, run.player.setWindow])
 
-  const reveal = ({ index }: Place) => {
+  const reveal = ({ index }: LogCellPosition) => {
     const start = (index - 1) * sizes.column
     const end = start + sizes.column - (width - sizes.names)
     const at = scroll.left
-    if (start < at || end > at) scroll.to(start < at ? start : end)
+    if (start < at || end > at) scroll.scrollTo(start < at ? start : end)
   }
-  const spotlight = useSpotlight()
-  const { active, isActiveHere, onKey } = useKeys(servers, firstShown, reveal)
+  const highlights = useHighlightTargets()
+  const { active, isActiveHere, onKey } = useLogKeyboardNavigation(servers, firstShown, reveal)
   return (
     <>
       <Heading>
-        {isAtHead && knowing !== null && knowing.peers.length > 0 && <Key isPipelined={isPipelined} />}
+        {isAtHead && markerSource !== null && markerSource.peers.length > 0 && (
+          <MarkerLegend isPipelined={isPipelined} />
+        )}
         {!isAtHead && (
-          <Button small className="logs-follow" onClick={() => scroll.to(columns * sizes.column)}>
+          <Button small className="logs-follow" onClick={() => scroll.scrollTo(columns * sizes.column)}>
             Follow the head
           </Button>
         )}
       </Heading>
       <div
-        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms' : isOneLine(sizes) ? ' low' : ''}`}
-        style={styleOf(sizes) as CSSProperties}
+        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms' : hasSingleLineCells(sizes) ? ' low' : ''}`}
+        style={logSizesToCssVariables(sizes) as CSSProperties}
       >
         <div className="logs-names">
           {servers.map((server) => (
-            <RowName
+            <RowHeader
               key={server.id}
               id={server.id}
               state={server.state}
               term={server === leader ? server.currentTerm : 0}
-              standing={standingOf(servers, server).standing}
+              standing={getMembershipStatus(servers, server).standing}
               isSelected={server.id === selected}
               plain={plain}
             />
@@ -150,36 +161,41 @@ function Matrix({ large, plain }: Required<Props>) {
           <table
             className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
             ref={track}
-            {...asGrid(active !== null && isActiveHere ? cellId(active.server, active.index) : undefined)}
+            {...gridAttributes(
+              active !== null && isActiveHere ? logCellElementId(active.server, active.index) : undefined,
+            )}
             aria-labelledby="logs-title"
             aria-rowcount={servers.length + 1}
             aria-colcount={columns}
             style={{
-              width: (visible >= columns ? columns : Math.ceil(columns / STEP) * STEP) * sizes.column,
+              width:
+                (visible >= columns
+                  ? columns
+                  : Math.ceil(columns / COLUMN_GROWTH_STEP) * COLUMN_GROWTH_STEP) * sizes.column,
             }}
             onKeyDown={onKey}
             onClick={(event) => {
-              const place = placeOf(event)
-              if (place !== null) show(run, servers, place)
+              const cell = findClickedLogCell(event)
+              if (cell !== null) activateLogCell(run, servers, cell)
             }}
           >
             <thead>
-              <Indexes first={firstShown} columns={visible} column={sizes.column} last={columns} />
+              <IndexHeader first={firstShown} columns={visible} column={sizes.column} last={columns} />
             </thead>
             <tbody>
               {servers.map((server) => (
-                <Row
+                <LogRow
                   key={server.id}
                   server={server}
-                  peer={peerOf(knowing, server.id)}
+                  peer={findPeer(markerSource, server.id)}
                   isPipelined={isPipelined}
                   column={sizes.column}
                   pitch={sizes.pitch}
-                  isLow={isOneLine(sizes)}
+                  isLow={hasSingleLineCells(sizes)}
                   left={(firstShown - 1) * sizes.column}
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
-                  lit={litEntries(spotlight, server.id)}
+                  highlighted={serializeHighlightedEntries(highlights, server.id)}
                 />
               ))}
             </tbody>
@@ -196,16 +212,21 @@ function Matrix({ large, plain }: Required<Props>) {
         )}
       </div>
       {visible >= columns ? (
-        NO_OVERVIEW
+        SCROLLBAR_PLACEHOLDER
       ) : (
-        <Overview scroll={scroll} share={visible / columns} width={width} compacted={compacted / columns} />
+        <Scrollbar
+          scroll={scroll}
+          visibleFraction={visible / columns}
+          width={width}
+          compacted={compacted / columns}
+        />
       )}
     </>
   )
 }
 
 /** A table that is not whole in view grows by so many columns at a time: it is laid out anew for that. */
-const STEP = 64
+const COLUMN_GROWTH_STEP = 64
 
 /** The place of it, where the whole log is in view. */
-const NO_OVERVIEW = <div className="logs-overview" data-idle="true" />
+const SCROLLBAR_PLACEHOLDER = <div className="logs-overview" data-idle="true" />

@@ -1,32 +1,32 @@
 import type { PointerEvent } from 'react'
-import type { Scroll } from './scroll.ts'
+import type { LogScrollState } from './scroll.ts'
 
-interface Props {
-  readonly scroll: Scroll
+interface ScrollbarProps {
+  readonly scroll: LogScrollState
   /** The part of the log that is in view. */
-  readonly share: number
+  readonly visibleFraction: number
   /** The strip's, in CSS pixels. */
   readonly width: number
   /** The part of the log that is behind the latest snapshot. */
   readonly compacted: number
 }
 
-const SHORTEST_THUMB = 28
+const MIN_THUMB_PX = 28
 
 /** A slim strip that stands for the whole log; a click or drag on it goes there. The grid itself takes the keys. */
-export function Overview({ scroll, share, width, compacted }: Props) {
-  const length = Math.max(SHORTEST_THUMB, Math.round(share * width))
-  const offset = scroll.furthest <= 0 ? 0 : (scroll.left / scroll.furthest) * (width - length)
-  const pull = (event: PointerEvent<HTMLDivElement>) => {
+export function Scrollbar({ scroll, visibleFraction, width, compacted }: ScrollbarProps) {
+  const length = Math.max(MIN_THUMB_PX, Math.round(visibleFraction * width))
+  const offset = scroll.maxLeft <= 0 ? 0 : (scroll.left / scroll.maxLeft) * (width - length)
+  const onDrag = (event: PointerEvent<HTMLDivElement>) => {
     if (event.buttons !== 1) return
     event.currentTarget.setPointerCapture(event.pointerId)
     const { left, width } = event.currentTarget.getBoundingClientRect()
-    const at = ((event.clientX - left) / width - share / 2) / Math.max(1e-9, 1 - share)
-    scroll.to(Math.max(0, Math.min(1, at)) * scroll.furthest)
+    const at = ((event.clientX - left) / width - visibleFraction / 2) / Math.max(1e-9, 1 - visibleFraction)
+    scroll.scrollTo(Math.max(0, Math.min(1, at)) * scroll.maxLeft)
   }
 
   return (
-    <div className="logs-overview" aria-hidden="true" onPointerDown={pull} onPointerMove={pull}>
+    <div className="logs-overview" aria-hidden="true" onPointerDown={onDrag} onPointerMove={onDrag}>
       <span>
         {compacted > 0 && <i style={{ width: `${(100 * compacted).toFixed(2)}%` }} />}
         <b style={{ width: length, marginLeft: offset }} />

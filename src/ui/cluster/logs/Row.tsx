@@ -4,13 +4,13 @@ import { commandText } from '../../../core/raft/format-command.ts'
 import type { Entry } from '../../../core/raft/log.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName, termColor } from '../../components/format.ts'
-import { cellText } from '../selectors/members.ts'
-import { cellId, placedAt } from './places.ts'
+import { formatCompactConfiguration } from '../selectors/members.ts'
+import { logCellElementId, logOffsetStyle } from './places.ts'
 import { SnapshotCells } from './SnapshotCells.tsx'
 import './cells.css'
 import './later.css'
 
-export interface RowProps {
+export interface LogRowProps {
   readonly server: ServerFrame
   /** What the leader knows of it; `null` for the leader itself, and without one. */
   readonly peer: PeerFrame | null
@@ -28,13 +28,13 @@ export interface RowProps {
   /** The entry that the keyboard is at. */
   readonly active: number | null
   /** The indexes of the entries that the words on the page speak of. */
-  readonly lit: string
+  readonly highlighted: string
 }
 
 /** One server's log, aligned with the others by index. */
-export const Row = memo(function Row(props: RowProps) {
-  const { server, peer, isPipelined, column, pitch, isLow, left, active, lit } = props
-  const lights = lit.split(' ').map(Number)
+export const LogRow = memo(function Row(props: LogRowProps) {
+  const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
+  const highlightedIndexes = highlighted.split(' ').map(Number)
   const { id, state, commitIndex, doomedFrom, entries, lastIndex, snapshot, incoming, writing } = server
   const durable = writing?.durableIndex ?? lastIndex
   return (
@@ -44,7 +44,7 @@ export const Row = memo(function Row(props: RowProps) {
       aria-label={serverName(id)}
       style={{ height: pitch }}
     >
-      {isBehind(props) && (
+      {isScrolledPast(props) && (
         <td
           className="logs-behind"
           style={{ left: left + column + 4 }}
@@ -57,37 +57,39 @@ export const Row = memo(function Row(props: RowProps) {
           server={id}
           index={entry.index}
           term={entry.term}
-          text={textOf(entry.command)}
+          text={payloadText(entry.command)}
           kind={entry.command.kind}
           isWritten={entry.index <= durable}
-          fate={entry.index <= commitIndex ? 'committed' : isDoomed(entry, doomedFrom) ? 'doomed' : 'open'}
+          status={entry.index <= commitIndex ? 'committed' : isDoomed(entry, doomedFrom) ? 'doomed' : 'open'}
           column={column}
           isLow={isLow}
           isActive={active === entry.index}
-          isLit={lights.includes(entry.index)}
+          isHighlighted={highlightedIndexes.includes(entry.index)}
         />
       ))}
-      {commitIndex > 0 && <Mark kind="commit" x={commitIndex * column} />}
+      {commitIndex > 0 && <IndexMarker kind="commit" x={commitIndex * column} />}
       {peer !== null && (
-        <Mark
+        <IndexMarker
           kind={isPipelined && peer.mode === 'probe' ? 'next probe' : 'next'}
           x={(peer.nextIndex - 0.5) * column}
         />
       )}
-      {peer !== null && peer.matchIndex > 0 && <Mark kind="match" x={(peer.matchIndex - 0.5) * column} />}
+      {peer !== null && peer.matchIndex > 0 && (
+        <IndexMarker kind="match" x={(peer.matchIndex - 0.5) * column} />
+      )}
     </tr>
   )
-}, isSame)
+}, arePropsEqual)
 
 /** Most of what changes in a server is not drawn here. */
-function isSame(a: RowProps, b: RowProps): boolean {
+function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
   return (
     a.column === b.column &&
     a.pitch === b.pitch &&
     a.isLow === b.isLow &&
     a.active === b.active &&
-    a.lit === b.lit &&
-    ((a.left === b.left && a.visible === b.visible) || (!needsLeft(a) && !needsLeft(b))) &&
+    a.highlighted === b.highlighted &&
+    ((a.left === b.left && a.visible === b.visible) || (!dependsOnScroll(a) && !dependsOnScroll(b))) &&
     a.server.snapshot?.lastIncludedIndex === b.server.snapshot?.lastIncludedIndex &&
     a.server.incoming?.received === b.server.incoming?.received &&
     a.server.incoming?.lastIncludedIndex === b.server.incoming?.lastIncludedIndex &&
@@ -105,45 +107,45 @@ function isSame(a: RowProps, b: RowProps): boolean {
 }
 
 /** Whether none of a log is in view. */
-const isBehind = ({
+const isScrolledPast = ({
   server: { lastIndex },
   column,
   left,
-}: Pick<RowProps, 'server' | 'column' | 'left'>): boolean => lastIndex > 0 && lastIndex * column <= left
+}: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean => lastIndex > 0 && lastIndex * column <= left
 
 /** Whether something of it stands where the view begins. */
-const needsLeft = (props: RowProps): boolean =>
-  isBehind(props) || props.server.snapshot !== null || props.server.incoming !== null
+const dependsOnScroll = (props: LogRowProps): boolean =>
+  isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
 
 const isDoomed = ({ index }: Entry, doomedFrom: number | null): boolean =>
   doomedFrom !== null && index >= doomedFrom
 
-type Fate = 'committed' | 'open' | 'doomed'
+type CellStatus = 'committed' | 'open' | 'doomed'
 
-const FATES: Readonly<Record<Fate, string>> = {
+const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
   committed: 'committed',
   open: 'not committed here',
   doomed: 'about to be erased',
 }
 
-const textOf = (payload: Payload): string =>
-  payload.kind === 'Configuration' ? cellText(payload.configuration) : commandText(payload)
+const payloadText = (payload: Payload): string =>
+  payload.kind === 'Configuration' ? formatCompactConfiguration(payload.configuration) : commandText(payload)
 
 /** What entries are that are no commands. */
-const WORDS: Partial<Readonly<Record<Payload['kind'], string>>> = {
+const PAYLOAD_PREFIXES: Partial<Readonly<Record<Payload['kind'], string>>> = {
   NoOp: '',
   OpenSession: 'opens a ',
   Configuration: 'members ',
 }
 
 /** How many characters of a command there is always room for. */
-const ROOM = 3
+const MAX_UNCLIPPED_CHARS = 3
 /** How many characters of a set of members there is room for below the term, and beside it. */
-const MEMBERS_ROOM = { below: 7, beside: 6 } as const
+const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
 /** In joint consensus two sets; where they, or many members, do not fit, the cell's title has them. */
-function shortText(text: string, isLow: boolean): string {
-  if (text.length <= MEMBERS_ROOM[isLow ? 'beside' : 'below']) return text
+function abbreviateConfiguration(text: string, isLow: boolean): string {
+  if (text.length <= MAX_CONFIGURATION_CHARS[isLow ? 'beside' : 'below']) return text
   if (text.includes('+')) return 'joint'
   return isLow ? text : 'members'
 }
@@ -154,31 +156,31 @@ interface CellProps {
   readonly term: number
   readonly text: string
   readonly kind: Payload['kind']
-  readonly fate: Fate
+  readonly status: CellStatus
   /** It is on the server's own disk. */
   readonly isWritten: boolean
   readonly column: number
   readonly isLow: boolean
   readonly isActive: boolean
-  readonly isLit: boolean
+  readonly isHighlighted: boolean
 }
 
 const Cell = memo(function Cell(props: CellProps) {
-  const { server, index, term, text, kind, fate, isWritten, column, isLow, isActive, isLit } = props
-  const shown = kind === 'Configuration' ? shortText(text, isLow) : text
-  const about = `${serverName(server)}, entry ${index}: ${WORDS[kind] ?? ''}${text}, term ${term}, ${FATES[fate]}${isWritten ? '' : ', not on its disk yet'}`
+  const { server, index, term, text, kind, status, isWritten, column, isLow, isActive, isHighlighted } = props
+  const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isLow) : text
+  const label = `${serverName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
   return (
     <td
-      className={`logs-cell ${fate}${text.length > ROOM ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in WORDS ? ' own' : ''}${isActive ? ' active' : ''}${isLit ? ' lit' : ''}`}
-      id={cellId(server, index)}
+      className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' own' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' lit' : ''}`}
+      id={logCellElementId(server, index)}
       aria-colindex={index}
-      aria-label={about}
-      title={about}
+      aria-label={label}
+      title={label}
       data-server={server}
       data-index={index}
       style={
         {
-          ...placedAt((index - 1) * column),
+          ...logOffsetStyle((index - 1) * column),
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
           '--logs-letters': shown.length,
@@ -191,12 +193,12 @@ const Cell = memo(function Cell(props: CellProps) {
   )
 })
 
-const Mark = memo(function Mark({
+const IndexMarker = memo(function Mark({
   kind,
   x,
 }: {
   kind: 'commit' | 'next' | 'next probe' | 'match'
   x: number
 }) {
-  return <td className={`logs-mark ${kind}`} style={placedAt(x)} aria-hidden="true" />
+  return <td className={`logs-mark ${kind}`} style={logOffsetStyle(x)} aria-hidden="true" />
 })

@@ -5,31 +5,38 @@ import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/pro
 import { inspect } from '../../../services/selection/selection.ts'
 import { serverName, termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import type { Standing } from '../selectors/members.ts'
+import type { MembershipStatus } from '../selectors/members.ts'
 
-interface Props {
+interface RowHeaderProps {
   readonly id: ServerFrame['id']
   readonly state: ServerFrame['state']
   /** The term it leads; 0 if it is no leader. */
   readonly term: number
-  readonly standing: Standing
+  readonly standing: MembershipStatus
   readonly isSelected: boolean
   /** Without what its leader knows of it. */
   readonly plain: boolean
 }
 
 /** The name before a row, which selects its server. */
-export const RowName = memo(function RowName({ id, state, term, standing, isSelected, plain }: Props) {
+export const RowHeader = memo(function RowName({
+  id,
+  state,
+  term,
+  standing,
+  isSelected,
+  plain,
+}: RowHeaderProps) {
   const run = useRun()
-  const about = useCalm(({ frame }) => aboutOf(frame, id, plain))
+  const label = useCalm(({ frame }) => describeLog(frame, id, plain))
   const tag = standing === 'learner' || standing === 'outside' ? standing : null
   return (
     <button
       type="button"
       className={tag === null ? `logs-name ${state}` : `logs-name ${state} tagged`}
-      aria-label={about}
+      aria-label={label}
       aria-pressed={isSelected}
-      title={about}
+      title={label}
       style={term > 0 ? { color: termColor(term) } : undefined}
       onClick={() => inspect(run, { kind: 'server', server: id })}
     >
@@ -42,12 +49,12 @@ export const RowName = memo(function RowName({ id, state, term, standing, isSele
 })
 
 /** A server's log in words. */
-function aboutOf(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
+function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
   const server = frame?.servers.find((one) => one.id === id)
   if (frame === null || server === undefined) return serverName(id)
   const { state, lastIndex, commitIndex, snapshot } = server
-  const leader = leaderOf(frame.servers)
-  const peer = plain ? null : peerOf(leader, id)
+  const leader = latestLeader(frame.servers)
+  const peer = plain ? null : findPeer(leader, id)
   const role =
     state === 'down'
       ? ', crashed'
@@ -63,8 +70,9 @@ function aboutOf(frame: Frame | null, id: ServerFrame['id'], plain: boolean): st
 }
 
 /** The leader that counts: of those that are up and think they lead, the one of the highest term. */
-export const leaderOf = (servers: readonly ServerFrame[]): ServerFrame | null => leadersOf(servers)[0] ?? null
+export const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null =>
+  leadersOf(servers)[0] ?? null
 
 /** What a leader knows of another server. */
-export const peerOf = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
+export const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
   leader?.peers.find((peer) => peer.id === id) ?? null

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName, termColor } from '../../components/format.ts'
-import { cellId } from './places.ts'
+import { logCellElementId } from './places.ts'
 
-interface Props {
+interface SnapshotCellsProps {
   readonly server: ServerFrame
   /** The column width and the scroll offset, in CSS pixels. */
   readonly column: number
@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** The snapshot that a log stands on, and the one that is on its way to it (§7). */
-export function SnapshotCells(props: Props) {
+export function SnapshotCells(props: SnapshotCellsProps) {
   const { server, column, left } = props
   const { snapshot, incoming, lastIndex } = server
   return (
@@ -38,7 +38,7 @@ export function SnapshotCells(props: Props) {
 }
 
 /** How many columns of a snapshot are drawn beyond the view's edge: it can be very long. */
-const BEYOND = 6
+const SNAPSHOT_OVERSCAN_COLUMNS = 6
 
 /** What a compacted log stands on (§7): its last column looks like the entry that it ends with. */
 function SnapshotCell({
@@ -48,19 +48,19 @@ function SnapshotCell({
   left,
   visible,
   active,
-}: Props & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
+}: SnapshotCellsProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
-  const from = Math.max(0, left - BEYOND * column)
+  const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * column)
   // With its end out of view, its name stands where the view begins.
   const isCut = last * column > left + visible * column
-  const about = `${serverName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
+  const label = `${serverName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
   return (
     <td
       className={active === last ? 'logs-snapshot active' : 'logs-snapshot'}
-      id={cellId(server.id, last)}
+      id={logCellElementId(server.id, last)}
       aria-colindex={last}
-      aria-label={about}
-      title={about}
+      aria-label={label}
+      title={label}
       data-server={server.id}
       data-index={last}
       style={

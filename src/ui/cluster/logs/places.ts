@@ -7,26 +7,30 @@ import { pointAt } from '../../../services/tour/stops.ts'
 import { registeredFeatures } from '../../extensions/registry.ts'
 
 /** One server's entry at one index. */
-export interface Place {
+export interface LogCellPosition {
   readonly server: number
   readonly index: number
 }
 
 /** The cell's element, so that the grid can point at it. */
-export const cellId = (server: number, index: number): string => `log-${server}-${index}`
+export const logCellElementId = (server: number, index: number): string => `log-${server}-${index}`
 
 /** The style of something that stands so many CSS pixels from the beginning of its row. */
-export const placedAt = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
+export const logOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
 
 /** The entry whose cell was clicked; `null` beside the cells. */
-export function placeOf(event: MouseEvent): Place | null {
+export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
   const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
   if (cell === null) return null
   return { server: Number(cell.dataset['server']), index: Number(cell.dataset['index']) }
 }
 
 /** Goes to the moment at which a server got an entry; or has the open stop point at it, or asks about it. */
-export function show(run: Run, servers: readonly ServerFrame[], { server, index }: Place): void {
+export function activateLogCell(
+  run: Run,
+  servers: readonly ServerFrame[],
+  { server, index }: LogCellPosition,
+): void {
   if (run.state.getState().tool === 'point')
     return pointAt(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((one) => one.index === index)
@@ -38,14 +42,14 @@ export function show(run: Run, servers: readonly ServerFrame[], { server, index 
 }
 
 /** Where a key takes the keyboard's place; the first key only brings it there. `null` for other keys. */
-export function placeAfter(
+export function findLogCellAfterKey(
   key: string,
-  { server, index }: Place,
-  isNew: boolean,
+  { server, index }: LogCellPosition,
+  isFirstKey: boolean,
   servers: readonly ServerFrame[],
-): Place | null {
-  const by = isNew ? 0 : 1
-  const within = (row: number, at: number): Place | null => {
+): LogCellPosition | null {
+  const by = isFirstKey ? 0 : 1
+  const clampToLog = (row: number, at: number): LogCellPosition | null => {
     const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
     if (target === undefined) return null
     // What is compacted is one cell, its last.
@@ -54,17 +58,17 @@ export function placeAfter(
   }
   switch (key) {
     case 'ArrowLeft':
-      return within(server, index - by)
+      return clampToLog(server, index - by)
     case 'ArrowRight':
-      return within(server, index + by)
+      return clampToLog(server, index + by)
     case 'ArrowUp':
-      return within(server - by, index)
+      return clampToLog(server - by, index)
     case 'ArrowDown':
-      return within(server + by, index)
+      return clampToLog(server + by, index)
     case 'Home':
-      return within(server, 1)
+      return clampToLog(server, 1)
     case 'End':
-      return within(server, Infinity)
+      return clampToLog(server, Infinity)
     default:
       return null
   }

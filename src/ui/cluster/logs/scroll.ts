@@ -1,23 +1,23 @@
 /** A drag shorter than this is a click. */
-const STILL = 4
+const DRAG_THRESHOLD_PX = 4
 
 /** Where the matrix is scrolled to, in CSS pixels. */
-export interface Scroll {
+export interface LogScrollState {
   readonly left: number
-  readonly furthest: number
+  readonly maxLeft: number
   /** The view follows new entries. */
   readonly isAtHead: boolean
-  to(left: number): void
+  scrollTo(left: number): void
 }
 
 /** Scrolls the matrix sideways by wheel and drag. */
 export class ScrollGestures {
   private readonly view: HTMLElement
-  private readonly scroll: () => Scroll
+  private readonly scroll: () => LogScrollState
   private drag: { readonly x: number; readonly left: number; moved: boolean } | null = null
   private justDragged = false
 
-  constructor(view: HTMLElement, scroll: () => Scroll) {
+  constructor(view: HTMLElement, scroll: () => LogScrollState) {
     this.view = view
     this.scroll = scroll
   }
@@ -26,48 +26,48 @@ export class ScrollGestures {
     const { view } = this
     const stop = new AbortController()
     const { signal } = stop
-    const first = { capture: true, signal }
-    view.addEventListener('wheel', this.wheel, { passive: false, signal })
-    view.addEventListener('pointerdown', this.press, first)
-    view.addEventListener('pointermove', this.pull, first)
-    view.addEventListener('pointerup', this.release, first)
-    view.addEventListener('pointercancel', this.release, first)
-    view.addEventListener('click', this.clicked, first)
+    const capturing = { capture: true, signal }
+    view.addEventListener('wheel', this.onWheel, { passive: false, signal })
+    view.addEventListener('pointerdown', this.onPointerDown, capturing)
+    view.addEventListener('pointermove', this.onPointerMove, capturing)
+    view.addEventListener('pointerup', this.onPointerUp, capturing)
+    view.addEventListener('pointercancel', this.onPointerUp, capturing)
+    view.addEventListener('click', this.onClick, capturing)
     return () => stop.abort()
   }
 
-  private readonly wheel = (event: WheelEvent) => {
-    const { left, furthest, to } = this.scroll()
-    if (event.ctrlKey || furthest <= 0) return
+  private readonly onWheel = (event: WheelEvent) => {
+    const { left, maxLeft, scrollTo } = this.scroll()
+    if (event.ctrlKey || maxLeft <= 0) return
     const by = Math.abs(event.deltaX) >= Math.abs(event.deltaY) ? event.deltaX : event.deltaY
     event.preventDefault()
-    to(left + by)
+    scrollTo(left + by)
   }
 
   /** A mouse drags the matrix as a finger does. */
-  private readonly press = (event: PointerEvent) => {
+  private readonly onPointerDown = (event: PointerEvent) => {
     this.justDragged = false
     if (event.button !== 0) return
     this.drag = { x: event.clientX, left: this.scroll().left, moved: false }
   }
 
-  private readonly pull = (event: PointerEvent) => {
+  private readonly onPointerMove = (event: PointerEvent) => {
     const { drag, view } = this
     if (drag === null) return
     const by = event.clientX - drag.x
-    if (!drag.moved && Math.abs(by) < STILL) return
+    if (!drag.moved && Math.abs(by) < DRAG_THRESHOLD_PX) return
     if (!drag.moved) view.setPointerCapture(event.pointerId)
     drag.moved = true
-    this.scroll().to(drag.left - by)
+    this.scroll().scrollTo(drag.left - by)
   }
 
-  private readonly release = () => {
+  private readonly onPointerUp = () => {
     this.justDragged = this.drag?.moved === true
     this.drag = null
   }
 
   /** The end of a drag is no click. */
-  private readonly clicked = (event: MouseEvent) => {
+  private readonly onClick = (event: MouseEvent) => {
     if (this.justDragged) event.stopPropagation()
     this.justDragged = false
   }

@@ -1,21 +1,25 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type Place, placeAfter, show } from './places.ts'
+import { activateLogCell, findLogCellAfterKey, type LogCellPosition } from './places.ts'
 
 /** The entry that the arrow keys have come to. Before they are used they begin at the first index shown. */
-export function useKeys(servers: readonly ServerFrame[], firstShown: number, reveal: (place: Place) => void) {
+export function useLogKeyboardNavigation(
+  servers: readonly ServerFrame[],
+  firstShown: number,
+  reveal: (cell: LogCellPosition) => void,
+) {
   const run = useRun()
-  const [active, setActive] = useState<Place | null>(null)
+  const [active, setActive] = useState<LogCellPosition | null>(null)
   const onKey = (event: KeyboardEvent) => {
     if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return
-    if (event.key === 'Enter' && active !== null) show(run, servers, active)
+    if (event.key === 'Enter' && active !== null) activateLogCell(run, servers, active)
     else {
       const from = active ?? { server: 1, index: firstShown }
-      const place = placeAfter(event.key, from, active === null, servers)
-      if (place === null) return
-      setActive(place)
-      reveal(place)
+      const cell = findLogCellAfterKey(event.key, from, active === null, servers)
+      if (cell === null) return
+      setActive(cell)
+      reveal(cell)
     }
     event.preventDefault()
     event.stopPropagation()

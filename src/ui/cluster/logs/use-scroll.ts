@@ -1,38 +1,38 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { type Scroll, ScrollGestures } from './scroll.ts'
+import { type LogScrollState, ScrollGestures } from './scroll.ts'
 
 /** How far the view may be from the head, in columns, to glide there rather than jump. */
-const GLIDE_COLUMNS = 3
+const MAX_ANIMATED_COLUMNS = 3
 /** A log that grows again within this time would glide without a rest, and could not be read. */
-const REST_MS = 250
+const MIN_ANIMATION_GAP_MS = 250
 
 /** Moves `track` within `view`. The browser does the gliding (Logs.css). */
-export function useScroll(
+export function useLogScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
   column: number,
-  furthest: number,
-): Scroll {
+  maxLeft: number,
+): LogScrollState {
   const [chosen, choose] = useState<number | 'head'>('head')
   const isAtHead = chosen === 'head'
-  const left = isAtHead ? furthest : Math.min(chosen, furthest)
-  const to = (wanted: number) => {
-    const within = Math.max(0, Math.min(furthest, wanted))
+  const left = isAtHead ? maxLeft : Math.min(chosen, maxLeft)
+  const scrollTo = (wanted: number) => {
+    const clamped = Math.max(0, Math.min(maxLeft, wanted))
     // The next turn of the wheel may come before this one is rendered.
-    latest.current = { ...latest.current, left: within }
-    choose(within >= furthest - 2 ? 'head' : within)
+    latest.current = { ...latest.current, left: clamped }
+    choose(clamped >= maxLeft - 2 ? 'head' : clamped)
   }
-  const scroll: Scroll = { left, furthest, isAtHead, to }
+  const scroll: LogScrollState = { left, maxLeft, isAtHead, scrollTo }
   const latest = useRef(scroll)
   const movedAt = useRef(0)
   useLayoutEffect(() => {
     if (track.current === null) return
-    const way = Math.abs(left - latest.current.left)
+    const distance = Math.abs(left - latest.current.left)
     const { style } = track.current
-    const hasRested = performance.now() - movedAt.current > REST_MS
+    const wasIdle = performance.now() - movedAt.current > MIN_ANIMATION_GAP_MS
     movedAt.current = performance.now()
     style.transitionProperty =
-      isAtHead && hasRested && way > 0 && way <= GLIDE_COLUMNS * column ? 'transform' : 'none'
+      isAtHead && wasIdle && distance > 0 && distance <= MAX_ANIMATED_COLUMNS * column ? 'transform' : 'none'
     style.transform = `translateX(${-Math.round(left * devicePixelRatio) / devicePixelRatio}px)`
   }, [track, left, isAtHead, column])
   useLayoutEffect(() => {

@@ -3,7 +3,7 @@ import type { PainterMessage } from '../../canvas/painting.ts'
 import inter from '../../fonts/inter.woff2?url'
 
 /** Starts the worker that paints the stage and timeline canvases, and has it load the page's font. */
-export function startPainterWorker(): WorkerPort<PainterMessage, never> {
+export function startRenderWorker(): WorkerPort<PainterMessage, never> {
   const port = openWorkerPort<PainterMessage, never>(
     () => new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' }),
   )

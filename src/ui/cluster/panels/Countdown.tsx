@@ -11,15 +11,15 @@ interface Props {
 
 /** How long until `at`, in ms, running with the clock. It is written to the page, not rendered. */
 export const Countdown = memo(function Countdown({ at }: Props) {
-  return <Running at={at} sign={1} />
+  return <LiveDuration at={at} sign={1} />
 })
 
 /** How long since `at`, in ms. */
-export const Elapsed = memo(function Elapsed({ at }: Props) {
-  return <Running at={at} sign={-1} />
+export const ElapsedTime = memo(function Elapsed({ at }: Props) {
+  return <LiveDuration at={at} sign={-1} />
 })
 
-function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
+function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()
   const ref = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
@@ -31,7 +31,7 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
       if (text !== shown) setText(digits, text)
       shown = text
     }
-    return running(run, write)
+    return subscribeToClock(run, write)
   }, [run, at, sign])
   return <span ref={ref} className="tabular" translate="no" />
 }
@@ -39,10 +39,10 @@ function Running({ at, sign }: Props & { readonly sign: 1 | -1 }) {
 type Write = (now: number) => void
 
 /** Digits that change with every animation frame cost layout and cannot be read. */
-const EVERY_MS = 50
+const UPDATE_INTERVAL_MS = 50
 /** Nor can those be read that run fast. */
-const FAST = 50
-const EVERY_MS_FAST = 200
+const FAST_SLOWDOWN = 50
+const FAST_UPDATE_INTERVAL_MS = 200
 
 /** All digits of a run are written in one turn. */
 const writersOf = perRun((run) => {
@@ -51,14 +51,18 @@ const writersOf = perRun((run) => {
   run.player.onTick((now) => {
     const { playing, slowdown } = run.state.getState()
     const time = performance.now()
-    if (playing && time - writtenAt < (slowdown < FAST ? EVERY_MS_FAST : EVERY_MS)) return
+    if (
+      playing &&
+      time - writtenAt < (slowdown < FAST_SLOWDOWN ? FAST_UPDATE_INTERVAL_MS : UPDATE_INTERVAL_MS)
+    )
+      return
     writtenAt = time
     for (const write of writers) write(now)
   })
   return writers
 })
 
-function running(run: Run, write: Write): () => void {
+function subscribeToClock(run: Run, write: Write): () => void {
   write(run.player.now)
   const writers = writersOf(run)
   writers.add(write)

@@ -20,35 +20,35 @@ import { CommandButton } from '../../components/CommandButton.tsx'
 import { speedText } from '../../components/format.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { zoomIn, zoomOut } from '../timeline/camera.ts'
-import { speedIn, stepOf } from './speed.ts'
+import { zoomTimelineIn, zoomTimelineOut } from '../timeline/camera.ts'
+import { sliderStepToSlowdown, slowdownToSliderStep } from './speed.ts'
 import './Transport.css'
 
 /** The row of controls that moves time: play, step, speed, jumps, undo and the timeline's zoom. */
-export function Transport() {
+export function PlaybackBar() {
   // Nothing can be tried in a run that another program has written down.
   const run = useRun()
   return (
     <section className="transport" aria-label="Playback">
       <div className="transport-main">
-        <Steps />
+        <StepButtons />
         <Clock run={run} />
       </div>
       <div className="transport-more">
-        <Speed />
+        <SpeedSlider />
         <span className="transport-gap" />
         {canEdit(run) && <Slot name="playbackToolbar" />}
-        <Jump what="election" name="Election" />
-        <Jump what="commit" name="Commit" />
-        <Jump what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
-        {canEdit(run) && <Edits />}
-        <Zoom />
+        <JumpButtons what="election" name="Election" />
+        <JumpButtons what="commit" name="Commit" />
+        <JumpButtons what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
+        {canEdit(run) && <UndoRedoButtons />}
+        <ZoomButtons />
       </div>
     </section>
   )
 }
 
-function Steps() {
+function StepButtons() {
   const atStart = useRunState(({ frame }) => frame === null || (frame.events === 0 && frame.time === 0))
   const beforeFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const nothingNext = useRunState(
@@ -89,10 +89,10 @@ function PlayButton() {
   )
 }
 
-function Speed() {
+function SpeedSlider() {
   const run = useRun()
   const slowdown = useRunState((state) => state.slowdown)
-  const step = stepOf(slowdown)
+  const step = slowdownToSliderStep(slowdown)
   const last = SLOWDOWNS.length - 1
   const filled = { '--transport-filled': step / last } as CSSProperties
   return (
@@ -107,13 +107,13 @@ function Speed() {
         aria-label="Speed"
         aria-valuetext={slowdown === 1 ? 'real time' : `1/${slowdown} of real time`}
         style={filled}
-        onChange={(event) => setSlowdown(run, speedIn(event.currentTarget.valueAsNumber))}
+        onChange={(event) => setSlowdown(run, sliderStepToSlowdown(event.currentTarget.valueAsNumber))}
       />
     </label>
   )
 }
 
-function Jump({ what, name }: { what: Landmark; name: string }) {
+function JumpButtons({ what, name }: { what: Landmark; name: string }) {
   const run = useRun()
   const lower = name.toLowerCase()
   return (
@@ -140,7 +140,7 @@ function Jump({ what, name }: { what: Landmark; name: string }) {
   )
 }
 
-function Edits() {
+function UndoRedoButtons() {
   return (
     <div className="transport-pair">
       <CommandButton command="page.undo" look="quiet" iconOnly>
@@ -153,15 +153,15 @@ function Edits() {
   )
 }
 
-function Zoom() {
+function ZoomButtons() {
   return (
     <fieldset className="transport-jump">
       <legend className="unseen">Zoom of the timeline</legend>
-      <button type="button" aria-label="Zoom out" title="Zoom out" onClick={zoomOut}>
+      <button type="button" aria-label="Zoom out" title="Zoom out" onClick={zoomTimelineOut}>
         <Minus />
       </button>
       <span aria-hidden="true">Zoom</span>
-      <button type="button" aria-label="Zoom in" title="Zoom in" onClick={zoomIn}>
+      <button type="button" aria-label="Zoom in" title="Zoom in" onClick={zoomTimelineIn}>
         <Plus />
       </button>
     </fieldset>

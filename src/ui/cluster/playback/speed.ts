@@ -1,7 +1,7 @@
 import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 
 /** The slider's step for a slowdown, faster to the right; the nearest one if a scenario brought its own. */
-export function stepOf(slowdown: number): number {
+export function slowdownToSliderStep(slowdown: number): number {
   let nearest = 0
   SLOWDOWNS.forEach((each, i) => {
     const ratio = Math.abs(Math.log(each / slowdown))
@@ -11,4 +11,4 @@ export function stepOf(slowdown: number): number {
 }
 
 /** The slowdown at a step of the slider. */
-export const speedIn = (step: number): number => SLOWDOWNS[SLOWDOWNS.length - 1 - step] ?? 1
+export const sliderStepToSlowdown = (step: number): number => SLOWDOWNS[SLOWDOWNS.length - 1 - step] ?? 1

@@ -2,15 +2,15 @@ import { useLayoutEffect } from 'react'
 import type { Violation } from '../../../core/check/properties.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../components/format.ts'
-import { cellId } from '../logs/places.ts'
-import { indexesOf, serversIn } from './blame.ts'
+import { logCellElementId } from '../logs/places.ts'
+import { logIndexesInViolation, serversInViolation } from './blame.ts'
 
 /**
  * Outlines the servers and cells that the promise broken here is about, on the stage and in the logs. What is compacted
  * stands in its snapshot's cell. The first view does without all this, so it is no part of what it outlines.
  */
-export function Blame({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
-  const rules = violation === null ? '' : rulesFor(violation, servers)
+export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
+  const rules = violation === null ? '' : outlineRules(violation, servers)
   // A <style> would be refused by the page's policy.
   useLayoutEffect(() => {
     const sheet = new CSSStyleSheet()
@@ -23,13 +23,13 @@ export function Blame({ violation, servers }: Pick<Frame, 'violation' | 'servers
   return null
 }
 
-function rulesFor(violation: Violation, servers: Frame['servers']): string {
-  const rules = serversIn(violation).flatMap((id) => {
+function outlineRules(violation: Violation, servers: Frame['servers']): string {
+  const rules = serversInViolation(violation).flatMap((id) => {
     const glyph = `.server[aria-label^="${serverName(id)},"]`
     return [
       `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
       `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,
-      ...indexesOf(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
+      ...logIndexesInViolation(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
     ]
   })
   return rules.join('')
@@ -38,7 +38,7 @@ function rulesFor(violation: Violation, servers: Frame['servers']): string {
 function cellRules(server: Frame['servers'][number] | undefined, index: number, glyph: string): string[] {
   if (server === undefined) return []
   const { id, lastIndex, snapshot } = server
-  const cell = cellId(id, Math.max(index, snapshot?.lastIncludedIndex ?? 0))
+  const cell = logCellElementId(id, Math.max(index, snapshot?.lastIncludedIndex ?? 0))
   const fromEnd = lastIndex - index + 1
   const inTail = `${glyph} .server-tail > rect:nth-last-of-type(${fromEnd}){stroke:var(--bad) !important;stroke-width:3.4}`
   return [

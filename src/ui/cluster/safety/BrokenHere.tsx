@@ -13,9 +13,9 @@ import { msText } from '../../components/format.ts'
 import { Telling } from '../../components/Telling.tsx'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { Causes } from './Causes.tsx'
+import { CausalChainList } from './Causes.tsx'
 
-interface Props {
+interface ViolationDetailsProps {
   /** The moment at which it was broken. */
   readonly frame: Frame
   /** How many events are over on the screen: fewer while its causes are looked at. */
@@ -23,27 +23,27 @@ interface Props {
 }
 
 /** What was broken in an event: what and why, how it came about, and the ways on. */
-export function BrokenHere({ frame, events }: Props) {
+export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
   const canUndo = useCalm((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isHere = events === frame.events
-  const isPromised = isPromisedIn(frame)
+  const isGuaranteed = isPromisedIn(frame)
   const name =
     violation === null
       ? formatHaltTitle(end?.fact ?? null)
       : `${SAFETY_PROPERTY_TEXT[violation.kind].name} is violated`
   return (
-    <section className="safety-broken" data-promised={isPromised} aria-label={name}>
+    <section className="safety-broken" data-promised={isGuaranteed} aria-label={name}>
       <div className="safety-what" role="status">
         <h3>
           <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${msText(frame.at)} ms`}
         </h3>
-        <Words frame={frame} />
+        <ViolationText frame={frame} />
       </div>
-      {isPromised && <BrokenRules frame={frame} />}
+      {isGuaranteed && <BrokenRules frame={frame} />}
       {isHere && <Evidence violation={violation} />}
-      {isHere && <p className="safety-why">{whatNow(frame, isPromised)}</p>}
+      {isHere && <p className="safety-why">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="panel-actions">
         <Slot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isHere ? (
@@ -62,23 +62,23 @@ export function BrokenHere({ frame, events }: Props) {
         )}
         {isHere && end === null && (
           <Button small onClick={() => play(run)}>
-            {isPromised ? 'Go on all the same' : 'Go on'}
+            {isGuaranteed ? 'Go on all the same' : 'Go on'}
           </Button>
         )}
       </span>
-      <Causes key={`${epoch} ${frame.events}`} event={frame.events - 1} events={events} />
+      <CausalChainList key={`${epoch} ${frame.events}`} event={frame.events - 1} events={events} />
     </section>
   )
 }
 
-function whatNow({ end, at }: Frame, isPromised: boolean): string {
+function describeConsequence({ end, at }: Frame, isGuaranteed: boolean): string {
   if (end !== null) return `The run ends at ${msText(end.at)} ms. ${describeHaltReason(end.fact)}`
-  if (!isPromised)
+  if (!isGuaranteed)
     return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
   return `Play has stopped at ${msText(at)} ms. The servers agree among themselves as before, so it can go on.`
 }
 
-function Words({ frame }: { frame: Frame }) {
+function ViolationText({ frame }: { frame: Frame }) {
   const run = useRun()
   const { violation, end } = frame
   if (violation !== null) {

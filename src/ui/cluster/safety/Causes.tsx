@@ -13,37 +13,41 @@ interface Props {
 }
 
 /** The chain of causes of an event, to be walked along: each link leads to its moment. */
-export function Causes({ event, events }: Props) {
+export function CausalChainList({ event, events }: Props) {
   const run = useRun()
   const [links, setLinks] = useState<Links | null>(null)
-  const [isWhole, setWhole] = useState(false)
+  const [showAll, setShowAll] = useState(false)
   useEffect(() => {
-    let isWanted = true
+    let isCurrent = true
     void causesOf(run, event).then((found) => {
-      if (isWanted) setLinks(found)
+      if (isCurrent) setLinks(found)
     })
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [event, run])
   const all = links ?? []
   const steps = all.filter(({ isStep }) => isStep)
-  const shown = isWhole ? all : steps
+  const shown = showAll ? all : steps
   if (shown.length === 0) return null
   return (
     <>
       <h4 className="safety-way">
         How it came about
-        <Walk links={shown} events={events} />
+        <ChainNavigation links={shown} events={events} />
       </h4>
       <ol className="safety-chain" aria-label="How it came about">
         {shown.map((link) => (
-          <Link key={link.event} link={link} isHere={link.event === shown[placeIn(shown, events)]?.event} />
+          <ChainItem
+            key={link.event}
+            link={link}
+            isHere={link.event === shown[currentLinkIndex(shown, events)]?.event}
+          />
         ))}
       </ol>
       {all.length > steps.length && (
-        <Button small onClick={() => setWhole(!isWhole)}>
-          {isWhole ? 'Show the main steps alone' : `Show all ${all.length} steps`}
+        <Button small onClick={() => setShowAll(!showAll)}>
+          {showAll ? 'Show the main steps alone' : `Show all ${all.length} steps`}
         </Button>
       )}
     </>
@@ -51,14 +55,15 @@ export function Causes({ event, events }: Props) {
 }
 
 /** The link that the screen shows, or the last one before it; −1 before the first. */
-const placeIn = (links: Links, events: number): number => links.findLastIndex(({ event }) => event < events)
+const currentLinkIndex = (links: Links, events: number): number =>
+  links.findLastIndex(({ event }) => event < events)
 
-function Walk({ links, events }: { links: Links; events: number }) {
+function ChainNavigation({ links, events }: { links: Links; events: number }) {
   const run = useRun()
-  const place = placeIn(links, events)
-  const isOn = links[place]?.event === events - 1
-  const earlier = links[isOn ? place - 1 : place]
-  const later = links[place + 1]
+  const index = currentLinkIndex(links, events)
+  const isOn = links[index]?.event === events - 1
+  const earlier = links[isOn ? index - 1 : index]
+  const later = links[index + 1]
   const go = (link: Links[number] | undefined) => () => {
     if (link !== undefined) goToEvents(run, link.event + 1)
   }
@@ -74,7 +79,7 @@ function Walk({ links, events }: { links: Links; events: number }) {
   )
 }
 
-function Link({ link: { event, at, sentences }, isHere }: { link: Links[number]; isHere: boolean }) {
+function ChainItem({ link: { event, at, sentences }, isHere }: { link: Links[number]; isHere: boolean }) {
   const run = useRun()
   const item = useRef<HTMLLIElement>(null)
   const wasHere = useRef(isHere)

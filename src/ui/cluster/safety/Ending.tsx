@@ -13,23 +13,23 @@ import { msText } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { showPanel } from '../panels/show-panel.ts'
-import { Blame } from './Blame.tsx'
+import { ViolationOutlines } from './Blame.tsx'
 import '../../errors/failure.css'
 
 /** A promise is broken here, or the run has met what Raft rules out: what happened and why, and the ways back. */
-export function Ending() {
+export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)
   const tour = useTour((now) => now)
   const canUndo = useRunState((state) => state.undoable.length > 0)
-  const strayed = useRunState((state) => state.strayed)
+  const replayMismatch = useRunState((state) => state.strayed)
   const presenting = usePage(isPresenting)
   const playing = useRunState((state) => state.playing)
   if (frame === null || (frame.end === null && frame.violation === null)) {
-    if (strayed === null) return null
+    if (replayMismatch === null) return null
     return (
       <div className="ending strayed" role="status">
-        <p>{strayed}</p>
+        <p>{replayMismatch}</p>
         <Button small onClick={() => setDivergenceWarning(run, null)}>
           Understood
         </Button>
@@ -37,15 +37,15 @@ export function Ending() {
     )
   }
   if (!isTold(frame, tour)) return null
-  const isStop = isPromisedIn(frame)
+  const stopsPlayback = isPromisedIn(frame)
   // Play does not stop at everything: a setting may allow it, the viewer may have gone on, or something worse may follow.
   if (frame.end === null && playing) return null
   return (
-    <div className={isStop ? 'ending' : 'ending strayed'} role={isStop ? 'alert' : 'status'}>
-      <Blame violation={frame.violation} servers={frame.servers} />
+    <div className={stopsPlayback ? 'ending' : 'ending strayed'} role={stopsPlayback ? 'alert' : 'status'}>
+      <ViolationOutlines violation={frame.violation} servers={frame.servers} />
       <p>
-        {isStop && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
-        {tellBroken(run, frame).join(' ')}
+        {stopsPlayback && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
+        {bannerSentences(run, frame).join(' ')}
       </p>
       <div className="failure-ways">
         <Button small onClick={() => goToEvents(run, frame.events - 1)}>
@@ -72,7 +72,7 @@ export function Ending() {
 }
 
 /** What, and how it came about, or why that must not be. */
-function tellBroken(run: Run, frame: Frame): readonly string[] {
+function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
     const [what, why] = describeViolation(violation)

@@ -12,13 +12,15 @@ import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { BrokenHere } from './BrokenHere.tsx'
+import { ViolationDetails } from './BrokenHere.tsx'
 import './safety.css'
 
-const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
-const CLIENTS: readonly PropertyId[] = ['ExactlyOnce', 'Linearizability']
-const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
-const LEMMAS = IDS.filter((id) => !PROMISES.includes(id) && !CLIENTS.includes(id))
+const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
+const CLIENT_PROPERTIES: readonly PropertyId[] = ['ExactlyOnce', 'Linearizability']
+const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
+const LEMMAS = ALL_PROPERTIES.filter(
+  (id) => !FIGURE_3_PROPERTIES.includes(id) && !CLIENT_PROPERTIES.includes(id),
+)
 
 /** What Raft promises, and whether it has been kept at every event so far. */
 export function SafetyPanel() {
@@ -29,15 +31,20 @@ export function SafetyPanel() {
   return (
     <div className="panel">
       {brokenOnes(run, frame).map((broken) => (
-        <BrokenHere key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
+        <ViolationDetails key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
       ))}
       {!run.isRecorded && <Slot name="safetyActions" />}
-      <Properties ids={PROMISES} safety={safety} name="safety properties" note="checked after every event" />
+      <PropertyList
+        ids={FIGURE_3_PROPERTIES}
+        safety={safety}
+        name="safety properties"
+        note="checked after every event"
+      />
       {!run.isRecorded && (
         <>
-          <Properties ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
-          <Properties
-            ids={CLIENTS}
+          <PropertyList ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
+          <PropertyList
+            ids={CLIENT_PROPERTIES}
             safety={safety}
             name="promises to clients"
             note="checked at every answer"
@@ -57,20 +64,20 @@ export function SafetyPanel() {
   )
 }
 
-interface PropertiesProps {
+interface PropertyListProps {
   readonly ids: readonly PropertyId[]
   readonly safety: SafetyFrame
   readonly name: string
   readonly note: string
 }
 
-function Properties({ ids, safety, name, note }: PropertiesProps) {
+function PropertyList({ ids, safety, name, note }: PropertyListProps) {
   const states = ids.map((id) => getSafetyPropertyStatus(id, safety))
-  const kept = states.filter(({ kind }) => kind === 'holds').length
+  const holding = states.filter(({ kind }) => kind === 'holds').length
   return (
     <section>
       <h3>
-        {kept} of {ids.length} {name} hold <small>{note}</small>
+        {holding} of {ids.length} {name} hold <small>{note}</small>
       </h3>
       <ul className="safety-list">
         {ids.map((id, i) => (
@@ -81,7 +88,7 @@ function Properties({ ids, safety, name, note }: PropertiesProps) {
   )
 }
 
-const SIGNS = { holds: '✓', broken: '✗', unknown: '?' } as const
+const STATUS_SYMBOLS = { holds: '✓', broken: '✗', unknown: '?' } as const
 
 function PropertyRow({ id, state }: { id: PropertyId; state: SafetyPropertyStatus }) {
   const run = useRun()
@@ -89,7 +96,7 @@ function PropertyRow({ id, state }: { id: PropertyId; state: SafetyPropertyStatu
   return (
     <li data-state={state.kind} data-promised={state.kind === 'broken' ? state.promised : undefined}>
       <span className="safety-state">
-        <span aria-hidden="true">{SIGNS[state.kind]}</span>
+        <span aria-hidden="true">{STATUS_SYMBOLS[state.kind]}</span>
         {state.kind === 'broken' ? 'violated' : state.kind}
       </span>
       <div>

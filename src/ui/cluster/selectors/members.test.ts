@@ -3,10 +3,15 @@ import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { office } from '../testing/test-kit.ts'
-import { cellText, majorityText, setText, standingOf } from './members.ts'
+import { IDLE_LEADER_STATE } from '../testing/test-kit.ts'
+import {
+  describeRequiredMajority,
+  formatCompactConfiguration,
+  formatServerRanges,
+  getMembershipStatus,
+} from './members.ts'
 
-type Part = Pick<
+type ServerView = Pick<
   ServerFrame,
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
 >
@@ -21,18 +26,18 @@ const members = (index: number, voters: number[], next: number[] | null = null) 
 const server = (
   id: number,
   role: Role,
-  in_: number,
-  its: Part['members'],
-  more: Partial<Part> = {},
-): Part => ({
+  currentTerm: number,
+  configuration: ServerView['members'],
+  more: Partial<ServerView> = {},
+): ServerView => ({
   id: serverId(id),
   state: 'up',
   role,
-  currentTerm: term(in_),
+  currentTerm: term(currentTerm),
   lastIndex: logIndex(1),
   lastTerm: term(1),
-  members: its,
-  office: role === 'leader' ? office : null,
+  members: configuration,
+  office: role === 'leader' ? IDLE_LEADER_STATE : null,
   ...more,
 })
 
@@ -68,39 +73,39 @@ describe('what a server is to the cluster', () => {
     upTo: logIndex(7),
     due: 0 as Micros,
   }
-  const known = (judge: Part) => [
-    judge,
+  const known = (observer: ServerView) => [
+    observer,
     ...[1, 2, 3, 4, 5]
-      .filter((id) => id !== judge.id)
+      .filter((id) => id !== observer.id)
       .map((id) => server(id, 'follower', 1, id <= 3 ? first : members(0, []))),
   ]
-  const standings = (servers: readonly Part[]) =>
+  const statuses = (servers: readonly ServerView[]) =>
     [...servers]
       .sort((a, b) => a.id - b.id)
-      .map((one) => Object.values(standingOf(servers, one)).filter(Boolean).join(' to '))
+      .map((one) => Object.values(getMembershipStatus(servers, one)).filter(Boolean).join(' to '))
 
-  test.for<[string, Part, readonly string[]]>([
+  test.for<[string, ServerView, readonly string[]]>([
     ['as set up', server(1, 'leader', 1, first), ['voter', 'voter', 'voter', 'outside', 'outside']],
     ['in joint consensus', server(1, 'leader', 1, joint), ['old', 'both', 'both', 'new', 'outside']],
     [
       'while one learns',
-      server(1, 'leader', 1, first, { office: { ...office, change } }),
+      server(1, 'leader', 1, first, { office: { ...IDLE_LEADER_STATE, change } }),
       ['voter', 'voter', 'voter', 'outside', 'learner'],
     ],
-  ])('%s', ([, judge, expected]) => {
-    expect(standings(known(judge))).toEqual(expected)
+  ])('%s', ([, observer, expected]) => {
+    expect(statuses(known(observer))).toEqual(expected)
   })
 
   test('it counts itself until its removal is committed', () => {
     const removing = { ...members(4, [1, 2]), committed: false }
-    expect(standings(known(server(1, 'leader', 1, removing)))[2]).toBe('voter to itself')
-    expect(standings(known(server(1, 'leader', 1, { ...removing, committed: true })))[2]).toBe('outside')
+    expect(statuses(known(server(1, 'leader', 1, removing)))[2]).toBe('voter to itself')
+    expect(statuses(known(server(1, 'leader', 1, { ...removing, committed: true })))[2]).toBe('outside')
   })
 
   test('without a leader the most up-to-date log decides, and nobody is out who counts itself by a later entry', () => {
     const ahead = server(1, 'follower', 1, members(4, [1, 2]), { lastIndex: logIndex(9) })
     const later = server(3, 'follower', 1, members(5, [1, 2, 3]))
-    expect(standings([ahead, server(2, 'follower', 1, first), later])).toEqual([
+    expect(statuses([ahead, server(2, 'follower', 1, first), later])).toEqual([
       'voter',
       'voter',
       'voter to itself',
@@ -116,8 +121,8 @@ describe('what a server is to the cluster', () => {
       server(4, 'follower', 1, jumped),
       server(5, 'follower', 1, jumped),
     ]
-    expect(standings(all('candidate'))).toEqual(['voter', 'outside', 'outside', 'voter', 'voter'])
-    expect(standings(all('leader'))).toEqual([
+    expect(statuses(all('candidate'))).toEqual(['voter', 'outside', 'outside', 'voter', 'voter'])
+    expect(statuses(all('leader'))).toEqual([
       'voter',
       'voter to S3',
       'voter to itself',
@@ -135,30 +140,32 @@ describe('what a server is to the cluster', () => {
       server(4, 'follower', 2, members(0, [1, 2, 3, 4])),
       server(5, 'follower', 2, added),
     ]
-    expect(standings(servers)).toEqual(['voter to itself', 'voter', 'voter', 'voter', 'voter to itself'])
+    expect(statuses(servers)).toEqual(['voter to itself', 'voter', 'voter', 'voter', 'voter to itself'])
   })
 })
 
 describe('the majority that decides', () => {
-  const three = (its: Part['members']) =>
-    [1, 2, 3].map((id) => server(id, id === 1 ? 'leader' : 'follower', 1, its))
+  const three = (configuration: ServerView['members']) =>
+    [1, 2, 3].map((id) => server(id, id === 1 ? 'leader' : 'follower', 1, configuration))
 
   test('is not told of a cluster that is as it was set up', () => {
-    expect(majorityText(three(first))).toBe('')
+    expect(describeRequiredMajority(three(first))).toBe('')
   })
 
   test('is told when somebody stands outside, and after every change', () => {
-    expect(majorityText([...three(first), server(4, 'follower', 0, members(0, []))])).toBe('2 of S1–S3')
-    expect(majorityText(three(members(5, [1, 2, 3])))).toBe('2 of S1–S3')
+    expect(describeRequiredMajority([...three(first), server(4, 'follower', 0, members(0, []))])).toBe(
+      '2 of S1–S3',
+    )
+    expect(describeRequiredMajority(three(members(5, [1, 2, 3])))).toBe('2 of S1–S3')
   })
 
   test('in joint consensus is one of each set, never of the union', () => {
-    expect(majorityText(three(joint))).toBe('2 of S1–S3 and 2 of S2–S4')
+    expect(describeRequiredMajority(three(joint))).toBe('2 of S1–S3 and 2 of S2–S4')
   })
 
   test('of two leaders with other sets is told of each', () => {
     const servers = [server(1, 'leader', 1, first), server(4, 'leader', 2, members(3, [1, 2, 3, 4, 5]))]
-    expect(majorityText(servers)).toBe('S4: 3 of S1–S5, S1: 2 of S1–S3')
+    expect(describeRequiredMajority(servers)).toBe('S4: 3 of S1–S5, S1: 2 of S1–S3')
   })
 })
 
@@ -167,10 +174,10 @@ test.for<[number[], string]>([
   [[1, 2, 4, 5, 6, 9], 'S1, S2, S4–S6, S9'],
   [[7], 'S7'],
 ])('a set in words: %j', ([set, text]) => {
-  expect(setText(set)).toBe(text)
+  expect(formatServerRanges(set)).toBe(text)
 })
 
 test('a configuration in a cell of a log', () => {
-  expect(cellText(members(3, [1, 2, 3, 5]))).toBe('S1–3,5')
-  expect(cellText(members(3, [1, 2, 3], [1, 2]))).toBe('1–3+1,2')
+  expect(formatCompactConfiguration(members(3, [1, 2, 3, 5]))).toBe('S1–3,5')
+  expect(formatCompactConfiguration(members(3, [1, 2, 3], [1, 2]))).toBe('1–3+1,2')
 })

@@ -5,15 +5,15 @@ import type { MembersFrame, ServerFrame } from '../../../engine/protocol/protoco
 import { serverName } from '../../components/format.ts'
 
 /** What a server is to the cluster: in joint consensus, a voter of the `old` set, of the `new` one, or of `both` (§6). */
-export type Standing = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'outside'
+export type MembershipStatus = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'outside'
 
-type Part = Pick<
+type ServerView = Pick<
   ServerFrame,
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
 >
 
 /** What one server counts another as, by its own configuration. */
-function viewOf({ members: { voters, next }, office }: Part, id: ServerId): Standing {
+function statusSeenBy({ members: { voters, next }, office }: ServerView, id: ServerId): MembershipStatus {
   const isOld = voters.includes(id)
   const isNew = next?.includes(id) === true
   if (isOld && next === null) return 'voter'
@@ -26,55 +26,61 @@ function viewOf({ members: { voters, next }, office }: Part, id: ServerId): Stan
  * What a server is to the cluster, and `to` whom where that is disputed: for leaders of different minds, or while its
  * removal is not committed, so that it still counts itself.
  */
-export function standingOf(servers: readonly Part[], server: Part): { standing: Standing; to: string } {
+export function getMembershipStatus(
+  servers: readonly ServerView[],
+  server: ServerView,
+): { standing: MembershipStatus; to: string } {
   const leaders = leadersOf(servers)
-  const speaker = configurationSource(servers)
-  if (speaker === null) return { standing: 'voter', to: '' }
-  const judges = [speaker, ...leaders.filter((leader) => leader !== speaker)]
-  const theirs = judges.filter((judge) => viewOf(judge, server.id) !== 'outside')
-  const [first] = theirs
-  const name = ({ id }: Part) => (id === server.id ? 'itself' : serverName(id))
+  const source = configurationSource(servers)
+  if (source === null) return { standing: 'voter', to: '' }
+  const observers = [source, ...leaders.filter((leader) => leader !== source)]
+  const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
+  const [first] = including
+  const name = ({ id }: ServerView) => (id === server.id ? 'itself' : serverName(id))
   if (first !== undefined) {
-    const isDisputed = theirs.length < judges.length
-    return { standing: viewOf(first, server.id), to: isDisputed ? theirs.map(name).join(', ') : '' }
+    const isDisputed = including.length < observers.length
+    return { standing: statusSeenBy(first, server.id), to: isDisputed ? including.map(name).join(', ') : '' }
   }
   const { index } = server.members
-  const isRemoved = judges.some(({ members }) => members.committed && members.index > index)
-  const standing = isRemoved ? 'outside' : viewOf(server, server.id)
+  const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
+  const standing = isRemoved ? 'outside' : statusSeenBy(server, server.id)
   return { standing, to: standing === 'outside' ? '' : 'itself' }
 }
 
 /** Which sets decide now, as `3 of S1–S5 and 2 of S6–S8`; each leader's, where they differ. Empty if nothing changes members. */
-export function majorityText(servers: readonly Part[]): string {
-  const speaker = configurationSource(servers)
-  if (speaker === null) return ''
+export function describeRequiredMajority(servers: readonly ServerView[]): string {
+  const source = configurationSource(servers)
+  if (source === null) return ''
   const others = leadersOf(servers).filter(
-    ({ members }) => quorumText(members) !== quorumText(speaker.members),
+    ({ members }) => formatQuorum(members) !== formatQuorum(source.members),
   )
   if (others.length > 0)
-    return [speaker, ...others]
-      .map(({ id, members }) => `${serverName(id)}: ${quorumText(members)}`)
+    return [source, ...others]
+      .map(({ id, members }) => `${serverName(id)}: ${formatQuorum(members)}`)
       .join(', ')
-  const isPlain = speaker.members.index === 0 && servers.every(({ id }) => viewOf(speaker, id) === 'voter')
-  return isPlain ? '' : quorumText(speaker.members)
+  const isInitial =
+    source.members.index === 0 && servers.every(({ id }) => statusSeenBy(source, id) === 'voter')
+  return isInitial ? '' : formatQuorum(source.members)
 }
 
-const quorumText = ({ voters, next }: MembersFrame): string =>
-  next === null ? partText(voters) : `${partText(voters)} and ${partText(next)}`
+const formatQuorum = ({ voters, next }: MembersFrame): string =>
+  next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
 
-const partText = (set: readonly ServerId[]): string => `${majorityOf(set)} of ${setText(set)}`
+const formatMajority = (set: readonly ServerId[]): string =>
+  `${majorityOf(set)} of ${formatServerRanges(set)}`
 
 /** `S1–S4, S6` */
-export const setText = (set: readonly number[]): string => runsOf(set, serverName).join(', ')
+export const formatServerRanges = (set: readonly number[]): string =>
+  collapseRanges(set, serverName).join(', ')
 
 /** What fits into a cell of a log: `S1–5`, or `1–5+3–7` while both decide. */
-export function cellText({ voters, next }: Configuration): string {
-  const short = (set: readonly number[]) => runsOf(set, String).join()
+export function formatCompactConfiguration({ voters, next }: Configuration): string {
+  const short = (set: readonly number[]) => collapseRanges(set, String).join()
   return next === null ? `S${short(voters)}` : `${short(voters)}+${short(next)}`
 }
 
 /** Three in a row or more are told by the first and the last. */
-function runsOf(set: readonly number[], name: (id: number) => string): string[] {
+function collapseRanges(set: readonly number[], name: (id: number) => string): string[] {
   const parts: string[] = []
   for (let i = 0; i < set.length; ) {
     let end = i
@@ -87,7 +93,11 @@ function runsOf(set: readonly number[], name: (id: number) => string): string[] 
 }
 
 /** The members as the leader knows them, or else the server that knows most; while they change, those to be. */
-export function membersOf({ servers }: { readonly servers: readonly ServerFrame[] }): readonly ServerId[] {
+export function getLatestMembers({
+  servers,
+}: {
+  readonly servers: readonly ServerFrame[]
+}): readonly ServerId[] {
   const { voters, next } = clusterConfiguration(servers)
   return next ?? voters
 }

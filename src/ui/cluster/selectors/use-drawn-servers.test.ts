@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { lookAlike } from './use-drawn-servers.ts'
+import { areEqualIgnoringTimers } from './use-drawn-servers.ts'
 
 const peer = { id: 2, matchIndex: 3, heartbeatDue: 10 }
 const server = { id: 1, commitIndex: 3, electionDue: 10, tail: [1], peers: [peer] }
@@ -14,5 +14,5 @@ test.each([
   [{ peers: [{ ...peer, matchIndex: 4 }] }, false],
   [{ peers: [] }, false],
 ])('with %j a server looks the same: %s', (changes, isAlike) => {
-  expect(lookAlike(alone({}), alone(changes))).toBe(isAlike)
+  expect(areEqualIgnoringTimers(alone({}), alone(changes))).toBe(isAlike)
 })

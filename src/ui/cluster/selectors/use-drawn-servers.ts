@@ -6,18 +6,18 @@ import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.t
  * Makes a selector of the servers, for views that show none of their timers. Each heartbeat sets timers and changes nothing
  * else: then it gives the same servers as before, and nothing is rendered.
  */
-export function useDrawnServers(): (state: RunState) => readonly ServerFrame[] {
-  const drawn = useRef<readonly ServerFrame[]>([])
+export function useStableServersSelector(): (state: RunState) => readonly ServerFrame[] {
+  const previous = useRef<readonly ServerFrame[]>([])
   return ({ frame }) => {
     const servers = frame?.servers ?? []
-    if (!lookAlike(drawn.current, servers)) drawn.current = servers
-    return drawn.current
+    if (!areEqualIgnoringTimers(previous.current, servers)) previous.current = servers
+    return previous.current
   }
 }
 
 type Key = keyof ServerFrame | keyof PeerFrame
 
-const TIMES: ReadonlySet<Key> = new Set([
+const TIMER_FIELDS: ReadonlySet<Key> = new Set([
   'electionDue',
   'electionSetAt',
   'heardAt',
@@ -26,11 +26,12 @@ const TIMES: ReadonlySet<Key> = new Set([
 ])
 
 /** A part that has not changed is the same object as in the frame before (worker/wire.ts). */
-export const lookAlike = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
-  a === b || (a.length === b.length && a.every((one, i) => one === b[i] || isAlike(one, b[i] ?? {})))
+export const areEqualIgnoringTimers = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
+  a === b ||
+  (a.length === b.length && a.every((one, i) => one === b[i] || isEqualIgnoringTimers(one, b[i] ?? {})))
 
-function isAlike(a: Partial<ServerFrame & PeerFrame>, b: typeof a): boolean {
+function isEqualIgnoringTimers(a: Partial<ServerFrame & PeerFrame>, b: typeof a): boolean {
   let key: Key
-  for (key in a) if (a[key] !== b[key] && key !== 'peers' && !TIMES.has(key)) return false
-  return lookAlike(a.peers ?? [], b.peers ?? [])
+  for (key in a) if (a[key] !== b[key] && key !== 'peers' && !TIMER_FIELDS.has(key)) return false
+  return areEqualIgnoringTimers(a.peers ?? [], b.peers ?? [])
 }

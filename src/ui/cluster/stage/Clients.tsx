@@ -2,30 +2,30 @@ import { memo } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ClientFrame } from '../../../engine/protocol/protocol.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { isStale } from '../clients/is-stale.ts'
+import { isStaleRead } from '../clients/is-stale.ts'
 import { showPanel } from '../panels/show-panel.ts'
-import type { Layout } from './geometry.ts'
+import type { StageLayout } from './geometry.ts'
 
 /** The clients that have sent something, each a small terminal at the stage's edge. */
-export const Clients = memo(function Clients({ layout }: { layout: Layout }) {
+export const LiveClientGlyphs = memo(function Clients({ layout }: { layout: StageLayout }) {
   const run = useRun()
-  const clients = useRunState(({ frame }) => clientWords(run, frame?.clients ?? []))
-  return <ClientMarks layout={layout} clients={clients} />
+  const clients = useRunState(({ frame }) => serializeClientStatuses(run, frame?.clients ?? []))
+  return <ClientGlyphs layout={layout} clients={clients} />
 })
 
 /** `clients` tells of each what `clientWords` has made of it. */
-export function ClientMarks({ layout, clients }: { layout: Layout; clients: string }) {
-  return clients.split(',').map((word, i) => {
-    const waiting = Number.parseInt(word, 10)
-    const stale = word.endsWith('stale')
-    const place = layout.clients[i]
-    if (place === undefined || word === '') return null
+export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients: string }) {
+  return clients.split(',').map((status, i) => {
+    const waiting = Number.parseInt(status, 10)
+    const stale = status.endsWith('stale')
+    const position = layout.clients[i]
+    if (position === undefined || status === '') return null
     const name = `C${i + 1}`
     return (
       <g
         key={name}
         className={stale ? 'client stale' : 'client'}
-        transform={`translate(${place.x} ${place.y}) scale(${layout.clientScale})`}
+        transform={`translate(${position.x} ${position.y}) scale(${layout.clientScale})`}
         role="button"
         tabIndex={0}
         aria-label={`Client ${name}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
@@ -55,12 +55,12 @@ export function ClientMarks({ layout, clients }: { layout: Layout; clients: stri
   })
 }
 
-export const clientWords = (run: Run, clients: readonly ClientFrame[]): string =>
-  clients.map((client) => wordOf(run, client)).join()
+export const serializeClientStatuses = (run: Run, clients: readonly ClientFrame[]): string =>
+  clients.map((client) => serializeStatus(run, client)).join()
 
 /** How many commands of a client are open, and whether its last answer misses a write; nothing before its first command. */
-function wordOf(run: Run, { id, open, done }: ClientFrame): string {
+function serializeStatus(run: Run, { id, open, done }: ClientFrame): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''
-  return `${open.length}${isStale(run, id, last) ? ' stale' : ''}`
+  return `${open.length}${isStaleRead(run, id, last) ? ' stale' : ''}`
 }

@@ -3,15 +3,15 @@ import { configurationSource } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { Selection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { standingOf } from '../selectors/members.ts'
-import type { Layout } from './geometry.ts'
+import { getMembershipStatus } from '../selectors/members.ts'
+import type { StageLayout } from './geometry.ts'
 import { Links } from './Links.tsx'
 import { ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {
-  layout: Layout
+  layout: StageLayout
   /** The least size of words, in CSS pixels. */
-  words: number
+  minFontSize: number
   servers: Frame['servers']
   cuts: Frame['cuts']
   selection: Selection | null
@@ -20,35 +20,35 @@ interface Props {
   /** Servers chosen as an answer. */
   chosen?: readonly number[]
   /** The ids of servers that the words speak of: the others step back. */
-  lit?: string
+  highlighted?: string
   /** Of which of several stages. */
-  of?: string | undefined
+  stageId?: string | undefined
   /** Terms are written into the cells of logs: their colours do not tell them. */
-  isBlack?: boolean
+  isMonochrome?: boolean
   onPick: (id: number) => void
   /** What else stands on the picture. */
   children?: ReactNode
 }
 
 /** The picture of the cluster: servers on their ring and the links between them. */
-export function Cluster({
+export function ClusterDiagram({
   layout,
-  words,
+  minFontSize,
   servers,
   cuts,
   selection,
   groups,
   chosen,
-  lit = '',
-  of,
-  isBlack = false,
+  highlighted = '',
+  stageId,
+  isMonochrome = false,
   onPick,
   children,
 }: Props) {
-  const lights = lit.split(' ').filter(Boolean).map(Number)
+  const highlightedIds = highlighted.split(' ').filter(Boolean).map(Number)
   const tail = layout.tail
-  const speaker = configurationSource(servers)
-  const round = speaker?.office?.change?.round ?? 0
+  const source = configurationSource(servers)
+  const round = source?.office?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (
     <svg className="stage-picture" width={layout.width} height={layout.height}>
@@ -59,27 +59,29 @@ export function Cluster({
         cuts={cuts.map(([from, to]) => `${from}>${to}`).join(' ')}
       />
       {servers.map((server, i) => {
-        const place = layout.servers[i]
-        if (place === undefined) return null
+        const position = layout.servers[i]
+        if (position === undefined) return null
         return (
           <ServerGlyph
             key={server.id}
             server={server}
-            place={place}
+            position={position}
             scale={layout.scale}
-            {...standingOf(servers, server)}
+            {...getMembershipStatus(servers, server)}
             round={round}
             selected={
               (selection?.kind === 'server' && selection.server === server.id) ||
               chosen?.includes(server.id) === true
             }
-            light={lights.length === 0 ? 'plain' : lights.includes(server.id) ? 'lit' : 'aside'}
-            vote={openVoteOf(server, servers)}
+            emphasis={
+              highlightedIds.length === 0 ? 'plain' : highlightedIds.includes(server.id) ? 'lit' : 'aside'
+            }
+            vote={findVoteInOpenElection(server, servers)}
             group={groups[i] === undefined ? null : 'ABC'.charAt(groups[i])}
             tail={tail}
-            words={words}
-            of={of}
-            isBlack={isBlack}
+            minFontSize={minFontSize}
+            stageId={stageId}
+            isMonochrome={isMonochrome}
             onPick={onPick}
           />
         )
@@ -90,7 +92,7 @@ export function Cluster({
 }
 
 /** Whom a follower has voted for, while that election is undecided. */
-export function openVoteOf(
+export function findVoteInOpenElection(
   { role, state, votedFor, currentTerm }: Frame['servers'][number],
   servers: Frame['servers'],
 ): ServerId | null {

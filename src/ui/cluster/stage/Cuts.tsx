@@ -3,9 +3,9 @@ import { heal } from '../../../services/actions/servers.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** While links are cut: how many, and the way back where something can be done to the cluster. */
-export function Cuts({ isOpen }: { isOpen: boolean }) {
+export function CutLinksChip({ isOpen }: { isOpen: boolean }) {
   const run = useRun()
-  const text = useRunState(({ frame }) => (frame === null ? '' : cutsText(frame)))
+  const text = useRunState(({ frame }) => (frame === null ? '' : describeCuts(frame)))
   if (text === '') return null
   return (
     <span className="chip cuts">
@@ -20,7 +20,7 @@ export function Cuts({ isOpen }: { isOpen: boolean }) {
 }
 
 /** "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
-function cutsText({ cuts }: Frame): string {
+function describeCuts({ cuts }: Frame): string {
   const backwards = new Set(cuts.map(([from, to]) => `${to}>${from}`))
   const oneWay = cuts.filter(([from, to]) => !backwards.has(`${from}>${to}`)).length
   const both = (cuts.length - oneWay) / 2

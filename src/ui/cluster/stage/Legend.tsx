@@ -4,61 +4,66 @@ import { useStore } from 'zustand'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { hasRoom } from './has-room.ts'
-import { LATER_MARKS, type LaterMark, MARKS, type Mark } from './legend-marks.tsx'
-import { marksOnStage } from './marks-on-stage.ts'
+import { isWideWindow } from './has-room.ts'
+import { BASIC_ITEMS, EXTENSION_ITEMS, type Extension, type LegendItem } from './legend-marks.tsx'
+import { getVisibleItemsStore } from './marks-on-stage.ts'
 import './legend.css'
 
-function laterMarksOf({ settings, servers, upcoming }: Frame): LaterMark[] {
+function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
   const { preVote, snapshotAt, reads, checkQuorum, diskLatency } = settings
-  const isHandingOver =
+  const isTransferring =
     servers.some(({ office }) => office?.transfer != null) ||
     upcoming.some((next) => 'flight' in next && next.flight.message.kind === 'TimeoutNow')
-  const shown: Readonly<Record<LaterMark, boolean>> = {
+  const shown: Readonly<Record<Extension, boolean>> = {
     preVote,
     snapshot: snapshotAt > 0 || servers.some(({ snapshot }) => snapshot !== null),
-    transfer: isHandingOver,
+    transfer: isTransferring,
     lease: reads === 'lease',
     checkQuorum: checkQuorum || reads === 'lease',
     disk: diskLatency > 0 || servers.some((server) => (server.diskLatency ?? 0) > 0),
   }
-  return (Object.keys(shown) as LaterMark[]).filter((mark) => shown[mark])
+  return (Object.keys(shown) as Extension[]).filter((mark) => shown[mark])
 }
 
 /** What the shapes mean. For an audience, only of those that are there. */
-export const Legend = memo(function Legend() {
-  return usePage(isPresenting) ? <Present /> : <Whole />
+export const StageLegend = memo(function Legend() {
+  return usePage(isPresenting) ? <PresentationLegend /> : <FullLegend />
 })
 
-function Present() {
-  const names = useStore(marksOnStage(useRun()), (state) => state.names).split(',')
-  const later = useRunState(({ frame }) => (frame === null ? '' : laterMarksOf(frame).join())).split(',')
-  const marks = Object.entries(LATER_MARKS).flatMap(([kind, all]) =>
-    all.filter(({ name }) => names.includes(name) || (STATES.includes(kind) && later.includes(kind))),
+function PresentationLegend() {
+  const names = useStore(getVisibleItemsStore(useRun()), (state) => state.names).split(',')
+  const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join())).split(
+    ',',
+  )
+  const marks = Object.entries(EXTENSION_ITEMS).flatMap(([kind, all]) =>
+    all.filter(
+      ({ name }) =>
+        names.includes(name) || (SERVER_STATE_EXTENSIONS.includes(kind) && extensions.includes(kind)),
+    ),
   )
   return (
     <div className="legend">
-      <ul>{[...MARKS.filter(({ name }) => names.includes(name)), ...marks].map(row)}</ul>
+      <ul>{[...BASIC_ITEMS.filter(({ name }) => names.includes(name)), ...marks].map(renderItem)}</ul>
     </div>
   )
 }
 
 /** Marks that say how a server is: no message brings them. */
-const STATES: readonly string[] = ['lease', 'checkQuorum', 'disk']
+const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
 /** Folded where there is little room. */
-function Whole() {
-  const later = useRunState(({ frame }) => (frame === null ? '' : laterMarksOf(frame).join()))
-  const isOpen = useSyncExternalStore(onResize, hasRoom, hasRoom)
+function FullLegend() {
+  const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
+  const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow)
   return (
     <details className="legend" open={isOpen}>
       <summary>
         Legend <ChevronDown size={13} aria-hidden="true" />
       </summary>
-      <ul>{MARKS.map(row)}</ul>
-      {later !== '' && (
+      <ul>{BASIC_ITEMS.map(renderItem)}</ul>
+      {extensions !== '' && (
         <ul className="legend-later">
-          {later.split(',').flatMap((kind) => LATER_MARKS[kind as LaterMark].map(row))}
+          {extensions.split(',').flatMap((kind) => EXTENSION_ITEMS[kind as Extension].map(renderItem))}
         </ul>
       )}
     </details>
@@ -70,11 +75,11 @@ function onResize(listener: () => void): () => void {
   return () => removeEventListener('resize', listener)
 }
 
-const row = ({ name, mark }: Mark) => (
+const renderItem = ({ name, icon }: LegendItem) => (
   <li key={name}>
     {name}
     <svg width="20" height="16" viewBox="-10 -8 20 16" aria-hidden="true">
-      {mark}
+      {icon}
     </svg>
   </li>
 )

@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import type { Layout } from './geometry.ts'
-import type { Point } from './glyph-size.ts'
-import { wallOn, wallReach, wallScale } from './walls.ts'
+import type { StageLayout } from './geometry.ts'
+import type { StagePoint } from './glyph-size.ts'
+import { cutMarkHalfLength, cutMarkScale, getCutMarkPosition } from './walls.ts'
 
-interface Props {
-  layout: Layout
+interface LinksProps {
+  layout: StageLayout
   /** Servers that are down, as a list of ids. */
   down: string
   /** Directed cuts, as `from>to` joined by spaces. */
@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** The links between all servers: dotted at a server that is down, with a piece of wall where they are cut. */
-export const Links = memo(function Links({ layout, down, cuts }: Props) {
+export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   const off = new Set(down.split(' ').map(Number))
   const cut = new Set(cuts.split(' '))
   const pairs = layout.servers.flatMap((a, i) =>
@@ -28,10 +28,10 @@ export const Links = memo(function Links({ layout, down, cuts }: Props) {
           <g key={`${from}-${to}`}>
             <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
             {(there || back) && (
-              <Wall
+              <CutMark
                 a={a}
                 b={b}
-                at={wallOn(layout, from, to)}
+                at={getCutMarkPosition(layout, from, to)}
                 there={there}
                 back={back}
                 scale={layout.scale}
@@ -45,7 +45,7 @@ export const Links = memo(function Links({ layout, down, cuts }: Props) {
 })
 
 /** A bar across the link; cut one way only, it stands on that way's side, with an arrow that is stopped by it. */
-function Wall({
+function CutMark({
   a,
   b,
   at,
@@ -53,8 +53,8 @@ function Wall({
   back,
   scale,
 }: {
-  a: Point
-  b: Point
+  a: StagePoint
+  b: StagePoint
   /** Where on the link it stands, as a share of the way. */
   at: number
   there: boolean
@@ -64,13 +64,13 @@ function Wall({
   const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
   const both = there && back
   // Messages bow to their right hand: from a to b that is the lower side in the link's own frame.
-  const low = both ? -wallReach(a, b) : there ? 2 : -26
-  const high = both ? wallReach(a, b) : there ? 26 : -2
+  const low = both ? -cutMarkHalfLength(a, b) : there ? 2 : -26
+  const high = both ? cutMarkHalfLength(a, b) : there ? 26 : -2
   const side = there ? 13 : -13
   const head = there ? 'M-15 -4l6 4-6 4' : 'M15 -4l-6 4 6 4'
   return (
     <g
-      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${wallScale(scale)})`}
+      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutMarkScale(scale)})`}
     >
       <line className="wall" x1={0} x2={0} y1={low} y2={high} />
       {!both && <path className="wall-arrow" transform={`translate(0 ${side})`} d={head} />}

@@ -1,9 +1,9 @@
 import { serverId } from '../../../core/base/ids.ts'
 import type { Target } from '../../../core/scenario/stops.ts'
-import type { Layout } from './geometry.ts'
+import type { StageLayout } from './geometry.ts'
 
 /** The links that the words on the page speak of, from disc to disc. */
-export function LitLinks({ layout, targets }: { layout: Layout; targets: readonly Target[] }) {
+export function HighlightedLinks({ layout, targets }: { layout: StageLayout; targets: readonly Target[] }) {
   return targets.map((target) => {
     if (target.kind !== 'link') return null
     const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
@@ -15,20 +15,24 @@ export function LitLinks({ layout, targets }: { layout: Layout; targets: readonl
   })
 }
 
-const REACH = 10
+const LINK_HIT_RADIUS_PX = 10
 
 /** The link between two servers that is nearest to a point, if any is near. */
-export function linkAt({ servers }: Layout, x: number, y: number): (Target & { kind: 'link' }) | null {
-  let least = REACH
+export function findLinkAtPoint(
+  { servers }: StageLayout,
+  x: number,
+  y: number,
+): (Target & { kind: 'link' }) | null {
+  let minDistance = LINK_HIT_RADIUS_PX
   let found: (Target & { kind: 'link' }) | null = null
   for (const [i, a] of servers.entries()) {
     for (const [j, b] of servers.entries()) {
       if (j <= i) continue
       const length = Math.hypot(b.x - a.x, b.y - a.y)
       const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
-      const away = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
-      if (along < 0 || along > 1 || away >= least) continue
-      least = away
+      const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
+      if (along < 0 || along > 1 || distance >= minDistance) continue
+      minDistance = distance
       found = { kind: 'link', from: serverId(i + 1), to: serverId(j + 1) }
     }
   }

@@ -8,17 +8,17 @@ import { openDialog } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import './members-box.css'
-import { membersOf } from '../selectors/members.ts'
+import { getLatestMembers } from '../selectors/members.ts'
 
 /** Adds a server in one step, or changes members: of several at once, where the rules allow it. */
-export function MembersBox() {
+export function MembershipControls() {
   const frame = useCalm((state) => state.frame)
-  return frame === null ? null : <Box frame={frame} members={membersOf(frame)} />
+  return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
 }
 
-function Box({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
+function MembershipForm({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
   const run = useRun()
-  const add = useAdding(frame.servers.length)
+  const add = useAddServer(frame.servers.length)
   const [wanted, setWanted] = useState(members)
   const [seen, setSeen] = useState(members)
   if (seen.join() !== members.join()) {
@@ -77,7 +77,7 @@ function Box({ frame, members }: { frame: Frame; members: readonly ServerId[] })
 }
 
 /** Adds a server, and moves the focus to it: on the button, the next key would add another. */
-function useAdding(servers: number): () => void {
+function useAddServer(servers: number): () => void {
   const run = useRun()
   const before = useRef(Infinity)
   useEffect(() => {

@@ -4,10 +4,14 @@ import type { KeyboardEvent } from 'react'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { OUTSIDE_RAFT, QUICK, serverActions } from '../actions/server-actions.ts'
+import {
+  listServerActions,
+  QUICK_ACTION_COUNT,
+  STORAGE_LOSS_ACTION_KINDS,
+} from '../actions/server-actions.ts'
 import './more-actions.css'
 
-interface Props {
+interface OverflowMenuProps {
   readonly id: ServerId
   /** The button that it belongs to. */
   readonly anchor: HTMLElement | null
@@ -15,28 +19,33 @@ interface Props {
 }
 
 /** The actions on a server that have no button beside it, as a menu. */
-export function MoreActions({ id, anchor, onClose }: Props) {
+export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   const run = useRun()
   const frame = useCalm((state) => state.frame)
   const server = frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const actions = serverActions(run, frame, server).slice(QUICK)
-  const isOutside = ({ kind }: ServerAction) => OUTSIDE_RAFT.includes(kind)
+  const actions = listServerActions(run, frame, server).slice(QUICK_ACTION_COUNT)
+  const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
   return (
     <Menu.Root open onOpenChange={(open) => !open && onClose()}>
       <Menu.Portal>
         <Menu.Positioner className="more-place" anchor={anchor} side="bottom" align="end" sideOffset={6}>
-          <Menu.Popup className="more" finalFocus={false} onKeyDown={keepKeys} aria-label={nameOf(id)}>
+          <Menu.Popup
+            className="more"
+            finalFocus={false}
+            onKeyDown={suppressShortcuts}
+            aria-label={nameOf(id)}
+          >
             {actions
-              .filter((action) => !isOutside(action))
+              .filter((action) => !losesStorage(action))
               .map((action) => (
-                <Item key={action.kind} action={action} />
+                <ActionItem key={action.kind} action={action} />
               ))}
             <Menu.Separator className="more-line" />
             <Menu.Group>
               <Menu.GroupLabel className="more-label">Outside Raft’s assumptions</Menu.GroupLabel>
-              {actions.filter(isOutside).map((action) => (
-                <Item key={action.kind} action={action} />
+              {actions.filter(losesStorage).map((action) => (
+                <ActionItem key={action.kind} action={action} />
               ))}
             </Menu.Group>
           </Menu.Popup>
@@ -47,12 +56,12 @@ export function MoreActions({ id, anchor, onClose }: Props) {
 }
 
 /** The page's own keys rest while the menu is open; Escape closes it and nothing else. */
-function keepKeys(event: KeyboardEvent): void {
+function suppressShortcuts(event: KeyboardEvent): void {
   if (event.key === 'Escape') event.preventDefault()
   else event.stopPropagation()
 }
 
-function Item({ action: { kind, label, whyNot, does } }: { action: ServerAction }) {
+function ActionItem({ action: { kind, label, whyNot, does } }: { action: ServerAction }) {
   if (typeof does === 'function')
     return (
       <Menu.Item className="more-item" disabled={whyNot !== null} onClick={does}>
@@ -68,8 +77,8 @@ function Item({ action: { kind, label, whyNot, does } }: { action: ServerAction 
       </Menu.SubmenuTrigger>
       <Menu.Portal>
         <Menu.Positioner className="more-place" sideOffset={2} alignOffset={-5}>
-          <Menu.Popup className="more" onKeyDown={keepKeys}>
-            {kind === 'links' ? <Ticks choices={does} /> : <OneOf choices={does} />}
+          <Menu.Popup className="more" onKeyDown={suppressShortcuts}>
+            {kind === 'links' ? <CheckboxItems choices={does} /> : <RadioItems choices={does} />}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
@@ -78,7 +87,7 @@ function Item({ action: { kind, label, whyNot, does } }: { action: ServerAction 
 }
 
 /** Choices of which any number hold: the menu stays open for the next. */
-const Ticks = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
+const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
   choices.map(({ label, holds, does }) => (
     <Menu.CheckboxItem key={label} className="more-item" checked={holds === true} onCheckedChange={does}>
       {label}
@@ -86,7 +95,7 @@ const Ticks = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
     </Menu.CheckboxItem>
   ))
 
-const OneOf = ({ choices }: { choices: readonly ServerActionChoice[] }) => (
+const RadioItems = ({ choices }: { choices: readonly ServerActionChoice[] }) => (
   <Menu.RadioGroup value={choices.find(({ holds }) => holds)?.label}>
     {choices.map(({ label, holds, does }) =>
       holds === null ? (

@@ -4,7 +4,7 @@ import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** Says which groups have been clicked together, and cuts them apart. */
-export function PartitionBox() {
+export function PartitionControls() {
   const run = useRun()
   const groups = useRunState((state) => state.groups)
   const chosen = chosenGroups(groups)

@@ -6,74 +6,74 @@ import { asksForServer, choose, isServerQuestion } from '../../../services/tour/
 import { isAtStop, tourOf } from '../../../services/tour/tour.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
-import { litServers, useSpotlight } from '../caption/spotlight.ts'
-import { useDrawnServers } from '../selectors/use-drawn-servers.ts'
-import { Clients } from './Clients.tsx'
-import { Cluster } from './Cluster.tsx'
-import type { Layout } from './geometry.ts'
-import { LitLinks } from './LitLinks.tsx'
-import { LitMessages } from './LitMessages.tsx'
-import { Transfer } from './Transfer.tsx'
+import { serializeHighlightedServers, useHighlightTargets } from '../caption/spotlight.ts'
+import { useStableServersSelector } from '../selectors/use-drawn-servers.ts'
+import { LiveClientGlyphs } from './Clients.tsx'
+import { ClusterDiagram } from './Cluster.tsx'
+import type { StageLayout } from './geometry.ts'
+import { HighlightedLinks } from './LitLinks.tsx'
+import { HighlightedMessages } from './LitMessages.tsx'
+import { LeadershipTransferArrow } from './Transfer.tsx'
 
-export interface Beside {
+export interface SideBySideStageOptions {
   /** Tells the two apart: to the page, and to people. */
   readonly name: string
   readonly label: string
   /** Whether anything can be done to this cluster. */
   readonly isOpen: boolean
   /** Drawn over the servers. */
-  readonly marks: (layout: Layout) => ReactNode
+  readonly marks: (layout: StageLayout) => ReactNode
 }
 
 interface Props {
-  readonly layout: Layout
+  readonly layout: StageLayout
   /** The least size of words, in CSS pixels. */
-  readonly words: number
+  readonly minFontSize: number
   readonly isLesson: boolean
-  readonly beside: Beside | null
+  readonly beside: SideBySideStageOptions | null
 }
 
 /** The servers of the run in view, and all that stands still around them. */
-export function Picture({ layout, words, isLesson, beside }: Props) {
+export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Props) {
   const run = useRun()
-  const servers = useRunState(useDrawnServers())
+  const servers = useRunState(useStableServersSelector())
   const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
   const groups = useRunState((state) => state.groups)
   const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
-  const spokenOf = useSpotlight()
+  const targets = useHighlightTargets()
   // Two runs have no such words.
-  const spotlight = beside === null ? spokenOf : NOTHING
-  const speaker = configurationSource(servers)
+  const highlights = beside === null ? targets : NO_TARGETS
+  const source = configurationSource(servers)
   return (
-    <Cluster
+    <ClusterDiagram
       layout={layout}
-      words={words}
+      minFontSize={minFontSize}
       servers={servers}
       cuts={cuts ?? []}
       selection={selection}
       groups={groups}
       chosen={chosen}
-      lit={litServers(spotlight)}
-      of={beside?.name}
-      onPick={(id) => (isLesson || isAsked(run) ? choose(run, id) : pickServer(run, id))}
+      highlighted={serializeHighlightedServers(highlights)}
+      stageId={beside?.name}
+      onPick={(id) => (isLesson || isAwaitingServerAnswer(run) ? choose(run, id) : pickServer(run, id))}
     >
-      <LitLinks layout={layout} targets={spotlight} />
-      <LitMessages layout={layout} targets={spotlight} />
+      <HighlightedLinks layout={layout} targets={highlights} />
+      <HighlightedMessages layout={layout} targets={highlights} />
       {beside?.marks(layout)}
-      {speaker?.office?.transfer != null && (
-        <Transfer leader={speaker} transfer={speaker.office.transfer} layout={layout} />
+      {source?.office?.transfer != null && (
+        <LeadershipTransferArrow leader={source} transfer={source.office.transfer} layout={layout} />
       )}
-      <Clients layout={layout} />
-    </Cluster>
+      <LiveClientGlyphs layout={layout} />
+    </ClusterDiagram>
   )
 }
 
 /** Whether a click on a server is an answer just now. A server that has not changed is not drawn anew to know it. */
-function isAsked(run: Run): boolean {
+function isAwaitingServerAnswer(run: Run): boolean {
   const tour = tourOf(run).getState()
   return asksForServer(tour) && isAtStop(run, tour) && run.state.getState().tool === 'select'
 }
 
 const NO_SERVERS: readonly number[] = []
-const NOTHING: ReturnType<typeof useSpotlight> = []
+const NO_TARGETS: ReturnType<typeof useHighlightTargets> = []

@@ -2,13 +2,13 @@ import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm } from '../../hooks/run-context.ts'
-import { FlightActions } from '../actions/FlightActions.tsx'
-import { isSelected } from '../selectors/is-selected.ts'
+import { MessageActions } from '../actions/FlightActions.tsx'
+import { isMessageSelected } from '../selectors/is-selected.ts'
 
 /** What can be done to the selected message, as long as it is in flight. */
 export function SelectedMessage() {
   const flight = useCalm(({ frame, selection }) =>
-    frame?.flights.find(({ name }) => isSelected(selection, name)),
+    frame?.flights.find(({ name }) => isMessageSelected(selection, name)),
   )
   if (flight === undefined) return null
   const { from, to, kind } = flight.message
@@ -17,7 +17,7 @@ export function SelectedMessage() {
       <span>
         {formatMessageTitle(kind)}, {nameOf(from)} → {nameOf(to)}
       </span>
-      <FlightActions message={flight.name} />
+      <MessageActions message={flight.name} />
       <Slot name="messageActions" message={flight.name} compact />
     </div>
   )

@@ -5,30 +5,30 @@ import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useCalm, useRun, useRunState } from '../../hooks/run-context.ts'
-import { QUICK, serverActions } from '../actions/server-actions.ts'
-import { type Box, placeActions } from './actions-place.ts'
-import type { Layout } from './geometry.ts'
-import { MoreActions } from './MoreActions.tsx'
+import { listServerActions, QUICK_ACTION_COUNT } from '../actions/server-actions.ts'
+import { type BoundingBox, positionServerToolbar } from './actions-place.ts'
+import type { StageLayout } from './geometry.ts'
+import { OverflowMenu } from './MoreActions.tsx'
 import './server-actions.css'
 
 /** What can be done to the selected server, right beside it. */
-export function ServerActions({ layout, isBeside }: { layout: Layout; isBeside: boolean }) {
+export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBeside: boolean }) {
   const run = useRun()
   const id = useRunState(({ selection, tool }) =>
     selection?.kind === 'server' && tool !== 'partition' ? selection.server : null,
   )
   const frame = useCalm((state) => state.frame)
   const bar = useRef<HTMLDivElement>(null)
-  const boxes = useBoxes(bar, id)
+  const boxes = useOverlayBounds(bar, id)
   const server = id === null ? undefined : frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const ballots = configurationSource(frame.servers)?.members.next != null
-  const { x: left, y: top } = placeActions(layout, server.id, { ballots, boxes, isBeside })
+  const hasBadges = configurationSource(frame.servers)?.members.next != null
+  const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isBeside })
   const name = nameOf(server.id)
   return (
     <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
-      {serverActions(run, frame, server)
-        .slice(0, QUICK)
+      {listServerActions(run, frame, server)
+        .slice(0, QUICK_ACTION_COUNT)
         .map(({ kind, label, fullLabel = `${label} ${name}`, icon: Icon, hotkey, whyNot, does }) => (
           <Button
             key={kind}
@@ -42,14 +42,14 @@ export function ServerActions({ layout, isBeside }: { layout: Layout; isBeside: 
             <Icon aria-hidden="true" />
           </Button>
         ))}
-      <More key={server.id} id={server.id} />
+      <OverflowButton key={server.id} id={server.id} />
     </div>
   )
 }
 
 /** What stands over the picture: the vital signs, and the legend's rows for what is beyond §5. */
-function useBoxes(bar: RefObject<HTMLElement | null>, id: ServerId | null): readonly Box[] {
-  const [boxes, setBoxes] = useState<readonly Box[]>([])
+function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | null): readonly BoundingBox[] {
+  const [boxes, setBoxes] = useState<readonly BoundingBox[]>([])
   useLayoutEffect(() => {
     const stage = bar.current?.parentElement
     if (id === null || stage == null) return
@@ -89,7 +89,7 @@ function useBoxes(bar: RefObject<HTMLElement | null>, id: ServerId | null): read
 }
 
 /** The rest, which is wanted less often, and loaded then. */
-function More({ id }: { id: ServerId }) {
+function OverflowButton({ id }: { id: ServerId }) {
   const [open, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const close = () => setOpen(false)
@@ -108,7 +108,7 @@ function More({ id }: { id: ServerId }) {
       </Button>
       {open && (
         <Part onMissing={close}>
-          <MoreActions id={id} anchor={button.current} onClose={close} />
+          <OverflowMenu id={id} anchor={button.current} onClose={close} />
         </Part>
       )}
     </>

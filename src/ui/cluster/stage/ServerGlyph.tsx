@@ -2,24 +2,24 @@ import { Fragment, type KeyboardEvent, memo } from 'react'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { candidateColor, serverName, termColor } from '../../components/format.ts'
-import type { Standing } from '../selectors/members.ts'
-import { placeText } from './geometry.ts'
-import { DISC, LEAST_WORDS, type Point, wordsAt } from './glyph-size.ts'
-import { waitsAt } from './waits.ts'
+import type { MembershipStatus } from '../selectors/members.ts'
+import { formatSvgTransform } from './geometry.ts'
+import { MIN_FONT_SIZE_PX, SERVER_DISC_RADIUS, type StagePoint, serverLabelMetrics } from './glyph-size.ts'
+import { describePendingWork } from './waits.ts'
 import './standing.css'
 
 interface Props {
   server: ServerFrame
-  place: Point
+  position: StagePoint
   scale: number
-  standing: Standing
+  standing: MembershipStatus
   /** For whom it is that, where that is disputed. */
   to: string
   /** Of bringing new members up to date (D 4.2.1). */
   round: number
   selected: boolean
   /** Whether the words on the page speak of it: it is ringed, and the others step back. */
-  light: 'plain' | 'lit' | 'aside'
+  emphasis: 'plain' | 'lit' | 'aside'
   /** The candidate it has voted for, while that one still asks for votes. */
   vote: ServerId | null
   /** The letter of its group while a partition is drawn. */
@@ -27,26 +27,39 @@ interface Props {
   /** How many of its last entries there is room for. */
   tail: number
   /** The least size of its words, in CSS pixels. */
-  words: number
+  minFontSize: number
   /** Of which of several stages. */
-  of?: string | undefined
+  stageId?: string | undefined
   /** Terms are written into the cells of its log. */
-  isBlack: boolean
+  isMonochrome: boolean
   onPick: (id: number) => void
 }
 
 /** One server: its role is its shape, its term is its colour. Its timer ring is on the canvas above. */
 export const ServerGlyph = memo(function ServerGlyph(props: Props) {
-  const { server, place, scale, standing, selected, light, vote, group, tail, words, of, isBlack, onPick } =
-    props
+  const {
+    server,
+    position,
+    scale,
+    standing,
+    selected,
+    emphasis,
+    vote,
+    group,
+    tail,
+    minFontSize,
+    stageId,
+    isMonochrome,
+    onPick,
+  } = props
   const { id, state, role, currentTerm } = server
   const color = termColor(currentTerm)
-  const { name, term, role: line } = wordsAt(scale, words)
+  const { name, term, role: line } = serverLabelMetrics(scale, minFontSize)
   const leads = role === 'leader' && state !== 'down'
   const inDisc = state === 'down' ? 'crashed' : `term ${currentTerm}`
   // Where words are large and discs are not, the colour alone says the term.
-  const isSaidBelow = state === 'down' && words > LEAST_WORDS
-  const hasRoom = !isSaidBelow && inDisc.length * term.size < 3.1 * DISC
+  const isLabeledBelow = state === 'down' && minFontSize > MIN_FONT_SIZE_PX
+  const hasRoom = !isLabeledBelow && inDisc.length * term.size < 3.1 * SERVER_DISC_RADIUS
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return
     event.preventDefault()
@@ -55,26 +68,30 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   }
   return (
     <g
-      className={`server ${state} ${leads ? 'leads' : role} ${standing} ${light}`}
-      transform={placeText(place, scale)}
+      className={`server ${state} ${leads ? 'leads' : role} ${standing} ${emphasis}`}
+      transform={formatSvgTransform(position, scale)}
       role="button"
       tabIndex={0}
       aria-pressed={selected}
-      aria-label={describe(props)}
+      aria-label={accessibleLabel(props)}
       onClick={(event) => {
         event.stopPropagation()
         onPick(id)
       }}
       onKeyDown={onKey}
     >
-      <circle className="server-reach" r={DISC + 14} />
-      <circle className="server-halo" r={DISC + 7.5} data-on={selected} />
-      <circle className="server-disc" r={DISC} style={leads ? { fill: color, stroke: color } : undefined} />
+      <circle className="server-reach" r={SERVER_DISC_RADIUS + 14} />
+      <circle className="server-halo" r={SERVER_DISC_RADIUS + 7.5} data-on={selected} />
+      <circle
+        className="server-disc"
+        r={SERVER_DISC_RADIUS}
+        style={leads ? { fill: color, stroke: color } : undefined}
+      />
       {leads && <Crown color={color} />}
       {role.endsWith('candidate') && state !== 'down' && (
-        <Pips votes={votesOf(server)} color={candidateColor(id)} />
+        <VoteDots votes={votesOf(server)} color={candidateColor(id)} />
       )}
-      {vote !== null && <Pips votes={[{ id: vote, vote: 'granted' }]} color={candidateColor(vote)} />}
+      {vote !== null && <VoteDots votes={[{ id: vote, vote: 'granted' }]} color={candidateColor(vote)} />}
       <text className="server-name" y={hasRoom ? name.y : 0.36 * name.size} style={{ fontSize: name.size }}>
         {serverName(id)}
       </text>
@@ -83,11 +100,11 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
           {inDisc}
         </text>
       )}
-      <Tail server={server} most={tail} isBlack={isBlack} />
-      {(standing === 'old' || standing === 'both') && <Ballot set="old" size={line.size} />}
-      {(standing === 'new' || standing === 'both') && <Ballot set="new" size={line.size} />}
+      <LogTail server={server} maxEntries={tail} isMonochrome={isMonochrome} />
+      {(standing === 'old' || standing === 'both') && <VoterSetBadge set="old" size={line.size} />}
+      {(standing === 'new' || standing === 'both') && <VoterSetBadge set="new" size={line.size} />}
       <text
-        id={roleId(id, of)}
+        id={roleLabelElementId(id, stageId)}
         className="server-role"
         y={line.y}
         style={{ fill: roleColor(props), fontSize: line.size }}
@@ -97,25 +114,25 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       {group !== null && <GroupBadge letter={group} />}
     </g>
   )
-}, isSame)
+}, arePropsEqual)
 
 /** By this the words under a server are drawn again elsewhere. */
-export const roleId = (server: number, of = 'role'): string => `${of}-${server}`
+export const roleLabelElementId = (server: number, stageId = 'role'): string => `${stageId}-${server}`
 
 /** Frames are new objects each time: what is drawn of them decides. */
-function isSame(a: Props, b: Props): boolean {
+function arePropsEqual(a: Props, b: Props): boolean {
   return (
-    a.place === b.place &&
+    a.position === b.position &&
     a.scale === b.scale &&
     a.standing === b.standing &&
     a.to === b.to &&
     a.round === b.round &&
     a.selected === b.selected &&
-    a.light === b.light &&
+    a.emphasis === b.emphasis &&
     a.vote === b.vote &&
     a.group === b.group &&
     a.tail === b.tail &&
-    a.words === b.words &&
+    a.minFontSize === b.minFontSize &&
     (a.server === b.server || signature(a.server) === signature(b.server))
   )
 }
@@ -126,7 +143,7 @@ function signature(server: ServerFrame): string {
   const votes = role === 'follower' || role === 'leader' ? '' : peers.map((peer) => peer.vote).join()
   const disk = writing === null ? '' : `${writing.durableIndex} ${writing.durableTerm}`
   const base = snapshot?.lastIncludedIndex
-  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${waitsAt(server).join()} ${members.index}`
+  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${describePendingWork(server).join()} ${members.index}`
 }
 
 /** A leader has its term's colour; a candidate and its votes have the candidate's. */
@@ -139,16 +156,16 @@ function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): s
 
 /** One thing at a time; the first is what matters most. There is room for no more where words are large. */
 const roleText = (props: Props): string =>
-  rolesOf(props)
-    .slice(0, props.words > LEAST_WORDS ? 1 : 2)
+  statusLabels(props)
+    .slice(0, props.minFontSize > MIN_FONT_SIZE_PX ? 1 : 2)
     .join(', ')
 
 /** Its role, and what is special about it. */
-function rolesOf({ server, standing, to, round, vote }: Props): string[] {
+function statusLabels({ server, standing, to, round, vote }: Props): string[] {
   const { state, role } = server
   if (state === 'down') return ['Off', 'disk kept']
   const name = role.charAt(0).toUpperCase() + role.slice(1)
-  const waits = waitsAt(server)
+  const waits = describePendingWork(server)
   if (state === 'paused') waits.unshift('paused')
   if (standing === 'learner') return [`Learner, round ${round}`, ...waits]
   if (standing === 'outside')
@@ -158,41 +175,42 @@ function rolesOf({ server, standing, to, round, vote }: Props): string[] {
   return role === 'follower' ? [`Member ${by}`, ...waits] : [name, by, ...waits]
 }
 
-function describe(props: Props): string {
+function accessibleLabel(props: Props): string {
   const { server, standing, vote } = props
   const { id, currentTerm, lastIndex, commitIndex, state } = server
   const log = lastIndex === 0 ? 'empty log' : `log to ${lastIndex}, committed to ${commitIndex}`
-  const set = standing in SETS ? `, ${SETS[standing as keyof typeof SETS]}` : ''
-  const roles = rolesOf({ ...props, vote: null })
+  const set =
+    standing in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[standing as keyof typeof VOTER_SET_LABELS]}` : ''
+  const roles = statusLabels({ ...props, vote: null })
   const voted = vote === null ? '' : `, voted for ${serverName(vote)}`
   return `${serverName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${currentTerm}, ${log}`
 }
 
-const SETS = {
+const VOTER_SET_LABELS = {
   old: 'votes in the old set',
   new: 'votes in the new set',
   both: 'votes in the old and the new set',
 } as const
 
-export const CROWN = 'M1 16 3 3l6 6.5L13 0l4 9.5L23 3l2 13z'
+export const CROWN_SVG_PATH = 'M1 16 3 3l6 6.5L13 0l4 9.5L23 3l2 13z'
 
 function Crown({ color }: { color: string }) {
   return (
     <path
       className="server-crown"
-      transform={`translate(-13 ${-DISC - 25})`}
-      d={CROWN}
+      transform={`translate(-13 ${-SERVER_DISC_RADIUS - 25})`}
+      d={CROWN_SVG_PATH}
       style={{ fill: color, stroke: color }}
     />
   )
 }
 
 /** In joint consensus: the set of voters that it belongs to, the old one to the left. */
-function Ballot({ set, size }: { set: 'old' | 'new'; size: number }) {
+function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
   const width = 2.5 * size
-  const x = (set === 'old' ? -1 : 1) * (DISC * 0.96 + width / 2)
+  const x = (set === 'old' ? -1 : 1) * (SERVER_DISC_RADIUS * 0.96 + width / 2)
   return (
-    <g className={`server-ballot ${set}`} transform={`translate(${x} ${DISC * 0.5})`}>
+    <g className={`server-ballot ${set}`} transform={`translate(${x} ${SERVER_DISC_RADIUS * 0.5})`}>
       <rect x={-width / 2} y={-0.75 * size} width={width} height={1.5 * size} rx={0.75 * size} />
       <text y={0.35 * size} style={{ fontSize: size }}>
         {set}
@@ -216,12 +234,12 @@ function votesOf(server: ServerFrame): Votes {
 }
 
 /** One pip a vote, in the colour of the candidate: filled if granted, crossed if refused, open while awaited. */
-function Pips({ votes, color }: { votes: Votes; color: string }) {
+function VoteDots({ votes, color }: { votes: Votes; color: string }) {
   const gap = 13
   return votes.map(({ id, vote }, i) => {
-    const angle = ((i - (votes.length - 1) / 2) * gap) / (DISC + 14)
-    const x = (DISC + 14) * Math.sin(angle)
-    const y = -(DISC + 14) * Math.cos(angle)
+    const angle = ((i - (votes.length - 1) / 2) * gap) / (SERVER_DISC_RADIUS + 14)
+    const x = (SERVER_DISC_RADIUS + 14) * Math.sin(angle)
+    const y = -(SERVER_DISC_RADIUS + 14) * Math.cos(angle)
     return (
       <g key={id} className="server-pip" transform={`translate(${x} ${y})`}>
         <circle
@@ -236,8 +254,12 @@ function Pips({ votes, color }: { votes: Votes; color: string }) {
 }
 
 /** The end of its log as small cells: solid up to its commit index. A stroke where there is none. */
-function Tail({ server: { tail, snapshot, lastIndex, commitIndex, writing }, most, isBlack }: TailProps) {
-  const terms = snapshot === null ? tail.slice(-most) : tail.slice(1 - most)
+function LogTail({
+  server: { tail, snapshot, lastIndex, commitIndex, writing },
+  maxEntries,
+  isMonochrome,
+}: LogTailProps) {
+  const terms = snapshot === null ? tail.slice(-maxEntries) : tail.slice(1 - maxEntries)
   const first = lastIndex - terms.length + 1
   const width = 13
   const base = snapshot?.lastIncludedIndex ?? 0
@@ -249,10 +271,10 @@ function Tail({ server: { tail, snapshot, lastIndex, commitIndex, writing }, mos
         <SnapshotBlock x={left - width - gap} color={termColor(snapshot.lastIncludedTerm)} />
       )}
       {terms.length === 0 && snapshot === null && (
-        <path className="server-empty" d={`M-11 ${DISC + 18.5}h22`} />
+        <path className="server-empty" d={`M-11 ${SERVER_DISC_RADIUS + 18.5}h22`} />
       )}
       {first > base + 1 && (
-        <text className="server-more" x={left - 4} y={DISC + 23}>
+        <text className="server-more" x={left - 4} y={SERVER_DISC_RADIUS + 23}>
           …
         </text>
       )}
@@ -260,7 +282,7 @@ function Tail({ server: { tail, snapshot, lastIndex, commitIndex, writing }, mos
         const committed = first + i <= commitIndex
         const isWritten = writing === null || first + i <= writing.durableIndex
         const x = left + i * width + 1
-        const [ink, ground] = committed
+        const [ink, background] = committed
           ? ['var(--surface)', termColor(term)]
           : [termColor(term), 'var(--surface)']
         return (
@@ -268,16 +290,16 @@ function Tail({ server: { tail, snapshot, lastIndex, commitIndex, writing }, mos
             <rect
               className={isWritten ? undefined : 'unwritten'}
               x={x}
-              y={DISC + 13}
+              y={SERVER_DISC_RADIUS + 13}
               width={width - 2}
               height={width - 2}
               rx={2.5}
-              style={{ fill: ground, stroke: termColor(term) }}
+              style={{ fill: background, stroke: termColor(term) }}
             />
-            {isBlack && (
+            {isMonochrome && (
               <text
                 x={x + width / 2 - 1}
-                y={DISC + 21.8}
+                y={SERVER_DISC_RADIUS + 21.8}
                 style={{ fill: ink, fontSize: term < 10 ? 9 : 7, fontWeight: 650 }}
               >
                 {term}
@@ -290,15 +312,19 @@ function Tail({ server: { tail, snapshot, lastIndex, commitIndex, writing }, mos
   )
 }
 
-interface TailProps {
+interface LogTailProps {
   server: ServerFrame
-  most: number
-  isBlack: boolean
+  maxEntries: number
+  isMonochrome: boolean
 }
 
 /** What a compacted log stands on (§7). */
 const SnapshotBlock = ({ x, color }: { x: number; color: string }) => (
-  <g className="server-snapshot" transform={`translate(${x} ${DISC + 13})`} style={{ stroke: color }}>
+  <g
+    className="server-snapshot"
+    transform={`translate(${x} ${SERVER_DISC_RADIUS + 13})`}
+    style={{ stroke: color }}
+  >
     <rect width={11} height={11} rx={2} style={{ fill: 'var(--surface)' }} />
     <path d="M2.5 3.2h6M2.5 5.5h6M2.5 7.8h6" />
   </g>
@@ -306,7 +332,10 @@ const SnapshotBlock = ({ x, color }: { x: number; color: string }) => (
 
 function GroupBadge({ letter }: { letter: string }) {
   return (
-    <g className="server-group" transform={`translate(${DISC * 0.97} ${-DISC * 0.97})`}>
+    <g
+      className="server-group"
+      transform={`translate(${SERVER_DISC_RADIUS * 0.97} ${-SERVER_DISC_RADIUS * 0.97})`}
+    >
       <circle r={12} />
       <text y={4.5}>{letter}</text>
     </g>

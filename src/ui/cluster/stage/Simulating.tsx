@@ -7,24 +7,24 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import './simulating.css'
 
 /** What takes no longer needs no words. */
-const SOON_MS = 300
+const PROGRESS_DELAY_MS = 300
 
 /** How far the simulation has come on its way to a far moment, and a way to stop it there. */
-export function Simulating() {
+export function SeekProgressOverlay() {
   const run = useRun()
-  const isFar = useRunState(
+  const isSeeking = useRunState(
     ({ status, frame }) => status.kind === 'ready' && frame?.reached === false && run.player.goal !== null,
   )
   const [isLong, setLong] = useState(false)
   useEffect(() => {
-    if (!isFar) return
-    const timer = setTimeout(() => setLong(true), SOON_MS)
+    if (!isSeeking) return
+    const timer = setTimeout(() => setLong(true), PROGRESS_DELAY_MS)
     return () => {
       clearTimeout(timer)
       setLong(false)
     }
-  }, [isFar])
-  return isFar && isLong ? <Progress /> : null
+  }, [isSeeking])
+  return isSeeking && isLong ? <Progress /> : null
 }
 
 function Progress() {
@@ -45,7 +45,7 @@ function Progress() {
 function progressText(goal: Position | null, frame: Frame | null): string {
   if (goal === null || frame === null) return ''
   if (goal.kind === 'events') return `${grouped(frame.events)} of ${grouped(goal.events)} events`
-  return `${seconds(frame.time)} of ${seconds(goal.at)} s`
+  return `${formatSeconds(frame.time)} of ${formatSeconds(goal.at)} s`
 }
 
-const seconds = (micros: number): string => grouped(Math.round(micros / 100_000) / 10)
+const formatSeconds = (micros: number): string => grouped(Math.round(micros / 100_000) / 10)

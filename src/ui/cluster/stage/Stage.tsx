@@ -15,34 +15,42 @@ import { Part } from '../../errors/Part.tsx'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
-import { majorityText } from '../selectors/members.ts'
-import { FlightLayer } from './FlightLayer.tsx'
-import { flightAt } from './flights.ts'
-import { between, hallInsets, hallWords, insetsOf, type Layout, layOut, NARROW } from './geometry.ts'
-import { LEAST_WORDS } from './glyph-size.ts'
-import { Legend } from './Legend.tsx'
-import { linkAt } from './LitLinks.tsx'
-import { type Beside, Picture } from './Picture.tsx'
-import { ServerActions } from './ServerActions.tsx'
-import { Simulating } from './Simulating.tsx'
-import { Tools } from './Tools.tsx'
-import { Vitals } from './Vitals.tsx'
+import { describeRequiredMajority } from '../selectors/members.ts'
+import { StageAnimationLayer } from './FlightLayer.tsx'
+import { findMessageAtPoint } from './flights.ts'
+import {
+  computeStageLayout,
+  defaultStageInsets,
+  interpolateStageLayout,
+  NARROW_STAGE_WIDTH_PX,
+  presentationMinFontSize,
+  presentationStageInsets,
+  type StageLayout,
+} from './geometry.ts'
+import { MIN_FONT_SIZE_PX } from './glyph-size.ts'
+import { StageLegend } from './Legend.tsx'
+import { findLinkAtPoint } from './LitLinks.tsx'
+import { LiveClusterDiagram, type SideBySideStageOptions } from './Picture.tsx'
+import { ServerToolbar } from './ServerActions.tsx'
+import { SeekProgressOverlay } from './Simulating.tsx'
+import { StageToolbar } from './Tools.tsx'
+import { ClusterStatusChips } from './Vitals.tsx'
 import './stage.css'
 
 interface Props {
   /** In a lesson, servers are chosen as answers, and nothing else is done to them. */
   readonly isLesson?: boolean
   /** One of two stages side by side: there is less room. */
-  readonly beside?: Beside | null
+  readonly beside?: SideBySideStageOptions | null
 }
 
 /** The cluster, or the ways on from where it fails. */
-export function Stage({ isLesson = false, beside = null }: Props) {
+export function ClusterStage({ isLesson = false, beside = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
     <>
       <Guard broken={(error) => <Failure message={messageOf(error)} />}>
-        <Ring isLesson={isLesson} beside={beside} />
+        <StageContent isLesson={isLesson} beside={beside} />
       </Guard>
       {failure !== null && <Failure message={failure} />}
     </>
@@ -50,7 +58,7 @@ export function Stage({ isLesson = false, beside = null }: Props) {
 }
 
 /** Servers on a ring, messages on their way between them, and the tools to act on both. */
-function Ring({ isLesson, beside }: Required<Props>) {
+function StageContent({ isLesson, beside }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, {})
@@ -58,40 +66,41 @@ function Ring({ isLesson, beside }: Required<Props>) {
   const presenting = usePage(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
-  const narrow = size.width < NARROW
-  const [vitalsHeight, setVitalsHeight] = useState(0)
+  const narrow = size.width < NARROW_STAGE_WIDTH_PX
+  const [chipsHeight, setChipsHeight] = useState(0)
   const rows = useRunState((state) => {
     const { frame } = state
     if (frame === null) return 0
-    const isDisputed = majorityText(frame.servers) !== ''
+    const isDisputed = describeRequiredMajority(frame.servers) !== ''
     const isBroken = frame.end !== null || frame.safety.broken.length > 0
     const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || unsafeCount(state) > 0
     // A row of chips is 2.5 em high, including the gap.
-    if (presenting) return hasChips ? Math.max(1, Math.ceil(vitalsHeight / (2.5 * hallWords()))) : 0
+    if (presenting)
+      return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
     return Number((narrow ? frame.cuts.length > 0 : servers > 7) && isDisputed)
   })
-  const [foot, setFoot] = useState(0)
+  const [toolbarHeight, setToolbarHeight] = useState(0)
   const isBeside = beside !== null
-  const isOpen = beside?.isOpen !== false && canEdit(run)
-  const isBare = hasEnded || isLesson || isBeside || !canEdit(run)
+  const isEditable = beside?.isOpen !== false && canEdit(run)
+  const hidesToolbar = hasEnded || isLesson || isBeside || !canEdit(run)
   // A phone has room for the servers of two runs, and for no more; before an audience, both rings are equally large.
-  const hasVitals = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
-  const goal = useMemo(() => {
+  const showsChips = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
+  const target = useMemo(() => {
     if (presenting)
-      return layOut(servers, size.width, size.height, {
-        ...hallInsets(servers, hasVitals ? rows : 0, hallWords()),
-        foot: isBeside ? Math.max(BARE_FOOT, foot) : foot,
+      return computeStageLayout(servers, size.width, size.height, {
+        ...presentationStageInsets(servers, showsChips ? rows : 0, presentationMinFontSize()),
+        toolbarHeight: isBeside ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
-    const insets = insetsOf(size.width, rows)
+    const insets = defaultStageInsets(size.width, rows)
     // Where a run ends, its end stands below the stage in place of the tools.
-    const bare = { bottom: BARE_FOOT, help: 0 }
+    const bare = { bottom: MIN_INSET_PX, help: 0 }
     // Beside another run there is only what a tool in hand needs.
-    const below = isBeside ? { ...bare, foot } : isBare ? bare : { foot }
+    const below = isBeside ? { ...bare, foot: toolbarHeight } : hidesToolbar ? bare : { foot: toolbarHeight }
     // Of the vital signs a lesson shows only the majority: beside S1, and not at all on a phone.
-    const above = isLesson || !hasVitals ? { top: BARE_FOOT, spare: 0 } : {}
-    return layOut(servers, size.width, size.height, { ...insets, ...above, ...below })
-  }, [servers, size, presenting, rows, isBare, isBeside, isLesson, hasVitals, foot])
-  const layout = useGlide(goal, useInitial())
+    const above = isLesson || !showsChips ? { top: MIN_INSET_PX, spare: 0 } : {}
+    return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
+  }, [servers, size, presenting, rows, hidesToolbar, isBeside, isLesson, showsChips, toolbarHeight])
+  const layout = useAnimatedLayout(target, useInitialServerCount())
   return (
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
@@ -100,41 +109,41 @@ function Ring({ isLesson, beside }: Required<Props>) {
       aria-label={beside?.label ?? 'Cluster'}
       // Where the focus goes if nothing else is left of what had it.
       tabIndex={-1}
-      onPointerDown={(event) => pickFlight(run, event, layout)}
-      onPointerMove={(event) => pointAtFlight(run, event, layout)}
+      onPointerDown={(event) => handlePointerDown(run, event, layout)}
+      onPointerMove={(event) => handlePointerMove(run, event, layout)}
     >
       {size.width > 0 && (
         <>
-          <Picture
+          <LiveClusterDiagram
             layout={layout}
-            words={presenting ? hallWords() : LEAST_WORDS}
+            minFontSize={presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX}
             isLesson={isLesson}
             beside={beside}
           />
-          <FlightLayer layout={layout} of={beside?.name} />
-          {hasSelected && !isLesson && isOpen && (
+          <StageAnimationLayer layout={layout} stageId={beside?.name} />
+          {hasSelected && !isLesson && isEditable && (
             <Part>
-              <ServerActions layout={layout} isBeside={isBeside} />
+              <ServerToolbar layout={layout} isBeside={isBeside} />
             </Part>
           )}
         </>
       )}
-      {hasVitals && <Vitals isOpen={isOpen} onHeight={setVitalsHeight} />}
-      {!isLesson && !isBeside && <Legend />}
-      {!isLesson && isOpen && <Tools onHeight={setFoot} isBare={isBeside} />}
-      <Simulating />
+      {showsChips && <ClusterStatusChips isEditable={isEditable} onHeight={setChipsHeight} />}
+      {!isLesson && !isBeside && <StageLegend />}
+      {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isBeside} />}
+      <SeekProgressOverlay />
     </section>
   )
 }
 
 /** What must stay free below the servers where there are no tools. */
-const BARE_FOOT = 22
+const MIN_INSET_PX = 22
 
 /** How long servers take to make room for another, in real milliseconds. */
-const GLIDE_MS = 320
+const LAYOUT_TRANSITION_MS = 320
 
 /** How many servers the cluster on the stage began with. Until its first frame comes, a scenario is not on the stage. */
-function useInitial(): number {
+function useInitialServerCount(): number {
   const run = useRun()
   const epoch = useRunState(({ frame }) => frame?.epoch)
   const now = () => ({ epoch, initial: run.state.getState().scenario.servers })
@@ -146,77 +155,82 @@ function useInitial(): number {
 }
 
 /** Servers move over for others, or for what stands below them; with another stage or another cluster, nothing glides. */
-function useGlide(goal: Layout, initial: number): Layout {
+function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
   const run = useRun()
-  const [shown, setShown] = useState(goal)
-  const last = useRef(goal)
+  const [shown, setShown] = useState(target)
+  const last = useRef(target)
   const lastInitial = useRef(initial)
   useLayoutEffect(() => {
     const from = last.current
-    const put = (layout: Layout) => {
+    const put = (layout: StageLayout) => {
       last.current = layout
       setShown(layout)
     }
-    const isCalm = reducedMotionQuery().matches
-    const isSame = from.width === goal.width && from.height === goal.height && lastInitial.current === initial
+    const reducedMotion = reducedMotionQuery().matches
+    const isSame =
+      from.width === target.width && from.height === target.height && lastInitial.current === initial
     lastInitial.current = initial
-    if (isAlike(from, goal)) return
-    if (isCalm || !isSame) return put(goal)
-    const begun = performance.now()
+    if (areLayoutsEqual(from, target)) return
+    if (reducedMotion || !isSame) return put(target)
+    const startedAt = performance.now()
     return run.player.onTick(() => {
-      const share = Math.min(1, (performance.now() - begun) / GLIDE_MS)
-      put(share === 1 ? goal : between(from, goal, share * share * (3 - 2 * share)))
-      return share === 1 ? 'done' : requestRedraw()
+      const fraction = Math.min(1, (performance.now() - startedAt) / LAYOUT_TRANSITION_MS)
+      put(
+        fraction === 1
+          ? target
+          : interpolateStageLayout(from, target, fraction * fraction * (3 - 2 * fraction)),
+      )
+      return fraction === 1 ? 'done' : requestRedraw()
     })
-  }, [goal, initial, run.player.onTick])
-  return shown.width === goal.width && shown.height === goal.height ? shown : goal
+  }, [target, initial, run.player.onTick])
+  return shown.width === target.width && shown.height === target.height ? shown : target
 }
 
-const isAlike = (a: Layout, b: Layout): boolean => JSON.stringify(a) === JSON.stringify(b)
+const areLayoutsEqual = (a: StageLayout, b: StageLayout): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Whether the pointer is over the bare stage or its picture, where messages can be: a button's icon is no part of it. */
-const isOnPicture = ({ target, currentTarget }: PointerEvent) =>
+const isOnDiagram = ({ target, currentTarget }: PointerEvent) =>
   target === currentTarget || (target instanceof Element && target.closest('.stage-picture') !== null)
 
-function flightUnder(run: Run, event: PointerEvent, layout: Layout) {
+function messageUnderPointer(run: Run, event: PointerEvent, layout: StageLayout) {
   const { frame } = run.state.getState()
-  if (frame === null || !isOnPicture(event)) return null
+  if (frame === null || !isOnDiagram(event)) return null
   const area = event.currentTarget.getBoundingClientRect()
-  const reach = event.pointerType === 'mouse' ? 16 : 26
+  const hitRadius = event.pointerType === 'mouse' ? 16 : 26
   const [x, y] = [event.clientX - area.left, event.clientY - area.top]
   const reducedMotion = reducedMotionQuery().matches
-  return flightAt(
+  return findMessageAtPoint(
     frame.flights,
     layout,
     run.player.now,
     x,
     y,
-    reach * Math.max(0.8, layout.scale),
+    hitRadius * Math.max(0.8, layout.scale),
     reducedMotion,
   )
 }
 
-function linkUnder(event: PointerEvent, layout: Layout) {
+function linkUnderPointer(event: PointerEvent, layout: StageLayout) {
   const area = event.currentTarget.getBoundingClientRect()
-  return linkAt(layout, event.clientX - area.left, event.clientY - area.top)
+  return findLinkAtPoint(layout, event.clientX - area.left, event.clientY - area.top)
 }
 
-function pickFlight(run: Run, event: PointerEvent, layout: Layout): void {
-  const flight = flightUnder(run, event, layout)
+function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): void {
+  const flight = messageUnderPointer(run, event, layout)
   const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
   if (flight !== null && !onServer) {
     // Before an audience there is no panel in which it could be found again.
     if (isPresenting()) hold(run)
     inspect(run, { kind: 'message', message: flight.name })
-  } else if (isOnPicture(event) && !onServer) {
-    const link = run.state.getState().tool === 'point' ? linkUnder(event, layout) : null
+  } else if (isOnDiagram(event) && !onServer) {
+    const link = run.state.getState().tool === 'point' ? linkUnderPointer(event, layout) : null
     if (link === null) setSelection(run, null)
     else pointAt(run, link)
   }
 }
 
-function pointAtFlight(run: Run, event: PointerEvent<HTMLElement>, layout: Layout): void {
-  const flight = flightUnder(run, event, layout)
+function handlePointerMove(run: Run, event: PointerEvent<HTMLElement>, layout: StageLayout): void {
+  const flight = messageUnderPointer(run, event, layout)
   event.currentTarget.style.cursor = flight === null ? '' : 'pointer'
   const { from, to, kind } = flight?.message ?? {}
   const name = (id = 0) => (id <= 9 ? `S${id}` : `C${id - 10}`)

@@ -9,8 +9,8 @@ import { CommandButton } from '../../components/CommandButton.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
-import { MembersBox } from './MembersBox.tsx'
-import { PartitionBox } from './PartitionBox.tsx'
+import { MembershipControls } from './MembersBox.tsx'
+import { PartitionControls } from './PartitionBox.tsx'
 import { SelectedMessage } from './SelectedMessage.tsx'
 import './tools.css'
 
@@ -26,15 +26,15 @@ const TOOLS: readonly { tool: Exclude<Tool, 'point'>; name: string; icon: typeof
 interface Props {
   readonly onHeight: (height: number) => void
   /** Without the bar: tools are taken elsewhere. */
-  readonly isBare?: boolean
+  readonly hideButtons?: boolean
 }
 
 /** The bar of tools, and with it what the tool in hand needs. It tells how much of the stage they take. */
-export function Tools({ onHeight, isBare = false }: Props) {
+export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   const tool = useRunState((state) => state.tool)
   const presenting = usePage(isPresenting)
-  const place = useRef<HTMLDivElement>(null)
-  useHeight(place, onHeight)
+  const container = useRef<HTMLDivElement>(null)
+  useReportHeight(container, onHeight)
   const bar = (
     <div className="tools" role="toolbar" aria-label="Tools">
       {TOOLS.map(({ tool: each, name, icon: Icon }) => (
@@ -57,18 +57,18 @@ export function Tools({ onHeight, isBare = false }: Props) {
   )
   return (
     <>
-      <div className="tools-place" ref={place}>
-        <InHand tool={tool} hasPanel={!presenting && !isBare} />
-        {!presenting && !isBare && bar}
+      <div className="tools-place" ref={container}>
+        <ActiveToolControls tool={tool} hasPanel={!presenting && !hideButtons} />
+        {!presenting && !hideButtons && bar}
       </div>
       {/* Before an audience it stands in a corner, and takes no room from the servers. */}
-      {presenting && !isBare && bar}
+      {presenting && !hideButtons && bar}
     </>
   )
 }
 
 /** Says what the tool in hand does, or has its controls, and puts it away. */
-function InHand({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
+function ActiveToolControls({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
   const run = useRun()
   const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
   if (tool === 'select') {
@@ -81,7 +81,7 @@ function InHand({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
   }
   return (
     <div className="tools-help">
-      <Part onMissing={() => putToolAway(run)}>{HELP[tool]}</Part>
+      <Part onMissing={() => putToolAway(run)}>{TOOL_CONTENT[tool]}</Part>
       <Button small look="quiet" label="Put the tool away" hotkey="Esc" onClick={() => putToolAway(run)}>
         <X aria-hidden="true" />
       </Button>
@@ -89,13 +89,13 @@ function InHand({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
   )
 }
 
-const HELP: Readonly<Record<Exclude<Tool, 'select'>, ReactNode>> = {
+const TOOL_CONTENT: Readonly<Record<Exclude<Tool, 'select'>, ReactNode>> = {
   crash: <p>Click a server to crash or restart it.</p>,
   timeout: <p>Click a server to make it start an election now.</p>,
   point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,
-  partition: <PartitionBox />,
+  partition: <PartitionControls />,
   command: <ClientCommand />,
-  members: <MembersBox />,
+  members: <MembershipControls />,
 }
 
 /** It goes to the selected server, or else to the one that the client believes to lead. */
@@ -103,25 +103,32 @@ function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
   const to = server === null ? 'the leader' : nameOf(server)
-  return <CommandBox server={server} name="Command" send={`Send to ${to}`} onLeave={() => putToolAway(run)} />
+  return (
+    <CommandBox
+      server={server}
+      name="Command"
+      submitLabel={`Send to ${to}`}
+      onEscape={() => putToolAway(run)}
+    />
+  )
 }
 
 /** Between the tools and the words under the servers. */
-const APART = 7
+const GAP_PX = 7
 
-function useHeight(place: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
+function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
   useLayoutEffect(() => {
-    const element = place.current
+    const element = container.current
     const stage = element?.parentElement
     if (element === null || stage == null) return
     const observer = new ResizeObserver(() => {
       // Hidden, it has no place.
       if (element.offsetParent === null) return
-      const height = stage.clientHeight - element.offsetTop + APART
+      const height = stage.clientHeight - element.offsetTop + GAP_PX
       onHeight(height)
       stage.style.setProperty('--stage-foot', `${height}px`)
     })
     observer.observe(element)
     return () => observer.disconnect()
-  }, [place, onHeight])
+  }, [container, onHeight])
 }

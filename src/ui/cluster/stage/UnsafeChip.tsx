@@ -3,19 +3,19 @@ import { brokenNow } from '../../../services/actions/unsafe.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
 /** So many names are read at a glance. */
-const MOST = 2
+const MAX_RULE_NAMES = 2
 
 /** Says which rules are broken, as the header does outside present mode. */
-export function UnsafeChip() {
+export function BrokenRulesChip() {
   const names = useRunState(brokenNow).split('\n')
-  const isMany = names.length > MOST
+  const isMany = names.length > MAX_RULE_NAMES
   return (
     <span className="chip unsafe" title={names.join('\n')}>
       <TriangleAlert size={13} aria-hidden="true" />
       <span>
         {names.length === 1 ? 'Rule broken' : `${names.length} rules broken`}
         <b>
-          : {names.slice(0, isMany ? 1 : MOST).join(', ')}
+          : {names.slice(0, isMany ? 1 : MAX_RULE_NAMES).join(', ')}
           {isMany && ', …'}
         </b>
       </span>

@@ -7,22 +7,22 @@ import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { serverName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
-import { majorityText } from '../selectors/members.ts'
-import { Cuts } from './Cuts.tsx'
-import { UnsafeChip } from './UnsafeChip.tsx'
+import { describeRequiredMajority } from '../selectors/members.ts'
+import { CutLinksChip } from './Cuts.tsx'
+import { BrokenRulesChip } from './UnsafeChip.tsx'
 import './vitals.css'
 
 /** Figure 3's. */
-export const PROPERTIES = 5
+export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
-  readonly isOpen?: boolean
+  readonly isEditable?: boolean
   /** Receives the height of the chips in CSS pixels. It is 0 outside present mode. */
   readonly onHeight: (height: number) => void
 }
 
 /** The state of the whole cluster in a few chips. */
-export function Vitals({ isOpen = true, onHeight }: Props) {
+export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   const observeHeight = useCallback(
     (element: HTMLDivElement) => {
       const observer = new ResizeObserver(() => onHeight(element.offsetHeight))
@@ -31,16 +31,16 @@ export function Vitals({ isOpen = true, onHeight }: Props) {
     },
     [onHeight],
   )
-  const text = useRunState(({ frame }) => (frame === null ? '' : vitalsOf(frame).join('|')))
-  const held = useRunState(({ frame }) => frame?.safety.held ?? PROPERTIES)
+  const text = useRunState(({ frame }) => (frame === null ? '' : getStatusChipValues(frame).join('|')))
+  const held = useRunState(({ frame }) => frame?.safety.held ?? SAFETY_PROPERTY_COUNT)
   const others = useRunState(({ frame }) =>
-    frame === null ? 0 : frame.safety.broken.length + frame.safety.held - PROPERTIES,
+    frame === null ? 0 : frame.safety.broken.length + frame.safety.held - SAFETY_PROPERTY_COUNT,
   )
   const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const broken = hasEnded || others > 0
-  const name = `${held} of ${PROPERTIES} safety properties hold`
+  const name = `${held} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
   // A server that was to do the impossible did not do it.
-  const hasStopped = hasEnded && held === PROPERTIES && others === 0
+  const hasStopped = hasEnded && held === SAFETY_PROPERTY_COUNT && others === 0
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   // In present mode there is no header to say so.
   const presenting = usePage(isPresenting)
@@ -81,7 +81,7 @@ export function Vitals({ isOpen = true, onHeight }: Props) {
               </>
             ) : others === 0 ? (
               <>
-                {held} of {PROPERTIES}
+                {held} of {SAFETY_PROPERTY_COUNT}
                 <span className="safety-words">
                   <span className="safety-wide"> safety properties</span> hold
                 </span>
@@ -89,16 +89,16 @@ export function Vitals({ isOpen = true, onHeight }: Props) {
             ) : (
               <>
                 <span className="safety-wide">
-                  {held} of {PROPERTIES} hold, {others} more violated
+                  {held} of {SAFETY_PROPERTY_COUNT} hold, {others} more violated
                 </span>
-                <span className="safety-narrow">{PROPERTIES - held + others} violated</span>
+                <span className="safety-narrow">{SAFETY_PROPERTY_COUNT - held + others} violated</span>
               </>
             )}
           </span>
         </button>
       )}
-      {hasCuts && <Cuts isOpen={isOpen} />}
-      {isUnsafe && <UnsafeChip />}
+      {hasCuts && <CutLinksChip isOpen={isEditable} />}
+      {isUnsafe && <BrokenRulesChip />}
       {majority !== '' && (
         <span className="chip majority">
           Majority <b>{majority}</b>
@@ -109,13 +109,16 @@ export function Vitals({ isOpen = true, onHeight }: Props) {
 }
 
 /** The values of the Term, Leader, Committed and Majority chips. */
-export function vitalsOf({ servers, committed }: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
+export function getStatusChipValues({
+  servers,
+  committed,
+}: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
   const term = Math.max(...servers.map((server) => server.currentTerm))
-  return [term, leadersText(servers, term), committed, majorityText(servers)]
+  return [term, formatLeaders(servers, term), committed, describeRequiredMajority(servers)]
 }
 
 /** Who leads, the latest first. A leader that others have left behind in an earlier term comes with that term. */
-export function leadersText(servers: readonly ServerStatus[], term: number): string {
+export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
   const texts = leadersOf(servers).map(
     ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
   )

@@ -2,92 +2,98 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { type Opened, openPainting } from '../../canvas/painter.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
-import { isSelected } from '../selectors/is-selected.ts'
-import { lostWithin } from './flights.ts'
-import type { Layout } from './geometry.ts'
-import { type Moment, packFlights, packLosses, packTimers } from './moment.ts'
-import { readPalette } from './palette.ts'
-import type { StageOrder } from './stage-painting.ts'
-import { StagePainting } from './stage-painting.ts'
+import { isMessageSelected } from '../selectors/is-selected.ts'
+import { findRecentlyLostMessages } from './flights.ts'
+import type { StageLayout } from './geometry.ts'
+import { type PackedStageScene, packInFlightMessages, packLostMessages, packServerTimers } from './moment.ts'
+import { readStagePalette } from './palette.ts'
+import type { StageRenderCommand } from './stage-painting.ts'
+import { StageRenderer } from './stage-painting.ts'
 
 /** How long a burst lasts, in real milliseconds. */
 const BURST_MS = 500
 
 /** The page's side of the stage's painting: tells the painter what it does not know yet. */
-export class FlightCanvas {
+export class StageCanvas {
   private readonly run: Run
   private readonly canvas = document.createElement('canvas')
-  private readonly painting: Opened<StageOrder>
-  private readonly calm = reducedMotionQuery()
-  private readonly stops: (() => void)[]
-  private layout: Layout | null = null
+  private readonly renderer: Opened<StageRenderCommand>
+  private readonly reducedMotion = reducedMotionQuery()
+  private readonly disposers: (() => void)[]
+  private layout: StageLayout | null = null
   /** What the painter was last told of, and the time it was told. */
-  private told: readonly unknown[] = []
-  private toldAt = Number.NaN
+  private lastInputs: readonly unknown[] = []
+  private lastTime = Number.NaN
 
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.prepend(this.canvas)
-    this.painting = openPainting(StagePainting, this.canvas)
-    const theme = new MutationObserver(this.rearrange)
+    this.renderer = openPainting(StageRenderer, this.canvas)
+    const theme = new MutationObserver(this.sendLayout)
     theme.observe(document.documentElement, { attributeFilter: ['data-theme'] })
-    this.calm.addEventListener('change', this.rearrange)
-    this.stops = [
-      this.run.player.onTick((now, frame) => this.tell(now, frame)),
+    this.reducedMotion.addEventListener('change', this.sendLayout)
+    this.disposers = [
+      this.run.player.onTick((now, frame) => this.sendFrame(now, frame)),
       () => theme.disconnect(),
-      () => this.calm.removeEventListener('change', this.rearrange),
-      () => this.painting.close(),
+      () => this.reducedMotion.removeEventListener('change', this.sendLayout),
+      () => this.renderer.close(),
       () => this.canvas.remove(),
     ]
   }
 
-  stop(): void {
-    for (const stop of this.stops) stop()
+  dispose(): void {
+    for (const stop of this.disposers) stop()
   }
 
-  arrange(layout: Layout): void {
+  setLayout(layout: StageLayout): void {
     this.layout = layout
     const { style } = this.canvas
     style.width = `${layout.width}px`
     style.height = `${layout.height}px`
-    this.rearrange()
+    this.sendLayout()
   }
 
-  private readonly rearrange = (): void => {
-    const { layout, calm } = this
+  private readonly sendLayout = (): void => {
+    const { layout, reducedMotion } = this
     if (layout === null) return
     const ratio = window.devicePixelRatio || 1
-    this.painting.take({ kind: 'arrange', layout, palette: readPalette(), ratio, calm: calm.matches })
+    this.renderer.take({
+      kind: 'arrange',
+      layout,
+      palette: readStagePalette(),
+      ratio,
+      calm: reducedMotion.matches,
+    })
   }
 
-  private tell(now: number, frame: Frame): void {
+  private sendFrame(now: number, frame: Frame): void {
     const { selection, slowdown } = this.run.state.getState()
     const state = [frame, this.run.records.version, selection, slowdown]
-    const isSame = state.every((value, i) => value === this.told[i])
-    if (isSame && now === this.toldAt) return
-    this.told = state
-    this.toldAt = now
-    const moment = isSame ? null : momentOf(this.run, frame, now)
-    const buffers =
-      moment === null ? [] : [moment.flights, moment.timers, moment.losses].map((it) => it.buffer)
-    this.painting.take({ kind: 'show', now, moment }, buffers)
+    const isSame = state.every((value, i) => value === this.lastInputs[i])
+    if (isSame && now === this.lastTime) return
+    this.lastInputs = state
+    this.lastTime = now
+    const scene = isSame ? null : packStageScene(this.run, frame, now)
+    const buffers = scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((it) => it.buffer)
+    this.renderer.take({ kind: 'show', now, moment: scene }, buffers)
   }
 }
 
-export function momentOf(
+export function packStageScene(
   run: Run,
   { servers, flights, settings }: Frame,
   now: number,
   slowdown = run.state.getState().slowdown,
-): Moment {
+): PackedStageScene {
   const { selection } = run.state.getState()
-  const span = (BURST_MS * 1000) / slowdown
+  const burstDuration = (BURST_MS * 1000) / slowdown
   const waiting = servers.flatMap((server) => server.waiting)
   return {
-    flights: packFlights([...flights, ...waiting]),
-    selected: selection === null ? -1 : flights.findIndex((flight) => isSelected(selection, flight.name)),
-    timers: packTimers(servers, settings),
-    losses: packLosses(lostWithin(span, run.records.messages, now)),
-    span,
+    flights: packInFlightMessages([...flights, ...waiting]),
+    selected:
+      selection === null ? -1 : flights.findIndex((flight) => isMessageSelected(selection, flight.name)),
+    timers: packServerTimers(servers, settings),
+    losses: packLostMessages(findRecentlyLostMessages(burstDuration, run.records.messages, now)),
+    burstDuration,
   }
 }

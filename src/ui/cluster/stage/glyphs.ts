@@ -1,181 +1,187 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Pen } from '../../canvas/painting.ts'
-import { DIGITS, LAYERS, MOST_CELLS } from './cells.ts'
-import type { Look } from './flights.ts'
-import { colorOfLook, colorOfTerm, type Palette } from './palette.ts'
+import { GLYPH_DATA_RADIX, MAX_GLYPH_ENTRIES, SNAPSHOT_GLYPH_LAYERS } from './cells.ts'
+import type { MessageGlyphKind } from './flights.ts'
+import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 
 /** Draws a message's shape around the origin, in glyph units. */
-export function paintShape(pen: Pen, palette: Palette, look: Look, cells: number): void {
-  const color = colorOfLook(palette, look, cells)
-  pen.fillStyle = palette.surface
-  pen.strokeStyle = color
-  pen.lineJoin = 'round'
-  pen.lineCap = 'round'
-  switch (look) {
+export function drawMessageGlyph(
+  context: Pen,
+  palette: StagePalette,
+  kind: MessageGlyphKind,
+  data: number,
+): void {
+  const color = messageGlyphColor(palette, kind, data)
+  context.fillStyle = palette.surface
+  context.strokeStyle = color
+  context.lineJoin = 'round'
+  context.lineCap = 'round'
+  switch (kind) {
     case 'append':
-      paintCapsule(pen, palette, cells)
+      drawCapsule(context, palette, data)
       return
     case 'beat':
-      pen.lineWidth = 2.5
-      pen.beginPath()
-      pen.arc(0, 0, 5.5, 0, 2 * Math.PI)
-      pen.fill()
-      pen.stroke()
+      context.lineWidth = 2.5
+      context.beginPath()
+      context.arc(0, 0, 5.5, 0, 2 * Math.PI)
+      context.fill()
+      context.stroke()
       return
     case 'vote':
     case 'preVote':
-      pen.lineWidth = 2.2
-      if (look === 'preVote') pen.setLineDash(DASHES)
-      pen.beginPath()
-      pen.moveTo(0, -10.5)
-      pen.lineTo(10.5, 0)
-      pen.lineTo(0, 10.5)
-      pen.lineTo(-10.5, 0)
-      pen.closePath()
-      pen.fill()
-      pen.stroke()
-      if (palette.isBlack) writeNumber(pen, color, cells, 0, 10)
+      context.lineWidth = 2.2
+      if (kind === 'preVote') context.setLineDash(PRE_VOTE_DASHES)
+      context.beginPath()
+      context.moveTo(0, -10.5)
+      context.lineTo(10.5, 0)
+      context.lineTo(0, 10.5)
+      context.lineTo(-10.5, 0)
+      context.closePath()
+      context.fill()
+      context.stroke()
+      if (palette.isMonochrome) drawNumber(context, color, data, 0, 10)
       return
     case 'client':
-      pen.lineWidth = 2.2
-      pen.beginPath()
-      pen.moveTo(-8, -7)
-      pen.lineTo(9, 0)
-      pen.lineTo(-8, 7)
-      pen.closePath()
-      pen.fill()
-      pen.stroke()
+      context.lineWidth = 2.2
+      context.beginPath()
+      context.moveTo(-8, -7)
+      context.lineTo(9, 0)
+      context.lineTo(-8, 7)
+      context.closePath()
+      context.fill()
+      context.stroke()
       return
     case 'snapshot':
-      paintBlock(pen, palette, cells)
+      drawSnapshotBlock(context, palette, data)
       return
     case 'timeoutNow':
-      paintCrown(pen, color)
+      drawCrown(context, color)
       return
     case 'accept':
     case 'refuse':
-      pen.fillStyle = color
-      paintReply(pen, palette.surface, look === 'accept')
+      context.fillStyle = color
+      drawReply(context, palette.surface, kind === 'accept')
       return
     case 'preAccept':
     case 'preRefuse':
-      pen.lineWidth = 2
-      paintReply(pen, color, look === 'preAccept', DASHES)
+      context.lineWidth = 2
+      drawReply(context, color, kind === 'preAccept', PRE_VOTE_DASHES)
       return
     default:
-      return unreachable(look)
+      return unreachable(kind)
   }
 }
 
 /** A question that binds no server has a dashed edge. */
-const DASHES = [2.4, 4.6]
+const PRE_VOTE_DASHES = [2.4, 4.6]
 
 /** A tick or a cross on a disc; with an edge of dashes, if there are any. */
-function paintReply(pen: Pen, sign: string, accepted: boolean, dashes: number[] | null = null): void {
-  pen.beginPath()
-  pen.arc(0, 0, 9.5, 0, 2 * Math.PI)
-  pen.fill()
+function drawReply(context: Pen, sign: string, accepted: boolean, dashes: number[] | null = null): void {
+  context.beginPath()
+  context.arc(0, 0, 9.5, 0, 2 * Math.PI)
+  context.fill()
   if (dashes !== null) {
-    pen.setLineDash(dashes)
-    pen.stroke()
-    pen.setLineDash([])
+    context.setLineDash(dashes)
+    context.stroke()
+    context.setLineDash([])
   }
-  pen.strokeStyle = sign
-  pen.lineWidth = 2
-  pen.beginPath()
+  context.strokeStyle = sign
+  context.lineWidth = 2
+  context.beginPath()
   if (accepted) {
-    pen.moveTo(-4, 0.3)
-    pen.lineTo(-1.2, 3.2)
-    pen.lineTo(4.2, -3.2)
+    context.moveTo(-4, 0.3)
+    context.lineTo(-1.2, 3.2)
+    context.lineTo(4.2, -3.2)
   } else {
-    pen.moveTo(-3.3, -3.3)
-    pen.lineTo(3.3, 3.3)
-    pen.moveTo(3.3, -3.3)
-    pen.lineTo(-3.3, 3.3)
+    context.moveTo(-3.3, -3.3)
+    context.lineTo(3.3, 3.3)
+    context.moveTo(3.3, -3.3)
+    context.lineTo(-3.3, 3.3)
   }
-  pen.stroke()
+  context.stroke()
 }
 
 /** Where colours do not tell which term or candidate it is. */
-function writeNumber(pen: Pen, color: string, number: number, x: number, size: number): void {
+function drawNumber(context: Pen, color: string, number: number, x: number, size: number): void {
   const fits = number < 10 ? size : 0.7 * size
-  pen.fillStyle = color
-  pen.font = `650 ${fits}px Inter`
-  pen.textAlign = 'center'
-  pen.textBaseline = 'middle'
-  pen.fillText(`${number}`, x, 0)
+  context.fillStyle = color
+  context.font = `650 ${fits}px Inter`
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  context.fillText(`${number}`, x, 0)
 }
 
-function termsOf(cells: number): number[] {
+function decodeTerms(data: number): number[] {
   const terms: number[] = []
-  for (let rest = cells; rest > 0; rest = Math.floor(rest / DIGITS)) terms.push(rest % DIGITS)
+  for (let rest = data; rest > 0; rest = Math.floor(rest / GLYPH_DATA_RADIX))
+    terms.push(rest % GLYPH_DATA_RADIX)
   return terms
 }
 
 /** How wide a capsule is, in glyph units. */
-export function capsuleWidth(cells: number): number {
-  const { length } = termsOf(cells)
-  return 14 * Math.min(MOST_CELLS, length) + 10 + (length > MOST_CELLS ? 12 : 0)
+export function appendEntriesGlyphWidth(data: number): number {
+  const { length } = decodeTerms(data)
+  return 14 * Math.min(MAX_GLYPH_ENTRIES, length) + 10 + (length > MAX_GLYPH_ENTRIES ? 12 : 0)
 }
 
-function paintCapsule(pen: Pen, palette: Palette, cells: number): void {
-  const width = capsuleWidth(cells)
-  const terms = termsOf(cells)
-  pen.lineWidth = 2
-  pen.beginPath()
-  pen.roundRect(-width / 2, -12, width, 24, 7)
-  pen.fill()
-  pen.stroke()
-  for (const [i, term] of terms.slice(0, MOST_CELLS).entries()) {
+function drawCapsule(context: Pen, palette: StagePalette, data: number): void {
+  const width = appendEntriesGlyphWidth(data)
+  const terms = decodeTerms(data)
+  context.lineWidth = 2
+  context.beginPath()
+  context.roundRect(-width / 2, -12, width, 24, 7)
+  context.fill()
+  context.stroke()
+  for (const [i, term] of terms.slice(0, MAX_GLYPH_ENTRIES).entries()) {
     const left = -width / 2 + 6 + i * 14
-    pen.fillStyle = colorOfTerm(palette, term)
-    pen.beginPath()
-    pen.roundRect(left, -6, 12, 12, 2.5)
-    pen.fill()
-    if (palette.isBlack) writeNumber(pen, palette.surface, term, left + 6, 9.5)
+    context.fillStyle = stageTermColor(palette, term)
+    context.beginPath()
+    context.roundRect(left, -6, 12, 12, 2.5)
+    context.fill()
+    if (palette.isMonochrome) drawNumber(context, palette.surface, term, left + 6, 9.5)
   }
-  if (terms.length <= MOST_CELLS) return
+  if (terms.length <= MAX_GLYPH_ENTRIES) return
   const x = width / 2 - 9
-  pen.beginPath()
-  pen.moveTo(x - 3.5, 0)
-  pen.lineTo(x + 3.5, 0)
-  pen.moveTo(x, -3.5)
-  pen.lineTo(x, 3.5)
-  pen.stroke()
+  context.beginPath()
+  context.moveTo(x - 3.5, 0)
+  context.lineTo(x + 3.5, 0)
+  context.moveTo(x, -3.5)
+  context.lineTo(x, 3.5)
+  context.stroke()
 }
 
 /** A stack that fills from below, chunk by chunk. */
-function paintBlock(pen: Pen, palette: Palette, fill: number): void {
-  pen.lineWidth = 2
-  pen.beginPath()
-  pen.roundRect(-11, -12, 22, 24, 4)
-  pen.fill()
-  pen.stroke()
-  pen.fillStyle = pen.strokeStyle = colorOfTerm(palette, fill % DIGITS)
-  pen.lineWidth = 1
-  for (let layer = 0; layer < LAYERS; layer++) {
-    pen.beginPath()
-    pen.roundRect(-7.5, 5.5 - 4.7 * layer, 15, 3.2, 1)
-    if (layer < Math.floor(fill / DIGITS)) pen.fill()
-    else pen.stroke()
+function drawSnapshotBlock(context: Pen, palette: StagePalette, fill: number): void {
+  context.lineWidth = 2
+  context.beginPath()
+  context.roundRect(-11, -12, 22, 24, 4)
+  context.fill()
+  context.stroke()
+  context.fillStyle = context.strokeStyle = stageTermColor(palette, fill % GLYPH_DATA_RADIX)
+  context.lineWidth = 1
+  for (let layer = 0; layer < SNAPSHOT_GLYPH_LAYERS; layer++) {
+    context.beginPath()
+    context.roundRect(-7.5, 5.5 - 4.7 * layer, 15, 3.2, 1)
+    if (layer < Math.floor(fill / GLYPH_DATA_RADIX)) context.fill()
+    else context.stroke()
   }
 }
 
 /** Leadership itself is on its way. */
-function paintCrown(pen: Pen, color: string): void {
-  pen.lineWidth = 2
-  pen.beginPath()
-  for (const [x, y] of CROWN) pen.lineTo(x, y)
-  pen.closePath()
-  pen.fill()
-  pen.stroke()
-  pen.fillStyle = color
-  pen.beginPath()
-  pen.arc(0, 2.5, 2.2, 0, 2 * Math.PI)
-  pen.fill()
+function drawCrown(context: Pen, color: string): void {
+  context.lineWidth = 2
+  context.beginPath()
+  for (const [x, y] of CROWN_POINTS) context.lineTo(x, y)
+  context.closePath()
+  context.fill()
+  context.stroke()
+  context.fillStyle = color
+  context.beginPath()
+  context.arc(0, 2.5, 2.2, 0, 2 * Math.PI)
+  context.fill()
 }
 
-const CROWN = [
+const CROWN_POINTS = [
   [-10, 8],
   [-11.5, -7],
   [-5, -0.5],

@@ -1,2 +1,2 @@
 /** Whether the page is wide enough to begin with everything open. */
-export const hasRoom = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
+export const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280

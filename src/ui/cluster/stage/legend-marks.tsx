@@ -1,29 +1,29 @@
 import type { ReactNode } from 'react'
 import { candidateColor } from '../../components/format.ts'
 
-export interface Mark {
+export interface LegendItem {
   readonly name: string
-  readonly mark: ReactNode
+  readonly icon: ReactNode
 }
 
-export const MARKS: readonly Mark[] = [
+export const BASIC_ITEMS: readonly LegendItem[] = [
   {
     name: 'AppendEntries',
-    mark: (
+    icon: (
       <>
         <rect x="-8" y="-6" width="16" height="12" rx="3.5" className="legend-append" />
         <rect x="-3" y="-3" width="6" height="6" rx="1.5" style={{ fill: 'var(--term-4)' }} />
       </>
     ),
   },
-  { name: 'Heartbeat', mark: <circle r="3.8" className="legend-beat" /> },
+  { name: 'Heartbeat', icon: <circle r="3.8" className="legend-beat" /> },
   {
     name: 'RequestVote',
-    mark: <Diamond />,
+    icon: <Diamond />,
   },
   {
     name: 'Accepted',
-    mark: (
+    icon: (
       <>
         <circle r="6" style={{ fill: 'var(--msg-accept)' }} />
         <path d="M-2.5.2l1.7 1.8L2.7-2" className="legend-sign" />
@@ -32,23 +32,23 @@ export const MARKS: readonly Mark[] = [
   },
   {
     name: 'Refused',
-    mark: (
+    icon: (
       <>
         <circle r="6" style={{ fill: 'var(--msg-refuse)' }} />
         <path d="M-2-2l4 4M2-2l-4 4" className="legend-sign" />
       </>
     ),
   },
-  { name: 'Client', mark: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
+  { name: 'Client', icon: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
   {
     name: 'Lost',
-    mark: (
+    icon: (
       <path d="M0-3v-4M0 3v4M-3 0h-4M3 0h4M2-2l3-3M-2-2l-3-3M2 2l3 3M-2 2l-3 3" className="legend-lost" />
     ),
   },
   {
     name: 'Votes',
-    mark: (
+    icon: (
       <>
         <circle cx="4.5" r="5" style={{ fill: candidateColor(2) }} />
         <path d="M2.4.2l1.4 1.4L6.7-1.6" className="legend-sign" />
@@ -60,18 +60,18 @@ export const MARKS: readonly Mark[] = [
 ]
 
 /** A mark beyond §5 that can be on the stage now. */
-export type LaterMark = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
+export type Extension = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
 
 /** What the present settings bring beyond §5. */
-export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
+export const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   preVote: [
     {
       name: 'PreVote',
-      mark: <Diamond dashes="2 2" />,
+      icon: <Diamond dashes="2 2" />,
     },
     {
       name: 'Would grant',
-      mark: (
+      icon: (
         <g fill="none" stroke="var(--msg-accept)" strokeWidth="1.5">
           <circle r="6" strokeDasharray="2 2" />
           <path d="M-2.5.2l1.7 1.8L2.7-2" />
@@ -82,7 +82,7 @@ export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
   snapshot: [
     {
       name: 'InstallSnapshot',
-      mark: (
+      icon: (
         <>
           <rect x="-6" y="-7" width="12" height="14" rx="2.5" className="legend-append" />
           <path d="M-3-3h6M-3 0h6M-3 3h6" stroke="var(--term-4)" strokeWidth="1.6" />
@@ -93,7 +93,7 @@ export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
   transfer: [
     {
       name: 'TimeoutNow',
-      mark: (
+      icon: (
         <path
           d="M-6.5 5.5-7.5-4.5-3-.5 0-6.5 3-.5 7.5-4.5 6.5 5.5z"
           className="legend-vote"
@@ -105,19 +105,19 @@ export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
   lease: [
     {
       name: 'Lease',
-      mark: <Countdown disc={3.6} arc={6.2} color="var(--msg-accept)" width={2} />,
+      icon: <TimerIcon disc={3.6} arc={6.2} color="var(--msg-accept)" width={2} />,
     },
   ],
   checkQuorum: [
     {
       name: 'CheckQuorum',
-      mark: <Countdown disc={7} arc={4.5} color="var(--surface)" width={1.6} />,
+      icon: <TimerIcon disc={7} arc={4.5} color="var(--surface)" width={1.6} />,
     },
   ],
   disk: [
     {
       name: 'Disk writes',
-      mark: (
+      icon: (
         <g stroke="var(--ink-2)" strokeWidth="2.4" strokeLinecap="round">
           <path d="M-8 0H8" opacity=".25" />
           <path d="M-8 0H2" />
@@ -126,7 +126,7 @@ export const LATER_MARKS: Readonly<Record<LaterMark, readonly Mark[]>> = {
     },
     {
       name: 'Not on disk',
-      mark: (
+      icon: (
         <rect
           x="-5.5"
           y="-5.5"
@@ -158,7 +158,7 @@ function Diamond({ dashes }: { dashes?: string }) {
   )
 }
 
-interface CountdownProps {
+interface TimerIconProps {
   /** The radius of the leader's disc, and of the arc that runs out on it or around it. */
   readonly disc: number
   readonly arc: number
@@ -166,7 +166,7 @@ interface CountdownProps {
   readonly width: number
 }
 
-function Countdown({ disc, arc, color, width }: CountdownProps) {
+function TimerIcon({ disc, arc, color, width }: TimerIconProps) {
   return (
     <>
       <circle r={disc} fill="var(--term-4)" />

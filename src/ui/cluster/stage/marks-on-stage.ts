@@ -5,28 +5,28 @@ import { pacedOf } from '../../../engine/client/run/paced.ts'
 import { perRun } from '../../../engine/client/run/run.ts'
 
 /** How long a mark stays in the legend once the last message that has it is gone, in real ms: else the list would flicker. */
-const LINGERS_MS = 2500
+const LINGER_MS = 2500
 
 /** The names of the marks that messages on the stage have, in the legend's words. While time runs, of late. */
-export const marksOnStage = perRun((run) => {
+export const getVisibleItemsStore = perRun((run) => {
   const { throttled } = pacedOf(run)
-  const marks = createState({ names: '' })
+  const store = createState({ names: '' })
   const seen = new Map<string, number>()
-  const look = (): void => {
+  const update = (): void => {
     const { frame, playing } = throttled.getState()
     const now = performance.now()
     if (!playing) seen.clear()
-    for (const { message } of frame?.flights ?? []) seen.set(nameOf(message), now)
-    for (const [name, at] of seen) if (now - at > LINGERS_MS) seen.delete(name)
+    for (const { message } of frame?.flights ?? []) seen.set(legendNameOf(message), now)
+    for (const [name, at] of seen) if (now - at > LINGER_MS) seen.delete(name)
     const names = [...seen.keys()].sort().join()
-    if (names !== marks.getState().names) marks.setState({ names })
+    if (names !== store.getState().names) store.setState({ names })
   }
-  look()
-  throttled.subscribe(look)
-  return marks
+  update()
+  throttled.subscribe(update)
+  return store
 })
 
-function nameOf(message: Message): string {
+function legendNameOf(message: Message): string {
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote':

@@ -1,181 +1,236 @@
 import type { Pen } from '../../canvas/painting.ts'
-import { LOOKS, type Look, share, stepped } from './flights.ts'
-import { type Layout, placeOf, pointOnWay } from './geometry.ts'
-import { DISC, type Point, WRITE } from './glyph-size.ts'
-import { capsuleWidth, paintShape } from './glyphs.ts'
-import { FLIGHT, LOSS, type Moment, TIMER, TIMERS } from './moment.ts'
-import { colorOfLook, colorOfTerm, type Palette } from './palette.ts'
-import type { Sprites } from './sprites.ts'
+import {
+  interpolateMessageProgress,
+  MESSAGE_GLYPH_KINDS,
+  type MessageGlyphKind,
+  quantizeProgress,
+} from './flights.ts'
+import { getNodePosition, pointOnMessagePath, type StageLayout } from './geometry.ts'
+import { DISK_WRITE_BAR_HALF_WIDTH, SERVER_DISC_RADIUS, type StagePoint } from './glyph-size.ts'
+import { appendEntriesGlyphWidth, drawMessageGlyph } from './glyphs.ts'
+import {
+  PACKED_LOSS_STRIDE,
+  PACKED_MESSAGE_STRIDE,
+  PACKED_TIMER_STRIDE,
+  type PackedStageScene,
+  STAGE_TIMER_KINDS,
+} from './moment.ts'
+import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
+import type { GlyphSpriteCache } from './sprites.ts'
 
 /** Everything that paints need besides what is to be painted. */
-export interface Easel {
-  readonly pen: Pen
-  readonly palette: Palette
+export interface StageDrawContext {
+  readonly context: Pen
+  readonly palette: StagePalette
   /** `null` for a picture that has to stay sharp at any size: each shape is drawn anew. */
-  readonly sprites: Sprites | null
-  readonly layout: Layout
+  readonly sprites: GlyphSpriteCache | null
+  readonly layout: StageLayout
   /** Device pixels to a CSS pixel. */
   readonly ratio: number
   /** Whether messages draw a trail behind them. In a crowd, trails hide more than they show, and cost most of a frame. */
   readonly trails: boolean
   /** Motion is unwelcome: a message stands in one of four places instead of gliding. */
-  readonly steps: boolean
+  readonly reducedMotion: boolean
 }
 
-const TRAIL = 0.2
+const TRAIL_FRACTION = 0.2
 
 /** How large glyphs on the way are: on a small stage they do not shrink with the servers. */
-export const flightScale = (layout: Layout): number => Math.max(0.8, layout.scale)
+export const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
 
 /** A number of a packed list; there are no gaps in it. */
 const at = (list: Float64Array, i: number): number => list[i] ?? 0
 
 /** How the timers that run down as arcs are drawn: how far from the disc's edge, and how wide, in glyph units. */
-const ARCS = { election: [0, 6], lease: [5.2, 3.6], quorum: [-5.5, 2.6] } as const
+const TIMER_ARCS = { election: [0, 6], lease: [5.2, 3.6], quorum: [-5.5, 2.6] } as const
 
 /** The timers as arcs that run down: at the discs' edges, a lease around them, CheckQuorum's inside them. */
-export function paintTimers(easel: Easel, { timers }: Moment, now: number): void {
-  const { pen, palette, layout } = easel
-  pen.lineCap = 'round'
-  for (let i = 0; i < timers.length; i += TIMER) {
-    const which = TIMERS[at(timers, i)] ?? 'election'
+export function drawServerTimers(stage: StageDrawContext, { timers }: PackedStageScene, now: number): void {
+  const { context, palette, layout } = stage
+  context.lineCap = 'round'
+  for (let i = 0; i < timers.length; i += PACKED_TIMER_STRIDE) {
+    const kind = STAGE_TIMER_KINDS[at(timers, i)] ?? 'election'
     const [from, to] = [at(timers, i + 4), at(timers, i + 5)]
     const left = Math.max(0, Math.min(1, (to - now) / (to - from)))
     if (left === 0) continue
-    const place = placeOf(layout, at(timers, i + 1))
-    if (which === 'write') {
-      paintWrite(easel, place, 1 - left)
+    const place = getNodePosition(layout, at(timers, i + 1))
+    if (kind === 'write') {
+      drawDiskWrite(stage, place, 1 - left)
       continue
     }
-    pen.globalAlpha = at(timers, i + 2) === 1 ? 0.45 : 1
-    const term = colorOfTerm(palette, at(timers, i + 3))
-    const { looks, surface } = palette
-    pen.strokeStyle = { election: term, lease: looks.accept, quorum: surface }[which]
-    const [out, width] = ARCS[which]
-    pen.lineWidth = width * layout.scale
-    pen.beginPath()
-    pen.arc(place.x, place.y, (DISC + out) * layout.scale, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * left)
-    pen.stroke()
+    context.globalAlpha = at(timers, i + 2) === 1 ? 0.45 : 1
+    const term = stageTermColor(palette, at(timers, i + 3))
+    const { glyphs, surface } = palette
+    context.strokeStyle = { election: term, lease: glyphs.accept, quorum: surface }[kind]
+    const [out, width] = TIMER_ARCS[kind]
+    context.lineWidth = width * layout.scale
+    context.beginPath()
+    context.arc(
+      place.x,
+      place.y,
+      (SERVER_DISC_RADIUS + out) * layout.scale,
+      -Math.PI / 2,
+      -Math.PI / 2 + 2 * Math.PI * left,
+    )
+    context.stroke()
   }
-  pen.globalAlpha = 1
+  context.globalAlpha = 1
 }
 
 /** What is written to a disk, as a bar that fills under the server's log. */
-function paintWrite({ pen, palette, layout }: Easel, { x, y }: Point, done: number): void {
+function drawDiskWrite(
+  { context, palette, layout }: StageDrawContext,
+  { x, y }: StagePoint,
+  done: number,
+): void {
   const { scale } = layout
-  const [left, foot] = [x - WRITE * scale, y + (DISC + 27) * scale]
-  pen.strokeStyle = palette.ink
-  pen.lineWidth = 2.4 * scale
+  const [left, barY] = [x - DISK_WRITE_BAR_HALF_WIDTH * scale, y + (SERVER_DISC_RADIUS + 27) * scale]
+  context.strokeStyle = palette.ink
+  context.lineWidth = 2.4 * scale
   for (const [alpha, share] of [
     [0.25, 1],
     [1, done],
   ] as const) {
-    pen.globalAlpha = alpha
-    pen.beginPath()
-    pen.moveTo(left, foot)
-    pen.lineTo(left + 2 * WRITE * scale * share, foot)
-    pen.stroke()
+    context.globalAlpha = alpha
+    context.beginPath()
+    context.moveTo(left, barY)
+    context.lineTo(left + 2 * DISK_WRITE_BAR_HALF_WIDTH * scale * share, barY)
+    context.stroke()
   }
 }
 
 /** Every message on its way. */
-export function paintFlights(easel: Easel, { flights, selected }: Moment, now: number): void {
-  for (let i = 0; i < flights.length; i += FLIGHT) {
+export function drawInFlightMessages(
+  stage: StageDrawContext,
+  { flights, selected }: PackedStageScene,
+  now: number,
+): void {
+  for (let i = 0; i < flights.length; i += PACKED_MESSAGE_STRIDE) {
     const [from, to] = [at(flights, i), at(flights, i + 1)]
-    const look = LOOKS[at(flights, i + 2)] ?? 'beat'
-    const along = share(at(flights, i + 3), at(flights, i + 4), at(flights, i + 5), now)
-    const cells = at(flights, i + 6)
-    const head = pointOnWay(easel.layout, from, to, easel.steps ? stepped(along) : along)
-    if (easel.trails)
-      paintTrail(
-        easel,
-        colorOfLook(easel.palette, look, cells),
-        pointOnWay(easel.layout, from, to, Math.max(0, along - TRAIL)),
+    const kind = MESSAGE_GLYPH_KINDS[at(flights, i + 2)] ?? 'beat'
+    const progress = interpolateMessageProgress(
+      at(flights, i + 3),
+      at(flights, i + 4),
+      at(flights, i + 5),
+      now,
+    )
+    const data = at(flights, i + 6)
+    const head = pointOnMessagePath(
+      stage.layout,
+      from,
+      to,
+      stage.reducedMotion ? quantizeProgress(progress) : progress,
+    )
+    if (stage.trails)
+      drawTrail(
+        stage,
+        messageGlyphColor(stage.palette, kind, data),
+        pointOnMessagePath(stage.layout, from, to, Math.max(0, progress - TRAIL_FRACTION)),
         head,
       )
-    if (i === selected * FLIGHT) paintRing(easel, head, look === 'append' ? capsuleWidth(cells) / 2 + 7 : 17)
-    paintGlyph(easel, look, cells, head, look === 'client' ? heading(easel.layout, from, to) : 0)
+    if (i === selected * PACKED_MESSAGE_STRIDE)
+      drawSelectionRing(stage, head, kind === 'append' ? appendEntriesGlyphWidth(data) / 2 + 7 : 17)
+    drawGlyphAt(stage, kind, data, head, kind === 'client' ? heading(stage.layout, from, to) : 0)
   }
 }
 
 /** The short trail behind a message. */
-function paintTrail({ pen, palette }: Easel, color: string, tail: Point, head: Point): void {
-  pen.strokeStyle = palette.trails[color] ?? color
-  pen.lineWidth = 2.5
-  pen.beginPath()
-  pen.moveTo(tail.x, tail.y)
-  pen.lineTo(head.x, head.y)
-  pen.stroke()
+function drawTrail(
+  { context, palette }: StageDrawContext,
+  color: string,
+  tail: StagePoint,
+  head: StagePoint,
+): void {
+  context.strokeStyle = palette.trails[color] ?? color
+  context.lineWidth = 2.5
+  context.beginPath()
+  context.moveTo(tail.x, tail.y)
+  context.lineTo(head.x, head.y)
+  context.stroke()
 }
 
 /** Around the message that is selected. */
-function paintRing({ pen, palette, layout }: Easel, { x, y }: Point, reach: number): void {
-  pen.strokeStyle = palette.accent
-  pen.lineWidth = 2
-  pen.beginPath()
-  pen.arc(x, y, reach * flightScale(layout), 0, 2 * Math.PI)
-  pen.stroke()
+function drawSelectionRing(
+  { context, palette, layout }: StageDrawContext,
+  { x, y }: StagePoint,
+  radius: number,
+): void {
+  context.strokeStyle = palette.accent
+  context.lineWidth = 2
+  context.beginPath()
+  context.arc(x, y, radius * messageGlyphScale(layout), 0, 2 * Math.PI)
+  context.stroke()
 }
 
-function paintGlyph(easel: Easel, look: Look, cells: number, { x, y }: Point, turned: number): void {
-  const { pen, palette, sprites, ratio, layout } = easel
+function drawGlyphAt(
+  stage: StageDrawContext,
+  kind: MessageGlyphKind,
+  data: number,
+  { x, y }: StagePoint,
+  rotation: number,
+): void {
+  const { context, palette, sprites, ratio, layout } = stage
   if (sprites === null) {
-    pen.save()
-    pen.translate(x, y)
-    pen.rotate(turned)
-    pen.scale(flightScale(layout), flightScale(layout))
-    paintShape(pen, palette, look, cells)
-    pen.restore()
+    context.save()
+    context.translate(x, y)
+    context.rotate(rotation)
+    context.scale(messageGlyphScale(layout), messageGlyphScale(layout))
+    drawMessageGlyph(context, palette, kind, data)
+    context.restore()
     return
   }
-  const { image, half } = sprites.of(look, cells)
+  const { image, half } = sprites.get(kind, data)
   // In whole device pixels a picture is copied as it is; anywhere else it would be resampled.
   const [left, top] = [Math.round(x * ratio) - half, Math.round(y * ratio) - half]
-  if (turned === 0) {
-    pen.setTransform(1, 0, 0, 1, left, top)
-    pen.drawImage(image, 0, 0)
+  if (rotation === 0) {
+    context.setTransform(1, 0, 0, 1, left, top)
+    context.drawImage(image, 0, 0)
   } else {
-    pen.setTransform(1, 0, 0, 1, left + half, top + half)
-    pen.rotate(turned)
-    pen.drawImage(image, -half, -half)
+    context.setTransform(1, 0, 0, 1, left + half, top + half)
+    context.rotate(rotation)
+    context.drawImage(image, -half, -half)
   }
-  pen.setTransform(ratio, 0, 0, ratio, 0, 0)
+  context.setTransform(ratio, 0, 0, ratio, 0, 0)
 }
 
 /** Which way a message points where it is, in radians. */
-function heading(layout: Layout, from: number, to: number): number {
-  const a = placeOf(layout, from)
-  const b = placeOf(layout, to)
+function heading(layout: StageLayout, from: number, to: number): number {
+  const a = getNodePosition(layout, from)
+  const b = getNodePosition(layout, to)
   return Math.atan2(b.y - a.y, b.x - a.x)
 }
 
 /** A message bursts where it is lost: rays that fly apart and fade. */
-export function paintBursts(easel: Easel, { losses, span }: Moment, now: number): void {
-  for (let i = 0; i < losses.length; i += LOSS) {
-    const age = (now - at(losses, i + 3)) / span
+export function drawMessageLosses(
+  stage: StageDrawContext,
+  { losses, burstDuration }: PackedStageScene,
+  now: number,
+): void {
+  for (let i = 0; i < losses.length; i += PACKED_LOSS_STRIDE) {
+    const age = (now - at(losses, i + 3)) / burstDuration
     if (age < 0 || age >= 1) continue
-    paintBurst(
-      easel,
-      pointOnWay(easel.layout, at(losses, i), at(losses, i + 1), at(losses, i + 2) / 1e6),
+    drawBurst(
+      stage,
+      pointOnMessagePath(stage.layout, at(losses, i), at(losses, i + 1), at(losses, i + 2) / 1e6),
       age,
     )
   }
 }
 
-function paintBurst({ pen, palette, layout }: Easel, { x, y }: Point, age: number): void {
-  const scale = flightScale(layout)
+function drawBurst({ context, palette, layout }: StageDrawContext, { x, y }: StagePoint, age: number): void {
+  const scale = messageGlyphScale(layout)
   const inner = (4 + 7 * age) * scale
   const outer = (9 + 10 * age) * scale
-  pen.globalAlpha = 1 - age * 0.85
-  pen.strokeStyle = palette.bad
-  pen.lineWidth = 2.2
-  pen.lineCap = 'round'
-  pen.beginPath()
+  context.globalAlpha = 1 - age * 0.85
+  context.strokeStyle = palette.bad
+  context.lineWidth = 2.2
+  context.lineCap = 'round'
+  context.beginPath()
   for (let i = 0; i < 8; i++) {
     const angle = (i * Math.PI) / 4 + 0.2
-    pen.moveTo(x + inner * Math.cos(angle), y + inner * Math.sin(angle))
-    pen.lineTo(x + outer * Math.cos(angle), y + outer * Math.sin(angle))
+    context.moveTo(x + inner * Math.cos(angle), y + inner * Math.sin(angle))
+    context.lineTo(x + outer * Math.cos(angle), y + outer * Math.sin(angle))
   }
-  pen.stroke()
-  pen.globalAlpha = 1
+  context.stroke()
+  context.globalAlpha = 1
 }

@@ -1,8 +1,8 @@
 import { TERM_COLORS } from '../../components/term-colors.ts'
-import type { Look } from './flights.ts'
+import type { MessageGlyphKind } from './flights.ts'
 
 /** The colours of a theme, read once per theme. */
-export interface Palette {
+export interface StagePalette {
   readonly surface: string
   readonly accent: string
   /** For the timer ring of a server that is still in term 0. */
@@ -10,21 +10,21 @@ export interface Palette {
   readonly bad: string
   /** For what runs on a disk. */
   readonly ink: string
-  readonly looks: Readonly<Record<Look, string>>
+  readonly glyphs: Readonly<Record<MessageGlyphKind, string>>
   /** For each colour of a message, the same let through: for its trail. */
   readonly trails: Readonly<Record<string, string>>
   readonly terms: readonly string[]
   /** All terms look alike, so their numbers are written, and those of candidates. */
-  readonly isBlack: boolean
+  readonly isMonochrome: boolean
 }
 
-export function readPalette(on: Element = document.documentElement): Palette {
-  const style = getComputedStyle(on)
+export function readStagePalette(element: Element = document.documentElement): StagePalette {
+  const style = getComputedStyle(element)
   const color = (name: string) => style.getPropertyValue(name).trim()
   const [vote, append, accept, refuse] = ['vote', 'append', 'accept', 'refuse'].map((name) =>
     color(`--msg-${name}`),
   ) as [string, string, string, string]
-  const looks = {
+  const glyphs = {
     vote,
     append,
     beat: color('--msg-beat'),
@@ -39,7 +39,7 @@ export function readPalette(on: Element = document.documentElement): Palette {
   }
   const terms = TERM_COLORS.map((name) => color(`--${name}`))
   const trails = Object.fromEntries(
-    [...Object.values(looks), ...terms].map((one) => [one, `color-mix(in srgb, ${one} 38%, transparent)`]),
+    [...Object.values(glyphs), ...terms].map((one) => [one, `color-mix(in srgb, ${one} 38%, transparent)`]),
   )
   return {
     surface: color('--surface'),
@@ -47,18 +47,18 @@ export function readPalette(on: Element = document.documentElement): Palette {
     edge: color('--edge'),
     bad: color('--bad'),
     ink: color('--ink-2'),
-    looks,
+    glyphs,
     trails,
     terms,
-    isBlack: terms[0] === terms[1],
+    isMonochrome: terms[0] === terms[1],
   }
 }
 
-export const colorOfTerm = (palette: Palette, term: number): string =>
+export const stageTermColor = (palette: StagePalette, term: number): string =>
   term === 0 ? palette.edge : (palette.terms[(term - 1) % TERM_COLORS.length] ?? palette.edge)
 
 /** A vote has the colour of its candidate, so that a split vote can be seen; `cells` names the candidate. */
-export function colorOfLook(palette: Palette, look: Look, cells: number): string {
-  const isVote = look === 'vote' || look === 'preVote' || look === 'accept' || look === 'preAccept'
-  return isVote && cells > 0 ? colorOfTerm(palette, cells) : palette.looks[look]
+export function messageGlyphColor(palette: StagePalette, kind: MessageGlyphKind, data: number): string {
+  const isVote = kind === 'vote' || kind === 'preVote' || kind === 'accept' || kind === 'preAccept'
+  return isVote && data > 0 ? stageTermColor(palette, data) : palette.glyphs[kind]
 }

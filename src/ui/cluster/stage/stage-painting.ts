@@ -1,72 +1,81 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { type Painting, type Pen, penOf, type Surface } from '../../canvas/painting.ts'
-import type { Layout } from './geometry.ts'
-import { FLIGHT, type Moment } from './moment.ts'
-import { type Easel, flightScale, paintBursts, paintFlights, paintTimers } from './paint.ts'
-import type { Palette } from './palette.ts'
-import { Sprites } from './sprites.ts'
+import type { StageLayout } from './geometry.ts'
+import { PACKED_MESSAGE_STRIDE, type PackedStageScene } from './moment.ts'
+import {
+  drawInFlightMessages,
+  drawMessageLosses,
+  drawServerTimers,
+  messageGlyphScale,
+  type StageDrawContext,
+} from './paint.ts'
+import type { StagePalette } from './palette.ts'
+import { GlyphSpriteCache } from './sprites.ts'
 
-export type StageOrder =
+export type StageRenderCommand =
   | {
       readonly kind: 'arrange'
-      readonly layout: Layout
-      readonly palette: Palette
+      readonly layout: StageLayout
+      readonly palette: StagePalette
       /** Device pixels to a CSS pixel. */
       readonly ratio: number
       /** Motion is unwelcome. */
       readonly calm: boolean
     }
   /** The time in µs; with a moment, if it is another one than before. */
-  | { readonly kind: 'show'; readonly now: number; readonly moment: Moment | null }
+  | { readonly kind: 'show'; readonly now: number; readonly moment: PackedStageScene | null }
 
 /** With more messages than this on their way, they draw no trails. */
-const CROWD = 80
+const MAX_MESSAGES_WITH_TRAILS = 80
 
 /** Everything that moves on the stage: timers, messages, bursts. */
-export class StagePainting implements Painting<StageOrder> {
+export class StageRenderer implements Painting<StageRenderCommand> {
   static readonly kind = 'stage'
   private readonly surface: Surface
-  private readonly pen: Pen | null
-  private easel: Easel | null = null
-  private moment: Moment | null = null
+  private readonly context: Pen | null
+  private stage: StageDrawContext | null = null
+  private scene: PackedStageScene | null = null
   private now = 0
 
   constructor(surface: Surface) {
     this.surface = surface
-    this.pen = penOf(surface)
+    this.context = penOf(surface)
   }
 
-  take(order: StageOrder): void {
-    switch (order.kind) {
+  take(command: StageRenderCommand): void {
+    switch (command.kind) {
       case 'arrange':
-        this.arrange(order)
+        this.arrange(command)
         return
       case 'show':
-        this.now = order.now
-        this.moment = order.moment ?? this.moment
+        this.now = command.now
+        this.scene = command.moment ?? this.scene
         return
       default:
-        unreachable(order)
+        unreachable(command)
     }
   }
 
-  private arrange({ layout, palette, ratio, calm }: StageOrder & { kind: 'arrange' }): void {
-    const { surface, pen } = this
-    if (pen === null) return
+  private arrange({ layout, palette, ratio, calm }: StageRenderCommand & { kind: 'arrange' }): void {
+    const { surface, context } = this
+    if (context === null) return
     surface.width = Math.round(layout.width * ratio)
     surface.height = Math.round(layout.height * ratio)
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0)
-    const sprites = new Sprites(palette, flightScale(layout), ratio)
-    this.easel = { pen, palette, sprites, layout, ratio, trails: !calm, steps: calm }
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    const sprites = new GlyphSpriteCache(palette, messageGlyphScale(layout), ratio)
+    this.stage = { context, palette, sprites, layout, ratio, trails: !calm, reducedMotion: calm }
   }
 
   paint(): void {
-    const { easel: bare, moment, now } = this
-    if (bare === null || moment === null) return
-    const easel = { ...bare, trails: bare.trails && moment.flights.length <= CROWD * FLIGHT }
-    easel.pen.clearRect(0, 0, easel.layout.width, easel.layout.height)
-    paintTimers(easel, moment, now)
-    paintFlights(easel, moment, now)
-    paintBursts(easel, moment, now)
+    const { stage: bare, scene, now } = this
+    if (bare === null || scene === null) return
+    const easel = {
+      ...bare,
+      trails: bare.trails && scene.flights.length <= MAX_MESSAGES_WITH_TRAILS * PACKED_MESSAGE_STRIDE,
+    }
+    easel.context.clearRect(0, 0, easel.layout.width, easel.layout.height)
+    drawServerTimers(easel, scene, now)
+    drawInFlightMessages(easel, scene, now)
+    drawMessageLosses(easel, scene, now)
   }
 }

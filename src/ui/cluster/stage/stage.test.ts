@@ -5,30 +5,35 @@ import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
 import type { Flight } from '../../../core/simulation/flight.ts'
 import { section5Defaults } from '../../../core/simulation/settings.ts'
 import type { OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { openVoteOf } from './Cluster.tsx'
-import { candidateOf, cellsOf, DIGITS } from './cells.ts'
-import { lookOf } from './flights.ts'
-import { between, hallInsets, insetsOf, layOut } from './geometry.ts'
-import { DISC, LEAST_WORDS, roleLine, roleSize } from './glyph-size.ts'
-import { packTimers, TIMER, TIMERS } from './moment.ts'
-import { colorOfLook, type Palette } from './palette.ts'
+import { findVoteInOpenElection } from './Cluster.tsx'
+import { candidateOfVoteMessage, encodeGlyphData, GLYPH_DATA_RADIX } from './cells.ts'
+import { getMessageGlyphKind } from './flights.ts'
+import {
+  computeStageLayout,
+  defaultStageInsets,
+  interpolateStageLayout,
+  presentationStageInsets,
+} from './geometry.ts'
+import { MIN_FONT_SIZE_PX, roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS } from './glyph-size.ts'
+import { PACKED_TIMER_STRIDE, packServerTimers, STAGE_TIMER_KINDS } from './moment.ts'
+import { messageGlyphColor, type StagePalette } from './palette.ts'
 
 const insets = { top: 50, bottom: 78 }
 /** Less than this between a label and a disc looks like one thing. */
 const APART = 6
 
 describe('a layout on the way to another number of servers', () => {
-  const [five, six] = [layOut(5, 900, 600, insets), layOut(6, 900, 600, insets)]
+  const [five, six] = [computeStageLayout(5, 900, 600, insets), computeStageLayout(6, 900, 600, insets)]
 
   test('begins where they stood, with the newcomer in its place, and ends at the goal', () => {
-    expect(between(five, six, 0).servers.slice(0, 5)).toEqual(five.servers)
-    expect(between(five, six, 0).servers[5]).toEqual(six.servers[5])
-    expect(between(five, six, 1)).toEqual(six)
+    expect(interpolateStageLayout(five, six, 0).servers.slice(0, 5)).toEqual(five.servers)
+    expect(interpolateStageLayout(five, six, 0).servers[5]).toEqual(six.servers[5])
+    expect(interpolateStageLayout(five, six, 1)).toEqual(six)
   })
 
   test('has as many servers as the goal on the way back too', () => {
-    expect(between(six, five, 0.5).servers).toHaveLength(5)
-    expect(between(six, five, 0.5).scale).toBeCloseTo((five.scale + six.scale) / 2)
+    expect(interpolateStageLayout(six, five, 0.5).servers).toHaveLength(5)
+    expect(interpolateStageLayout(six, five, 0.5).scale).toBeCloseTo((five.scale + six.scale) / 2)
   })
 })
 
@@ -41,12 +46,12 @@ test.for([
   'for a projector no server stands under the vital signs, or over an edge: %i×%i',
   ([width, height]) => {
     for (const count of [1, 2, 3, 4, 5, 6, 7, 8, 9]) {
-      const insets = hallInsets(count, 1, width / 36)
-      const { servers, scale } = layOut(count, width, height, insets)
+      const insets = presentationStageInsets(count, 1, width / 36)
+      const { servers, scale } = computeStageLayout(count, width, height, insets)
       for (const { x, y } of servers) {
-        expect(x + (DISC + 20) * scale).toBeLessThanOrEqual(width)
-        expect(x - DISC * scale).toBeGreaterThan(0)
-        expect(y - DISC * scale).toBeGreaterThan(insets.top)
+        expect(x + (SERVER_DISC_RADIUS + 20) * scale).toBeLessThanOrEqual(width)
+        expect(x - SERVER_DISC_RADIUS * scale).toBeGreaterThan(0)
+        expect(y - SERVER_DISC_RADIUS * scale).toBeGreaterThan(insets.top)
       }
     }
   },
@@ -65,11 +70,11 @@ test.for([
   [1024, 700, 9],
 ] as const)('no server stands on the label of the one above it: %i×%i', ([width, height, most]) => {
   for (let count = 2; count <= most; count++) {
-    const { servers, scale, radius } = layOut(count, width, height, insetsOf(width))
-    const size = roleSize(scale, LEAST_WORDS)
+    const { servers, scale, radius } = computeStageLayout(count, width, height, defaultStageInsets(width))
+    const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
     const halfLabel = 2.4 * size * scale // “Candidate”, half
     for (const { x, y } of servers) {
-      const foot = y + (roleLine(size) + 2) * scale
+      const foot = y + (roleLabelBaseline(size) + 2) * scale
       const under = servers.filter((other) => other.y > y && Math.abs(other.x - x) < radius + halfLabel)
       for (const other of under) expect(other.y - radius).toBeGreaterThanOrEqual(foot + APART)
     }
@@ -78,7 +83,9 @@ test.for([
 
 test('another row of vital signs moves the ring down', () => {
   for (const width of [782, 390]) {
-    const [top, lower] = [0, 1].map((rows) => layOut(9, width, 449, insetsOf(width, rows)).servers[0]?.y)
+    const [top, lower] = [0, 1].map(
+      (rows) => computeStageLayout(9, width, 449, defaultStageInsets(width, rows)).servers[0]?.y,
+    )
     expect(lower).toBeGreaterThan(top ?? Infinity)
   }
 })
@@ -106,7 +113,7 @@ const chunk = (offset: number, bytes: number): InstallSnapshot => ({
 })
 
 describe('what messages look like', () => {
-  const look = (message: Message) => lookOf({ message } as Flight)
+  const look = (message: Message) => getMessageGlyphKind({ message } as Flight)
   const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
 
   test('a vote that is only asked about looks otherwise than a vote (D 9.6)', () => {
@@ -121,23 +128,23 @@ describe('what messages look like', () => {
 
   test('a snapshot’s block fills layer by layer, in its last term’s colour (§7)', () => {
     const layers = [chunk(0, 20), chunk(20, 40), chunk(60, 40)].map((message) =>
-      Math.floor(cellsOf(message) / DIGITS),
+      Math.floor(encodeGlyphData(message) / GLYPH_DATA_RADIX),
     )
     expect(layers).toEqual([0, 2, 4])
-    expect(cellsOf(chunk(0, 100)) % DIGITS).toBe(2)
+    expect(encodeGlyphData(chunk(0, 100)) % GLYPH_DATA_RADIX).toBe(2)
   })
 
   test('a vote has its candidate’s colour, whoever sends it; a refusal has none (§5.2)', () => {
     const request = { candidateId: s1, lastLogIndex: logIndex(0), lastLogTerm: term(0), transfer: false }
     const vote: Message = { ...answer, from: s2, to: s1, kind: 'RequestVoteReply' }
-    expect(candidateOf({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
-    expect(candidateOf(vote)).toBe(1)
-    expect(candidateOf({ ...vote, voteGranted: false })).toBeNull()
+    expect(candidateOfVoteMessage({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
+    expect(candidateOfVoteMessage(vote)).toBe(1)
+    expect(candidateOfVoteMessage({ ...vote, voteGranted: false })).toBeNull()
     const palette = {
       terms: ['teal', 'orange'],
       looks: { accept: 'green', refuse: 'red' },
-    } as unknown as Palette
-    const color = (message: Message) => colorOfLook(palette, look(message), cellsOf(message))
+    } as unknown as StagePalette
+    const color = (message: Message) => messageGlyphColor(palette, look(message), encodeGlyphData(message))
     expect(color(vote)).toBe('teal')
     expect(color({ ...vote, to: s2 })).toBe('orange')
     expect(color({ ...vote, voteGranted: false })).toBe('red')
@@ -146,7 +153,10 @@ describe('what messages look like', () => {
   test('the terms of Figure 7 have eight colours in flight, too', () => {
     const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as Entry)
     const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
-    expect([cellsOf(sent) % DIGITS, Math.floor(cellsOf(sent) / DIGITS)]).toEqual([7, 8])
+    expect([
+      encodeGlyphData(sent) % GLYPH_DATA_RADIX,
+      Math.floor(encodeGlyphData(sent) / GLYPH_DATA_RADIX),
+    ]).toEqual([7, 8])
   })
 })
 
@@ -154,9 +164,9 @@ test('a follower shows whom it voted for until that election is decided (§5.2)'
   const server = (id: number, role: string, votedFor: number, currentTerm = 1) =>
     ({ id, role, state: 'up', votedFor, currentTerm }) as unknown as ServerFrame
   const voter = server(2, 'follower', 1)
-  expect(openVoteOf(voter, [server(1, 'candidate', 1), voter])).toBe(1)
-  expect(openVoteOf(voter, [server(1, 'leader', 1), voter])).toBeNull()
-  expect(openVoteOf(voter, [server(1, 'candidate', 1, 2), voter])).toBeNull()
+  expect(findVoteInOpenElection(voter, [server(1, 'candidate', 1), voter])).toBe(1)
+  expect(findVoteInOpenElection(voter, [server(1, 'leader', 1), voter])).toBeNull()
+  expect(findVoteInOpenElection(voter, [server(1, 'candidate', 1, 2), voter])).toBeNull()
 })
 
 describe('timers', () => {
@@ -189,10 +199,13 @@ describe('timers', () => {
       ...more,
     }) as ServerFrame
   const told = (one: ServerFrame) => {
-    const packed = packTimers([one], { ...section5Defaults, diskLatency: micros(20_000) })
-    return Array.from({ length: packed.length / TIMER }, (_, i) => {
-      const [which = 0, , , , from, to] = packed.subarray(i * TIMER, (i + 1) * TIMER)
-      return [TIMERS[which], from, to]
+    const packed = packServerTimers([one], { ...section5Defaults, diskLatency: micros(20_000) })
+    return Array.from({ length: packed.length / PACKED_TIMER_STRIDE }, (_, i) => {
+      const [which = 0, , , , from, to] = packed.subarray(
+        i * PACKED_TIMER_STRIDE,
+        (i + 1) * PACKED_TIMER_STRIDE,
+      )
+      return [STAGE_TIMER_KINDS[which], from, to]
     })
   }
 

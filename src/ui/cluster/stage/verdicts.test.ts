@@ -26,20 +26,20 @@ import type { Intervention, ScriptItem, Setup } from '../../../core/simulation/s
 import { defaultSettings } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { serverFrame } from '../../../engine/worker/server-frame.ts'
-import { vitalsOf } from './Vitals.tsx'
+import { getStatusChipValues } from './Vitals.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
-const MOMENTS_PER_RUN = 20
+const SAMPLES_PER_RUN = 20
 /** Each moment checks the status line, the chips, and one of these questions. */
 const QUESTIONS = [checkWinners, checkProgress, checkCommit, checkLoss]
 
-test(`verdicts agree with the oracle at ${RUNS * MOMENTS_PER_RUN} random moments`, () => {
+test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments`, () => {
   const failures: string[] = []
   const checked = new Set<string>()
-  for (let seed = 1, moments = 0; moments < RUNS * MOMENTS_PER_RUN; seed++)
-    moments += checkRun(seed, (claim, holds, said) => {
+  for (let seed = 1, samples = 0; samples < RUNS * SAMPLES_PER_RUN; seed++)
+    samples += checkRun(seed, (claim, holds, text) => {
       checked.add(claim)
-      if (!holds) failures.push(`${claim}: seed ${seed}, ${said}`)
+      if (!holds) failures.push(`${claim}: seed ${seed}, ${text}`)
     })
   expect(failures).toEqual([])
   // The runs reach the verdicts that need a proof.
@@ -63,15 +63,15 @@ function checkRun(seed: number, report: Check): number {
   const random = new Random(seed)
   const run = new Run(randomSetup(seed, random), random)
   run.play(random.below(500))
-  for (let i = 0; i < MOMENTS_PER_RUN; i++) {
-    run.act(randomAct(run, seed % 5 === 0))
+  for (let i = 0; i < SAMPLES_PER_RUN; i++) {
+    run.act(randomIntervention(run, seed % 5 === 0))
     run.play(random.below(random.pick([5, 40, 150, 500])))
     if (run.world.halted !== null) return i
-    const check: Check = (claim, holds, said) => report(claim, holds, `moment ${i}: ${said}`)
+    const check: Check = (claim, holds, text) => report(claim, holds, `moment ${i}: ${text}`)
     const members = checkChipsAndStatus(run, check)
     random.pick(QUESTIONS)(run, check, members)
   }
-  return MOMENTS_PER_RUN
+  return SAMPLES_PER_RUN
 }
 
 /** Returns the members as the Majority chip shows them. */
@@ -80,7 +80,7 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
   const { hosts } = world
   const servers = hosts.map((host) => serverFrame(host, world, [], { first: logIndex(1), columns: 1 }))
   const frame = { ...clusterOf(world), servers }
-  const [term = '', leaders = '', committed = '', majority = ''] = vitalsOf(frame).map(String)
+  const [term = '', leaders = '', committed = '', majority = ''] = getStatusChipValues(frame).map(String)
   check(
     'term',
     hosts.some(({ server }) => server.currentTerm === +term) &&
@@ -130,62 +130,62 @@ function checkWinners(run: Run, check: Check): void {
   for (const candidacy of candidacies) {
     const { server: id } = candidacy
     const host = run.host(id)
-    const said = `S${id} ${describeCandidacy(candidacy)}`
-    check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(said), said)
-    check('not running', /is down|is paused/.test(said) === !run.runs(id), said)
-    if (/reaches no majority|cannot exchange/.test(said)) check('cut off', !run.reachesMajority(id), said)
-    if (said.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), said)
-    if (said.includes('cannot win')) check('cannot win', !winsUnopposed(run, id, 900), said)
-    if (said.includes('leader already'))
-      check('leads', leads(host) && !(run.isSafe && run.lacksCommitted(host)), said)
+    const text = `S${id} ${describeCandidacy(candidacy)}`
+    check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(text), text)
+    check('not running', /is down|is paused/.test(text) === !run.runs(id), text)
+    if (/reaches no majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
+    if (text.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), text)
+    if (text.includes('cannot win')) check('cannot win', !winsUnopposed(run, id, 900), text)
+    if (text.includes('leader already'))
+      check('leads', leads(host) && !(run.isSafe && run.lacksCommitted(host)), text)
     if (id !== replayed) continue
-    if (said.includes(' wins')) check('wins', winsUnopposed(run, id, 4000), said)
-    if (said.includes(' loses')) check('loses', !winsUnopposed(run, id, 140), said)
+    if (text.includes(' wins')) check('wins', winsUnopposed(run, id, 4000), text)
+    if (text.includes(' loses')) check('loses', !winsUnopposed(run, id, 140), text)
   }
 }
 
 function checkProgress(run: Run, check: Check, members: VoterSets): void {
   const answer = canProgress(run.moment())
-  const said = textOf(describeProgressAnswer(answer))
+  const text = textOf(describeProgressAnswer(answer))
   const hasNew = ({ commits }: Run) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
-  if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), said)
-  if (said.startsWith('Not now')) {
+  if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), text)
+  if (text.startsWith('Not now')) {
     const future = run.fork()
     for (const server of run.world.ids())
       future.act({ kind: 'Command', server, command: { kind: 'Put', key: 'new', value: '1' } })
     future.play(700)
-    check('no progress', !hasNew(future), said)
+    check('no progress', !hasNew(future), text)
   }
-  checkExplanation(run, check, members, said, answer.found)
+  checkExplanation(run, check, members, text, answer.found)
 }
 
 function checkCommit(run: Run, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
   const answer = whatCommits(run.moment(), entry)
-  const said = textOf(describeCommitAnswer(answer))
-  if (/^(Nothing|It is committed)/.test(said)) {
-    check('is committed', run.isCommitted(entry), said)
+  const text = textOf(describeCommitAnswer(answer))
+  if (/^(Nothing|It is committed)/.test(text)) {
+    check('is committed', run.isCommitted(entry), text)
     const isKnown = run.world.hosts.some(
       ({ id, server }) => run.runs(id) && server.commitIndex >= entry.index,
     )
     check(
       isKnown ? 'somebody knows' : 'nobody knows',
-      said.includes('no running server knows') !== isKnown,
-      said,
+      text.includes('no running server knows') !== isKnown,
+      text,
     )
-  } else if (said.includes('Another entry')) {
-    check('is replaced', run.isReplaced(entry), said)
-    if (said.includes('never')) check('never committed', !attack(run).isCommitted(entry), said)
+  } else if (text.includes('Another entry')) {
+    check('is replaced', run.isReplaced(entry), text)
+    if (text.includes('never')) check('never committed', !attack(run).isCommitted(entry), text)
   } else {
-    check('is open', !run.commits.has(entry.index), said)
+    check('is open', !run.commits.has(entry.index), text)
     const stores = (id: ServerId) => has(run.host(id).disk.log, entry) && has(run.host(id).server.log, entry)
-    check('stored count', isCountRight(said, members, stores), said)
-    check('on a majority', said.includes(': a majority') === isMajority(members, stores), said)
+    check('stored count', isCountRight(text, members, stores), text)
+    check('on a majority', text.includes(': a majority') === isMajority(members, stores), text)
     if (answer.found !== null)
-      check('gets committed', run.replay(answer.found.future).isCommitted(entry), said)
-    checkExplanation(run, check, members, said, answer.found)
+      check('gets committed', run.replay(answer.found.future).isCommitted(entry), text)
+    checkExplanation(run, check, members, text, answer.found)
   }
 }
 
@@ -193,16 +193,16 @@ function checkLoss(run: Run, check: Check): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkWinners(run, check)
   const answer = canBeLost(run.moment(), entry)
-  const said = textOf(describeEntryLossAnswer(answer))
-  if (said.includes('it is committed')) check('is committed', run.isCommitted(entry), said)
-  if (said.includes('Another entry')) check('is replaced', run.isReplaced(entry), said)
-  if (/^No[.,]/.test(said)) check('never lost', !attack(run).isReplaced(entry), said)
+  const text = textOf(describeEntryLossAnswer(answer))
+  if (text.includes('it is committed')) check('is committed', run.isCommitted(entry), text)
+  if (text.includes('Another entry')) check('is replaced', run.isReplaced(entry), text)
+  if (/^No[.,]/.test(text)) check('never lost', !attack(run).isReplaced(entry), text)
   if (answer.found === null) return
-  check('gets lost', run.replay(answer.found.future).isReplaced(entry), said)
+  check('gets lost', run.replay(answer.found.future).isReplaced(entry), text)
   check(
     'winner lacks it',
-    idsIn(said).every((id) => !has(run.host(id).server.log, entry)),
-    said,
+    idsIn(text).every((id) => !has(run.host(id).server.log, entry)),
+    text,
   )
 }
 
@@ -211,23 +211,23 @@ function checkExplanation(
   run: Run,
   check: Check,
   members: VoterSets,
-  said: string,
+  text: string,
   found: Helped | null,
 ): void {
-  const named = (pattern: RegExp) => idsIn(pattern.exec(said)?.[1] ?? '')
-  check('too few up', / up, and /.test(said) === !isMajority(members, run.runs), said)
-  if (said.includes('No server can exchange'))
-    check('all cut off', !run.world.ids().some(run.reachesMajority), said)
+  const named = (pattern: RegExp) => idsIn(pattern.exec(text)?.[1] ?? '')
+  check('too few up', / up, and /.test(text) === !isMajority(members, run.runs), text)
+  if (text.includes('No server can exchange'))
+    check('all cut off', !run.world.ids().some(run.reachesMajority), text)
   for (const id of named(/the leader, (S\d), cannot/))
-    check('leader cut off', leads(run.host(id)) && !run.reachesMajority(id), said)
-  for (const id of named(/majority\. ([^.]+) can, but/)) check('connected', run.reachesMajority(id), said)
-  for (const id of named(/that (S\d) has lost/)) check('lost entries', run.host(id).losses > 0, said)
+    check('leader cut off', leads(run.host(id)) && !run.reachesMajority(id), text)
+  for (const id of named(/majority\. ([^.]+) can, but/)) check('connected', run.reachesMajority(id), text)
+  for (const id of named(/that (S\d) has lost/)) check('lost entries', run.host(id).losses > 0, text)
   for (const id of named(/Messages from (.+?) are waiting/))
-    check('disk', run.host(id).writing.held.length > 0, said)
-  const remedy = /One way[^.]+/.exec(said)?.[0] ?? ''
+    check('disk', run.host(id).writing.held.length > 0, text)
+  const remedy = /One way[^.]+/.exec(text)?.[0] ?? ''
   for (const { act } of found?.future.script ?? [])
     if (act.kind !== 'Command')
-      check('remedy', remedy.includes(act.kind === 'TimeOut' ? 'election' : act.kind.toLowerCase()), said)
+      check('remedy', remedy.includes(act.kind === 'TimeOut' ? 'election' : act.kind.toLowerCase()), text)
 }
 
 function electsAnybody(run: Run): boolean {
@@ -431,7 +431,7 @@ function randomSetup(seed: number, random: Random): Setup {
   return { seed, servers: random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5]), settings, initial: null, script: [] }
 }
 
-function randomAct({ world, random }: Run, disksLoseData: boolean): Intervention {
+function randomIntervention({ world, random }: Run, disksLoseData: boolean): Intervention {
   const ids = world.ids()
   const other = random.pick(ids)
   const prefer = (fits: (host: Host) => boolean) =>

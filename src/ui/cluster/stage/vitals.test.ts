@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
-import { leadersText, PROPERTIES } from './Vitals.tsx'
+import { formatLeaders, SAFETY_PROPERTY_COUNT } from './Vitals.tsx'
 
 const server = (id: number, role: Role, currentTerm: number) => ({
   id: serverId(id),
@@ -17,10 +17,10 @@ test.for<[string, number, ReturnType<typeof server>[], string]>([
   ['a candidate is a term ahead', 2, [server(1, 'leader', 1), server(5, 'candidate', 2)], 'S1 (term 1)'],
   ['one was left behind', 3, [server(1, 'leader', 1), server(5, 'leader', 3)], 'S5, S1 (term 1)'],
 ])('who leads: %s', ([, latest, servers, text]) => {
-  expect(leadersText(servers, latest)).toBe(text)
+  expect(formatLeaders(servers, latest)).toBe(text)
 })
 
 test('as many safety properties hold as Figure 3 has', () => {
   const all = Object.values(SAFETY_PROPERTY_TEXT).filter(({ section }) => section === 'Fig. 3')
-  expect(PROPERTIES).toBe(all.length)
+  expect(SAFETY_PROPERTY_COUNT).toBe(all.length)
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../core/base/ids.ts'
 import type { OfficeFrame } from '../../../engine/protocol/protocol.ts'
-import { office } from '../testing/test-kit.ts'
-import { waitsAt } from './waits.ts'
+import { IDLE_LEADER_STATE } from '../testing/test-kit.ts'
+import { describePendingWork } from './waits.ts'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
@@ -26,5 +26,7 @@ test.for<[string, Partial<OfficeFrame>, typeof writing | null, string[]]>([
     ['commands held', '1 read waits', '2 held'],
   ],
 ])('%s', ([, more, its, texts]) => {
-  expect(waitsAt({ lastIndex: logIndex(5), office: { ...office, ...more }, writing: its })).toEqual(texts)
+  expect(
+    describePendingWork({ lastIndex: logIndex(5), office: { ...IDLE_LEADER_STATE, ...more }, writing: its }),
+  ).toEqual(texts)
 })

@@ -1,7 +1,7 @@
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** What is held back at a server, what matters most first: commands, gets, a batch, messages. */
-export function waitsAt({
+export function describePendingWork({
   lastIndex,
   office,
   writing,

@@ -1,33 +1,33 @@
 import { describe, expect, test } from 'vitest'
-import { insetsOf, layOut, pointOnWay } from './geometry.ts'
-import { DISC, LEAST_WORDS, roleLine, roleSize } from './glyph-size.ts'
-import { markAt, wallOn } from './walls.ts'
+import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from './geometry.ts'
+import { MIN_FONT_SIZE_PX, roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS } from './glyph-size.ts'
+import { getCutMarkPosition, sampleCutMarkPoints } from './walls.ts'
 
 const lesson = { top: 22, bottom: 22, help: 0 }
 const screens = [
   ['a lesson on a phone', 390, 262, lesson],
   ['a lesson on a laptop', 782, 668, lesson],
-  ['a phone', 390, 484, insetsOf(390)],
-  ['a laptop', 782, 449, insetsOf(782)],
-  ['a large window', 1100, 760, insetsOf(1100)],
+  ['a phone', 390, 484, defaultStageInsets(390)],
+  ['a laptop', 782, 449, defaultStageInsets(782)],
+  ['a large window', 1100, 760, defaultStageInsets(1100)],
 ] as const
 
 describe.for(screens)('on %s', ([, width, height, insets]) => {
   test.for([2, 3, 4, 5])('the marks of cut links cross no word of %i servers', (count) => {
-    const layout = layOut(count, width, height, insets)
+    const layout = computeStageLayout(count, width, height, insets)
     const { servers, scale } = layout
-    const size = roleSize(scale, LEAST_WORDS)
+    const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
     const halfWord = 2.05 * size * scale // “Follower”, half
     for (const [i, a] of servers.entries())
       for (const [k, b] of servers.entries()) {
         if (k <= i) continue
-        const mark = markAt(a, b, wallOn(layout, i + 1, k + 1), scale)
+        const mark = sampleCutMarkPoints(a, b, getCutMarkPosition(layout, i + 1, k + 1), scale)
         const crossed = servers.filter(({ x, y }) =>
           mark.some(
             (point) =>
               Math.abs(point.x - x) < halfWord &&
-              point.y > y + DISC * scale &&
-              point.y < y + roleLine(size) * scale,
+              point.y > y + SERVER_DISC_RADIUS * scale &&
+              point.y < y + roleLabelBaseline(size) * scale,
           ),
         )
         expect(crossed, `S${i + 1} to S${k + 1}`).toEqual([])
@@ -35,7 +35,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
   })
 
   test('a message is at the mark half way, from either side, and never goes back', () => {
-    const layout = layOut(5, width, height, insets)
+    const layout = computeStageLayout(5, width, height, insets)
     for (const [from, to] of [
       [2, 5],
       [5, 2],
@@ -45,10 +45,10 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
       if (a === undefined || b === undefined) throw new Error('no such server')
       const [dx, dy] = [b.x - a.x, b.y - a.y]
       const share = (along: number) => {
-        const { x, y } = pointOnWay(layout, from, to, along)
+        const { x, y } = pointOnMessagePath(layout, from, to, along)
         return ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy)
       }
-      expect(share(0.5)).toBeCloseTo(wallOn(layout, from, to))
+      expect(share(0.5)).toBeCloseTo(getCutMarkPosition(layout, from, to))
       const way = Array.from({ length: 21 }, (_, i) => share(i / 20))
       expect(way).toEqual(way.toSorted((one, other) => one - other))
     }

@@ -4,28 +4,28 @@ import type { Note } from '../../../core/check/properties.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
-import { serversIn } from '../safety/blame.ts'
-import { laneY, layoutOf } from './layout.ts'
-import { useMarks } from './use-marks.ts'
+import { serversInViolation } from '../safety/blame.ts'
+import { computeTimelineLayout, serverLaneY } from './layout.ts'
+import { useTimelineMarkerPositions } from './use-marks.ts'
 import './broken-marks.css'
 
-interface Props {
+interface ViolationMarkersProps {
   readonly height: number
   /** As many as servers ever come; `null` before that is known. */
   readonly lanes: number | null
   readonly presenting: boolean
 }
 
-const NONE: readonly Note[] = []
+const NO_NOTES: readonly Note[] = []
 
 /** Where promises were broken: a line over the lanes, and a ring on the lane of each server that is to blame. */
-export function BrokenMarks({ height, lanes, presenting }: Props) {
+export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
   const run = useRun()
   const servers = useCalm((state) => lanes ?? state.frame?.servers.length ?? 0)
-  const notes = useCalm((state) => state.frame?.safety.notes ?? NONE)
+  const notes = useCalm((state) => state.frame?.safety.notes ?? NO_NOTES)
   const box = useRef<HTMLDivElement>(null)
-  const layout = layoutOf(height, servers, presenting)
-  useMarks(box)
+  const layout = computeTimelineLayout(height, servers, presenting)
+  useTimelineMarkerPositions(box)
   return (
     <div className="broken-marks" ref={box}>
       {notes.map((note) => {
@@ -47,8 +47,8 @@ export function BrokenMarks({ height, lanes, presenting }: Props) {
               goToEvents(run, note.event + 1)
             }}
           >
-            {serversIn(note).map((id) => (
-              <i key={id} style={{ top: laneY(layout, id) }} />
+            {serversInViolation(note).map((id) => (
+              <i key={id} style={{ top: serverLaneY(layout, id) }} />
             ))}
           </button>
         )

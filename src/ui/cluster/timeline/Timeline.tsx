@@ -8,14 +8,14 @@ import { serverName } from '../../components/format.ts'
 import { Part } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
-import { BrokenMarks } from './BrokenMarks.tsx'
-import { camera } from './camera.ts'
-import { laneY, layoutOf } from './layout.ts'
-import { Scene } from './scene.ts'
+import { ViolationMarkers } from './BrokenMarks.tsx'
+import { timelineCamera } from './camera.ts'
+import { computeTimelineLayout, serverLaneY } from './layout.ts'
+import { TimelineController } from './scene.ts'
 import './Timeline.css'
 
 /** How far Page Up and Page Down go, in µs. */
-const PAGE = 100_000
+const PAGE_STEP_MICROS = 100_000
 
 interface Props {
   readonly label?: string
@@ -28,15 +28,15 @@ export function Timeline({ label = 'Timeline', children }: Props) {
   const [height, setHeight] = useState(190)
   const [servers, setServers] = useState<number | null>(null)
   const presenting = usePage(isPresenting)
-  const broken = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
-  useWholeRun(presenting)
+  const noteCount = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
+  useFitWholeRun(presenting)
   return (
     <section className={presenting ? 'timeline low' : 'timeline'} aria-label={label}>
       <LaneNames height={height} lanes={servers} presenting={presenting} />
       <Plot key={usePainterGeneration()} onHeight={setHeight} onServers={setServers}>
-        {broken > 0 && (
+        {noteCount > 0 && (
           <Part>
-            <BrokenMarks height={height} lanes={servers} presenting={presenting} />
+            <ViolationMarkers height={height} lanes={servers} presenting={presenting} />
           </Part>
         )}
         {children}
@@ -47,17 +47,17 @@ export function Timeline({ label = 'Timeline', children }: Props) {
 }
 
 /** The least of a run that is shown as a whole, in µs. */
-const SHORTEST = 500_000
+const MIN_FIT_MICROS = 500_000
 
 /** An audience sees the whole run, with all that is planned for it. */
-function useWholeRun(presenting: boolean): void {
+function useFitWholeRun(presenting: boolean): void {
   const run = useRun()
   useEffect(() => {
     if (!presenting) return
     const { scenario, frame } = run.state.getState()
     const planned = [...scenario.script, ...scenario.stops].map(({ at }) => at)
-    camera.showWhole(Math.max(SHORTEST, frame?.time ?? 0, ...planned))
-    return () => camera.showPart()
+    timelineCamera.startAutoFit(Math.max(MIN_FIT_MICROS, frame?.time ?? 0, ...planned))
+    return () => timelineCamera.stopAutoFit()
   }, [run, presenting])
 }
 
@@ -79,16 +79,16 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
   useEffect(() => onHeight(height), [height, onHeight])
 
   useEffect(() => {
-    const parts = {
-      plot: present(plot.current),
-      canvas: present(canvas.current),
-      term: present(term.current),
-      playhead: present(playhead.current),
-      tip: present(tip.current),
+    const elements = {
+      plot: requireElement(plot.current),
+      canvas: requireElement(canvas.current),
+      term: requireElement(term.current),
+      playhead: requireElement(playhead.current),
+      tip: requireElement(tip.current),
       onServers,
     }
-    const scene = new Scene(run, parts)
-    return () => scene.stop()
+    const controller = new TimelineController(run, elements)
+    return () => controller.dispose()
   }, [run, onServers])
 
   return (
@@ -124,8 +124,8 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
   const known = useRunState((state) => state.frame?.servers.length ?? state.scenario.servers)
   const servers = lanes ?? known
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
-  const layout = layoutOf(height, servers, presenting)
-  const isTight = layout.gap < 1.25 * layout.text && servers > 1
+  const layout = computeTimelineLayout(height, servers, presenting)
+  const isTight = layout.gap < 1.25 * layout.fontSize && servers > 1
   return (
     <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label="Lanes">
       {Array.from({ length: servers }, (_, i) => (
@@ -133,7 +133,7 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
           key={i}
           hidden={presenting && isTight}
           className={i + 1 === selected ? 'selected' : undefined}
-          style={{ top: laneY(layout, i + 1) }}
+          style={{ top: serverLaneY(layout, i + 1) }}
         >
           {serverName(i + 1)}
         </li>
@@ -145,13 +145,13 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
   )
 }
 
-const isFollowing = () => camera.following
+const isFollowing = () => timelineCamera.following
 
 function FollowButton() {
-  const following = useSyncExternalStore(camera.subscribe, isFollowing)
+  const following = useSyncExternalStore(timelineCamera.subscribe, isFollowing)
   if (following) return null
   return (
-    <Button small className="timeline-follow" onClick={() => camera.follow(true)}>
+    <Button small className="timeline-follow" onClick={() => timelineCamera.follow(true)}>
       Follow the playhead
     </Button>
   )
@@ -159,26 +159,26 @@ function FollowButton() {
 
 function onKey(run: Run, event: KeyboardEvent): void {
   const move =
-    event.altKey || event.ctrlKey || event.metaKey ? undefined : moveOf(run, event.key, event.shiftKey)
+    event.altKey || event.ctrlKey || event.metaKey ? undefined : actionForKey(run, event.key, event.shiftKey)
   if (move === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  camera.follow(true)
+  timelineCamera.follow(true)
   move()
 }
 
-function moveOf(run: Run, key: string, byBeats: boolean): (() => void) | undefined {
+function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () => (byBeats ? void jump(run, 'beat', -1) : stepEvent(run, -1))
+      return () => (notableOnly ? void jump(run, 'beat', -1) : stepEvent(run, -1))
     case 'ArrowRight':
     case 'ArrowUp':
-      return () => (byBeats ? void jump(run, 'beat', 1) : stepEvent(run, 1))
+      return () => (notableOnly ? void jump(run, 'beat', 1) : stepEvent(run, 1))
     case 'PageUp':
-      return () => stepTime(run, PAGE)
+      return () => stepTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
-      return () => stepTime(run, -PAGE)
+      return () => stepTime(run, -PAGE_STEP_MICROS)
     case 'Home':
       return () => goToStart(run)
     case 'End':
@@ -188,7 +188,7 @@ function moveOf(run: Run, key: string, byBeats: boolean): (() => void) | undefin
   }
 }
 
-function present<T>(element: T | null): T {
+function requireElement<T>(element: T | null): T {
   if (element === null) throw new Error('an element of the timeline is not there')
   return element
 }

@@ -3,36 +3,36 @@ import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 /** The part of time that the timeline shows, and how it keeps up with the playhead. */
 
 /** µs per CSS pixel: from single events to half a minute on a desk's screen. */
-const CLOSEST = 10
-const FURTHEST = 20_000
+const MIN_MICROS_PER_PIXEL = 10
+const MAX_MICROS_PER_PIXEL = 20_000
 const ZOOM_STEP = 1.5
 /** Where the playhead stands while it is followed, as a share of the width. */
-const HOME = 0.8
+const PLAYHEAD_ANCHOR = 0.8
 /** How far a paused playhead may go towards an edge before the window moves. */
-const NEAR_EDGE = 0.04
+const EDGE_MARGIN = 0.04
 /** How fast the window glides to where it should be: what is left of the way after each ms. */
-const GLIDE = 0.992
+const EASING_PER_MS = 0.992
 /** A way longer than so many windows is not glided but cut. */
-const FAR = 1.5
+const MAX_EASED_WIDTHS = 1.5
 /** Pixels left free before the start of the run, so that a playhead there can be seen and held. */
-const LEAD = 12
+const LEFT_PADDING_PX = 12
 
-export class Camera {
+export class TimelineCamera {
   /** The time at the left edge, in µs. */
-  start = -LEAD * 1600
+  start = -LEFT_PADDING_PX * 1600
   perPixel = 1600
   width = 1000
   /** Whether the window keeps up with the playhead. */
   following = true
   /** While the viewer holds the playhead, the window does not move by itself. */
-  held = false
+  isScrubbing = false
   /** The window grows with the run instead of following it; this is the zoom to go back to. */
-  private closeUp: number | null = null
+  private savedZoom: number | null = null
   private isMeasured = false
   /** What was to fit before the width was known: a story may be loaded sooner than the timeline. */
-  private toFit: number | null = null
+  private pendingFit: number | null = null
   private lastNow = 0
-  private gliding = false
+  private isEasing = false
   private readonly listeners = new Set<() => void>()
 
   get span(): number {
@@ -49,65 +49,68 @@ export class Camera {
 
   resize(width: number): void {
     this.width = Math.max(1, width)
-    this.gliding = true
+    this.isEasing = true
     requestRedraw()
     if (this.isMeasured || width === 0) return
     this.isMeasured = true
-    if (this.toFit !== null) this.fit(this.toFit)
+    if (this.pendingFit !== null) this.fit(this.pendingFit)
   }
 
   /** Looks elsewhere, no further than just past `latest`; the playhead is no longer followed. */
   pan(pixels: number, latest: number): void {
-    const furthest = Math.max(this.earliest, latest - this.span / 3)
-    const start = Math.max(this.earliest, Math.min(furthest, this.start + pixels * this.perPixel))
+    const maxStart = Math.max(this.earliest, latest - this.span / 3)
+    const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.perPixel))
     if (start === this.start) return
     this.start = start
     requestRedraw()
-    if (!this.held) this.follow(false)
+    if (!this.isScrubbing) this.follow(false)
   }
 
   follow(following: boolean): void {
-    this.gliding = following
+    this.isEasing = following
     requestRedraw()
     if (this.following === following) return
     this.following = following
-    this.tell()
+    this.notify()
   }
 
   canZoom(by: 1 | -1): boolean {
-    return by === 1 ? this.perPixel > CLOSEST : this.perPixel < FURTHEST
+    return by === 1 ? this.perPixel > MIN_MICROS_PER_PIXEL : this.perPixel < MAX_MICROS_PER_PIXEL
   }
 
   /** Shows `factor` times as much detail; what is at `x` stays there. */
   zoom(factor: number, x: number): void {
     const fixed = this.timeAt(x)
-    this.perPixel = Math.min(FURTHEST, Math.max(CLOSEST, this.perPixel / factor))
+    this.perPixel = Math.min(MAX_MICROS_PER_PIXEL, Math.max(MIN_MICROS_PER_PIXEL, this.perPixel / factor))
     this.start = Math.max(this.earliest, fixed - x * this.perPixel)
-    this.tell()
+    this.notify()
   }
 
   /** Shows a run from its start to a moment that is to be seen coming. */
   fit(until: number): void {
-    if (!this.isMeasured) this.toFit = until
+    if (!this.isMeasured) this.pendingFit = until
     const { start, perPixel } = this
-    this.perPixel = Math.min(FURTHEST, Math.max(CLOSEST, until / (HOME * this.width - LEAD)))
+    this.perPixel = Math.min(
+      MAX_MICROS_PER_PIXEL,
+      Math.max(MIN_MICROS_PER_PIXEL, until / (PLAYHEAD_ANCHOR * this.width - LEFT_PADDING_PX)),
+    )
     this.start = this.earliest
-    if (this.start !== start || this.perPixel !== perPixel) this.tell()
+    if (this.start !== start || this.perPixel !== perPixel) this.notify()
   }
 
   /** From now on the whole run stays in view: first up to a moment, and further whenever it gets there. */
-  showWhole(until: number): void {
+  startAutoFit(until: number): void {
     // Two timelines on one clock ask for the same.
-    this.closeUp ??= this.perPixel
+    this.savedZoom ??= this.perPixel
     this.fit(until)
   }
 
   /** Follows the playhead again, as near as before. */
-  showPart(): void {
-    this.perPixel = this.closeUp ?? this.perPixel
-    this.closeUp = null
-    this.start = this.homeOf(this.lastNow, HOME)
-    this.tell()
+  stopAutoFit(): void {
+    this.perPixel = this.savedZoom ?? this.perPixel
+    this.savedZoom = null
+    this.start = this.startFor(this.lastNow, PLAYHEAD_ANCHOR)
+    this.notify()
   }
 
   /** One step nearer (+1) or further (−1), around the playhead if it is in view. */
@@ -120,32 +123,32 @@ export class Camera {
    * Called for each animation frame. While playing the playhead stands at its home, and wherever the window is off
    * that it glides there; a paused playhead only has to be in view. Without motion (`calm`) the window turns pages.
    */
-  advance(now: number, elapsed: number, playing: boolean, calm: boolean): void {
+  advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
     const moved = now - this.lastNow
     const before = this.lastNow
     this.lastNow = now
-    if (this.held) return
+    if (this.isScrubbing) return
     // After a step or a jump, the viewer wants to see the new moment.
     if (!this.following && !playing && moved !== 0) this.follow(true)
     if (!this.following) return
     const x = this.xOf(now) / this.width
-    if (this.closeUp !== null && this.start === this.earliest && this.perPixel < FURTHEST) {
-      if (x > 1 - NEAR_EDGE) this.fit(1.5 * now)
+    if (this.savedZoom !== null && this.start === this.earliest && this.perPixel < MAX_MICROS_PER_PIXEL) {
+      if (x > 1 - EDGE_MARGIN) this.fit(1.5 * now)
       return
     }
-    if (calm) {
-      if (x > 1 - NEAR_EDGE || this.xOf(now) < 0) this.start = this.homeOf(now, 0.25)
+    if (reducedMotion) {
+      if (x > 1 - EDGE_MARGIN || this.xOf(now) < 0) this.start = this.startFor(now, 0.25)
       return
     }
-    if (!playing && (x > 1 - NEAR_EDGE || this.xOf(now) < 0)) this.gliding = true
-    if (!playing && !this.gliding) return
+    if (!playing && (x > 1 - EDGE_MARGIN || this.xOf(now) < 0)) this.isEasing = true
+    if (!playing && !this.isEasing) return
     // The window moves along with a playhead that runs; one that has leapt is caught up with.
     const runs = playing && moved >= 0 && moved < this.span / 8
-    const off = this.start - this.homeOf(runs ? before : now, HOME)
-    const left = Math.abs(off) > FAR * this.span ? 0 : off * GLIDE ** elapsed
-    this.gliding = Math.abs(left) > this.perPixel / 2
-    this.start = Math.max(this.earliest, this.homeOf(now, HOME) + (this.gliding ? left : 0))
-    if (this.gliding) requestRedraw()
+    const off = this.start - this.startFor(runs ? before : now, PLAYHEAD_ANCHOR)
+    const left = Math.abs(off) > MAX_EASED_WIDTHS * this.span ? 0 : off * EASING_PER_MS ** elapsed
+    this.isEasing = Math.abs(left) > this.perPixel / 2
+    this.start = Math.max(this.earliest, this.startFor(now, PLAYHEAD_ANCHOR) + (this.isEasing ? left : 0))
+    if (this.isEasing) requestRedraw()
   }
 
   subscribe = (listener: () => void): (() => void) => {
@@ -154,21 +157,21 @@ export class Camera {
   }
 
   private get earliest(): number {
-    return -LEAD * this.perPixel
+    return -LEFT_PADDING_PX * this.perPixel
   }
 
-  private homeOf(now: number, share: number): number {
-    return Math.max(this.earliest, now - share * this.span)
+  private startFor(now: number, anchor: number): number {
+    return Math.max(this.earliest, now - anchor * this.span)
   }
 
-  private tell(): void {
+  private notify(): void {
     requestRedraw()
     for (const listener of this.listeners) listener()
   }
 }
 
 /** The one timeline's camera: its zoom outlives the view, and the transport's buttons reach it. */
-export const camera = new Camera()
+export const timelineCamera = new TimelineCamera()
 
-export const zoomIn = (): void => camera.zoomStep(1)
-export const zoomOut = (): void => camera.zoomStep(-1)
+export const zoomTimelineIn = (): void => timelineCamera.zoomStep(1)
+export const zoomTimelineOut = (): void => timelineCamera.zoomStep(-1)

@@ -1,43 +1,51 @@
 import { range, tickStep } from 'd3'
 import type { Pen } from '../../canvas/painting.ts'
 import { msText } from '../../components/format.ts'
-import { type Layout, TEXT } from './layout.ts'
-import type { Palette } from './palette.ts'
-import type { View } from './view.ts'
+import { TIMELINE_FONT_SIZE_PX, type TimelineLayout } from './layout.ts'
+import type { TimelinePalette } from './palette.ts'
+import type { TimelineViewport } from './view.ts'
 
 /** How far apart the numbers on the axis want to be, in pixels; where they are larger, farther. */
-const TICK_EVERY = 110
+const TICK_SPACING_PX = 110
 
 /** The times that the axis names, in µs: round numbers, as many as there is room for. */
-export function ticksOf({ start, perPixel, width }: View, apart: number = TICK_EVERY): number[] {
-  const step = Math.max(1, Math.round(tickStep(0, apart * perPixel, 1)))
+export function computeAxisTicks(
+  { start, perPixel, width }: TimelineViewport,
+  spacing: number = TICK_SPACING_PX,
+): number[] {
+  const step = Math.max(1, Math.round(tickStep(0, spacing * perPixel, 1)))
   return range(Math.max(0, Math.ceil(start / step)) * step, start + width * perPixel + 1, step)
 }
 
-export function drawAxis(context: Pen, layout: Layout, palette: Palette, view: View): void {
+export function drawTimeAxis(
+  context: Pen,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+  view: TimelineViewport,
+): void {
   const { axis } = layout
   if (axis === null) return
-  context.font = `500 ${layout.text}px ${palette['font-ui']}`
+  context.font = `500 ${layout.fontSize}px ${palette['font-ui']}`
   context.textBaseline = 'alphabetic'
   context.fillStyle = palette['ink-3']
   context.strokeStyle = palette['line-strong']
   context.lineWidth = 1
   const top = layout.bandTop + layout.bandHeight
   const { start, perPixel, width } = view
-  const apart = TICK_EVERY * (layout.text / TEXT)
-  const wider = { start: start - (apart / 2) * perPixel, perPixel, width: width + apart }
-  for (const tick of ticksOf(wider, apart)) {
+  const spacing = TICK_SPACING_PX * (layout.fontSize / TIMELINE_FONT_SIZE_PX)
+  const wider = { start: start - (spacing / 2) * perPixel, perPixel, width: width + spacing }
+  for (const tick of computeAxisTicks(wider, spacing)) {
     const x = Math.round((tick - start) / perPixel) + 0.5
     context.beginPath()
     context.moveTo(x, top + 2)
     context.lineTo(x, top + 5)
     context.stroke()
     context.textAlign = tick === 0 ? 'left' : 'center'
-    context.fillText(tickText(tick), x, axis)
+    context.fillText(formatTick(tick), x, axis)
   }
 }
 
-function tickText(tick: number): string {
+function formatTick(tick: number): string {
   const text = msText(tick)
   return `${tick % 1000 === 0 ? text.slice(0, -2) : text} ms`
 }

@@ -1,18 +1,23 @@
 import { group, range } from 'd3'
 import type { Pen } from '../../canvas/painting.ts'
-import type { Layout } from './layout.ts'
-import { LINE, type Lines, LOOKS, type Look } from './message-lines.ts'
-import { colorOfTerm, type Palette } from './palette.ts'
+import type { TimelineLayout } from './layout.ts'
+import {
+  MESSAGE_LINE_STYLES,
+  type MessageLineStyle,
+  PACKED_LINE_STRIDE,
+  type PackedMessageLines,
+} from './message-lines.ts'
+import { type TimelinePalette, timelineTermColor } from './palette.ts'
 
 interface Stroke {
-  readonly color: keyof Palette
+  readonly color: keyof TimelinePalette
   readonly width: number
   readonly alpha: number
   /** Refusals, votes and questions differ in their strokes too, not in colour alone. */
   readonly dash: readonly number[]
 }
 
-const STROKES: Readonly<Record<Look, Stroke>> = {
+const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
   beat: { color: 'msg-beat', width: 0.9, alpha: 0.38, dash: [] },
   beatAnswer: { color: 'msg-accept', width: 0.8, alpha: 0.28, dash: [] },
   client: { color: 'msg-client', width: 1.4, alpha: 0.9, dash: [] },
@@ -27,26 +32,31 @@ const STROKES: Readonly<Record<Look, Stroke>> = {
 }
 
 /** The order of a line's numbers. */
-const [LOOK, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
+const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
 
-const CROSS = 3
+const CROSS_RADIUS_PX = 3
 /** Where lanes stand as near as this, lines are drawn finer. */
-const TIGHT = 15
+const TIGHT_LANE_GAP_PX = 15
 
 /** Draws messages as slanted lines; a lost one ends in a cross where it is lost. */
-export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette: Palette): void {
-  const finer = layout.gap < TIGHT && layout.servers > 1 ? 0.75 : 1
-  const byLook = group(
-    range(0, lines.length, LINE),
-    (i) => lines[i + LOOK],
+export function drawMessageLines(
+  context: Pen,
+  lines: PackedMessageLines,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+): void {
+  const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
+  const byStyle = group(
+    range(0, lines.length, PACKED_LINE_STRIDE),
+    (i) => lines[i + STYLE],
     (i) => lines[i + CANDIDATE] ?? 0,
   )
-  for (const [i, look] of LOOKS.entries()) {
-    const { color, width, alpha, dash } = STROKES[look]
-    for (const [candidate, own] of byLook.get(i) ?? []) {
+  for (const [i, style] of MESSAGE_LINE_STYLES.entries()) {
+    const { color, width, alpha, dash } = STROKES[style]
+    for (const [candidate, own] of byStyle.get(i) ?? []) {
       // A vote has the colour of its candidate, so that a split vote can be seen.
-      context.strokeStyle = candidate === 0 ? palette[color] : colorOfTerm(palette, candidate)
-      context.lineWidth = width * finer
+      context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
+      context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
       strokeLines(context, lines, own)
@@ -59,7 +69,7 @@ export function drawMessages(context: Pen, lines: Lines, layout: Layout, palette
   context.globalAlpha = 1
 }
 
-interface Ends {
+interface Segment {
   readonly x1: number
   readonly y1: number
   readonly x2: number
@@ -67,7 +77,7 @@ interface Ends {
 }
 
 /** `starts` says where each line's numbers begin. An object for each line would be half of the painter's garbage. */
-function strokeLines(context: Pen, lines: Lines, starts: readonly number[]): void {
+function strokeLines(context: Pen, lines: PackedMessageLines, starts: readonly number[]): void {
   context.beginPath()
   for (const i of starts) {
     context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
@@ -76,22 +86,27 @@ function strokeLines(context: Pen, lines: Lines, starts: readonly number[]): voi
   context.stroke()
 }
 
-function strokeCrosses(context: Pen, lines: Lines, starts: readonly number[]): void {
+function strokeCrosses(context: Pen, lines: PackedMessageLines, starts: readonly number[]): void {
   const lost = starts.filter((i) => lines[i + LOST] === 1)
   if (lost.length === 0) return
   context.beginPath()
   for (const i of lost) {
     const [x = 0, y = 0] = [lines[i + X2], lines[i + Y2]]
-    context.moveTo(x - CROSS, y - CROSS)
-    context.lineTo(x + CROSS, y + CROSS)
-    context.moveTo(x + CROSS, y - CROSS)
-    context.lineTo(x - CROSS, y + CROSS)
+    context.moveTo(x - CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
+    context.lineTo(x + CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
+    context.moveTo(x + CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
+    context.lineTo(x - CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
   }
   context.stroke()
 }
 
 /** Draws one message once more, so that it stands out. */
-export function drawStress(context: Pen, line: Ends, palette: Palette, width: number): void {
+export function drawHighlightedLine(
+  context: Pen,
+  line: Segment,
+  palette: TimelinePalette,
+  width: number,
+): void {
   context.strokeStyle = palette.accent
   context.lineWidth = width
   context.lineCap = 'round'

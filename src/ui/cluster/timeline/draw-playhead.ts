@@ -1,24 +1,35 @@
 import type { Pen } from '../../canvas/painting.ts'
-import type { Layout } from './layout.ts'
-import type { Palette } from './palette.ts'
+import type { TimelineLayout } from './layout.ts'
+import type { TimelinePalette } from './palette.ts'
 
 /** How much of what is yet to come the veil hides. */
-export const VEIL = 0.55
-const KNOB = 12
+export const FUTURE_OVERLAY_OPACITY = 0.55
+const KNOB_SIZE_PX = 12
 
 /** The present at `x`, and a veil from there to the right edge at `width`. */
-export function drawPlayhead(pen: Pen, x: number, width: number, layout: Layout, palette: Palette): void {
-  const { labelRows, bandTop, bandHeight, text } = layout
+export function drawPlayhead(
+  context: Pen,
+  x: number,
+  width: number,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+): void {
+  const { labelRows, bandTop, bandHeight, fontSize } = layout
   const [labels] = labelRows
-  pen.fillStyle = palette.surface
-  pen.globalAlpha = VEIL
+  context.fillStyle = palette.surface
+  context.globalAlpha = FUTURE_OVERLAY_OPACITY
   // The labels between lanes and band stay clear: they are read across the playhead.
-  pen.fillRect(x, 0, width - x, labels === undefined ? bandTop : labels - text - 1)
-  pen.fillRect(x, bandTop, width - x, bandHeight)
-  pen.globalAlpha = 1
-  pen.fillStyle = palette.accent
-  pen.fillRect(x - 1, 0, 2, bandTop + bandHeight + 3)
-  pen.beginPath()
-  pen.roundRect(x - KNOB / 2, 0, KNOB, KNOB, [0, 0, KNOB / 2, KNOB / 2])
-  pen.fill()
+  context.fillRect(x, 0, width - x, labels === undefined ? bandTop : labels - fontSize - 1)
+  context.fillRect(x, bandTop, width - x, bandHeight)
+  context.globalAlpha = 1
+  context.fillStyle = palette.accent
+  context.fillRect(x - 1, 0, 2, bandTop + bandHeight + 3)
+  context.beginPath()
+  context.roundRect(x - KNOB_SIZE_PX / 2, 0, KNOB_SIZE_PX, KNOB_SIZE_PX, [
+    0,
+    0,
+    KNOB_SIZE_PX / 2,
+    KNOB_SIZE_PX / 2,
+  ])
+  context.fill()
 }

@@ -1,17 +1,17 @@
 import { type Pen, pathFrom } from '../../canvas/painting.ts'
-import type { Sign, SignKind } from './condition-index.ts'
-import { type Layout, laneY } from './layout.ts'
-import type { Palette } from './palette.ts'
-import { type View, xIn } from './view.ts'
+import type { LaneIcon, LaneIconKind } from './condition-index.ts'
+import { serverLaneY, type TimelineLayout } from './layout.ts'
+import type { TimelinePalette } from './palette.ts'
+import { type TimelineViewport, timeToViewportX } from './view.ts'
 
-type Drawn = Exclude<SignKind, 'written'>
+type ShapedIconKind = Exclude<LaneIconKind, 'written'>
 
 const RING = 'M4.2 0A4.2 4.2 0 1 1 4.2-.01z'
 const CROWN = 'M-5 4-6-4-2.5-.5 0-5.5 2.5-.5 6-4 5 4z'
 const CROSS = 'M-2-2 2 2M2-2-2 2'
 
 /** The outline of each, and what is in it: a block, a ring, a crown, a sign of warning. */
-const SHAPES: Readonly<Record<Drawn, readonly [outline: string, inside: string]>> = {
+const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside: string]>> = {
   snapshot: ['M-4.2-4.2h8.4v8.4h-8.4z', 'M-2-1.2h4M-2 1.6h4'],
   configuration: [RING, 'M1 0A1 1 0 1 1 1-.01z'],
   rolledBack: [RING, CROSS],
@@ -24,43 +24,43 @@ const SHAPES: Readonly<Record<Drawn, readonly [outline: string, inside: string]>
 }
 
 /** How far a sign reaches from its moment, and how far apart ticks for writes stand at least. */
-const [REACH, APART] = [8, 3]
+const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
 
 /** What happened on the lanes. Of writes there can be very many: they are told by quiet ticks below. */
-export function drawSigns(
-  pen: Pen,
-  signs: readonly Sign[],
-  layout: Layout,
-  palette: Palette,
-  view: View,
+export function drawLaneIcons(
+  context: Pen,
+  icons: readonly LaneIcon[],
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+  view: TimelineViewport,
 ): void {
-  pen.lineJoin = 'round'
+  context.lineJoin = 'round'
   const lastTick: number[] = []
   for (const isTick of [true, false]) {
-    for (const { at, server, kind } of signs) {
-      const x = xIn(view, at)
-      const shows = server <= layout.servers && x >= -REACH && x <= view.width + REACH
+    for (const { at, server, kind } of icons) {
+      const x = timeToViewportX(view, at)
+      const shows = server <= layout.servers && x >= -ICON_RADIUS_PX && x <= view.width + ICON_RADIUS_PX
       if (!shows || (kind === 'written') !== isTick) continue
-      pen.save()
-      pen.translate(x, laneY(layout, server))
-      if (kind !== 'written') drawSign(pen, kind, palette)
-      else if (x - (lastTick[server] ?? -Infinity) >= APART) {
+      context.save()
+      context.translate(x, serverLaneY(layout, server))
+      if (kind !== 'written') drawIcon(context, kind, palette)
+      else if (x - (lastTick[server] ?? -Infinity) >= MIN_TICK_GAP_PX) {
         lastTick[server] = x
-        pen.fillStyle = palette['ink-2']
-        pen.fillRect(-0.8, 4.5, 1.6, 4)
+        context.fillStyle = palette['ink-2']
+        context.fillRect(-0.8, 4.5, 1.6, 4)
       }
-      pen.restore()
+      context.restore()
     }
   }
 }
 
-function drawSign(pen: Pen, kind: Drawn, palette: Palette): void {
+function drawIcon(context: Pen, kind: ShapedIconKind, palette: TimelinePalette): void {
   const [outline, inside] = SHAPES[kind]
   const edge = pathFrom(outline)
-  pen.lineWidth = 1.3
-  pen.fillStyle = palette.surface
-  pen.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
-  pen.fill(edge)
-  pen.stroke(edge)
-  pen.stroke(pathFrom(inside))
+  context.lineWidth = 1.3
+  context.fillStyle = palette.surface
+  context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
+  context.fill(edge)
+  context.stroke(edge)
+  context.stroke(pathFrom(inside))
 }

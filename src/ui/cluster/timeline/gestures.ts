@@ -1,5 +1,5 @@
 /** What the viewer's hands ask of the timeline; places are in CSS pixels from its upper left corner. */
-export interface Wishes {
+export interface TimelineGestureHandlers {
   hover(x: number, y: number): void
   leave(): void
   click(x: number, y: number): void
@@ -12,12 +12,12 @@ export interface Wishes {
 }
 
 /** A pointer that moves less far than this has clicked. */
-const STILL = 4
+const DRAG_THRESHOLD_PX = 4
 const WHEEL_ZOOM = 0.008
 /** One notch of a wheel counts as no more than this many pixels; a touchpad's pinch comes in smaller steps. */
-const NOTCH = 50
+const MAX_WHEEL_DELTA_PX = 50
 /** A wheel that counts in lines rather than pixels. */
-const LINE = 16
+const WHEEL_LINE_PX = 16
 
 interface Point {
   readonly x: number
@@ -25,18 +25,18 @@ interface Point {
 }
 
 /** Listens to pointers and wheel on an element. Returns how to stop. */
-export function listen(element: HTMLElement, wishes: Wishes): () => void {
+export function attachTimelineGestures(element: HTMLElement, handlers: TimelineGestureHandlers): () => void {
   const pointers = new Map<number, Point>()
   let pressedAt: Point | null = null
-  let isHeld = false
+  let isDragging = false
 
   const pointOf = ({ clientX, clientY }: MouseEvent): Point => {
     const { left, top } = element.getBoundingClientRect()
     return { x: clientX - left, y: clientY - top }
   }
-  const drop = () => {
-    if (isHeld) wishes.letGo()
-    isHeld = false
+  const endDrag = () => {
+    if (isDragging) handlers.letGo()
+    isDragging = false
     pressedAt = null
   }
   const down = (event: PointerEvent) => {
@@ -45,20 +45,20 @@ export function listen(element: HTMLElement, wishes: Wishes): () => void {
     element.setPointerCapture(event.pointerId)
     pointers.set(event.pointerId, point)
     if (pointers.size === 1) pressedAt = point
-    else drop()
+    else endDrag()
   }
   const move = (event: PointerEvent) => {
     const point = pointOf(event)
     const old = pointers.get(event.pointerId)
-    if (old === undefined) return wishes.hover(point.x, point.y)
+    if (old === undefined) return handlers.hover(point.x, point.y)
     if (pointers.size === 2) pinch(event.pointerId, old, point)
     pointers.set(event.pointerId, point)
     if (pressedAt === null) return
-    if (!isHeld && Math.abs(point.x - pressedAt.x) >= STILL) {
-      isHeld = true
-      wishes.hold()
+    if (!isDragging && Math.abs(point.x - pressedAt.x) >= DRAG_THRESHOLD_PX) {
+      isDragging = true
+      handlers.hold()
     }
-    if (isHeld) wishes.pull(point.x)
+    if (isDragging) handlers.pull(point.x)
   }
   /** The point between two fingers stays between them; their distance is the zoom. */
   const pinch = (id: number, old: Point, point: Point) => {
@@ -66,28 +66,28 @@ export function listen(element: HTMLElement, wishes: Wishes): () => void {
     if (other === undefined) return
     const before = Math.max(10, Math.abs(old.x - other.x))
     const after = Math.max(10, Math.abs(point.x - other.x))
-    wishes.pan((old.x - point.x) / 2)
-    wishes.zoom(after / before, (point.x + other.x) / 2)
+    handlers.pan((old.x - point.x) / 2)
+    handlers.zoom(after / before, (point.x + other.x) / 2)
   }
   const up = (event: PointerEvent) => {
     if (!pointers.delete(event.pointerId)) return
-    const clicked = pressedAt !== null && !isHeld && event.type === 'pointerup'
-    drop()
+    const clicked = pressedAt !== null && !isDragging && event.type === 'pointerup'
+    endDrag()
     if (!clicked) return
     const { x, y } = pointOf(event)
-    wishes.click(x, y)
+    handlers.click(x, y)
   }
   const wheel = (event: WheelEvent) => {
     event.preventDefault()
-    const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? LINE : 1
+    const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1
     if (event.ctrlKey || event.metaKey) {
-      const by = Math.max(-NOTCH, Math.min(NOTCH, event.deltaY * unit))
-      return wishes.zoom(Math.exp(-by * WHEEL_ZOOM), pointOf(event).x)
+      const by = Math.max(-MAX_WHEEL_DELTA_PX, Math.min(MAX_WHEEL_DELTA_PX, event.deltaY * unit))
+      return handlers.zoom(Math.exp(-by * WHEEL_ZOOM), pointOf(event).x)
     }
     const { deltaX, deltaY } = event
-    wishes.pan((Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : deltaY) * unit)
+    handlers.pan((Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : deltaY) * unit)
   }
-  const leave = () => wishes.leave()
+  const leave = () => handlers.leave()
 
   element.addEventListener('pointerdown', down)
   element.addEventListener('pointermove', move)

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
-import { GivingWay } from './giving-way.ts'
+import { AdaptiveFrameThrottle } from './giving-way.ts'
 
 /** In how many frames of each second the timeline moves, on a screen of this rate, if some frames never come. */
 function movesPerSecond(rate: number, seconds: number, missed: readonly number[] = []): number[] {
-  const way = new GivingWay()
+  const throttle = new AdaptiveFrameThrottle()
   return Array.from({ length: seconds }, (_, second) => {
     const frames = Array.from({ length: rate }, (_, i) => second * rate + i)
-    return frames.filter((frame) => !missed.includes(frame) && !way.skips((frame * 1000) / rate)).length
+    return frames.filter((frame) => !missed.includes(frame) && !throttle.shouldSkip((frame * 1000) / rate))
+      .length
   })
 }
 

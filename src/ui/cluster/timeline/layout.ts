@@ -1,5 +1,5 @@
 /** Where things stand between the timeline's upper and lower edge, in CSS pixels. */
-export interface Layout {
+export interface TimelineLayout {
   /** The first lane, and the distance from lane to lane. */
   readonly top: number
   readonly gap: number
@@ -11,48 +11,57 @@ export interface Layout {
   /** The bottom line of the axis' numbers; `null` if there are none. */
   readonly axis: number | null
   /** The size of labels and numbers. */
-  readonly text: number
+  readonly fontSize: number
 }
 
-const WIDEST_GAP = 30
+const MAX_LANE_GAP_PX = 30
 /** Below this height one row of labels has to do. */
-const LOW = 170
+const COMPACT_HEIGHT_PX = 170
 /** The height that is enlarged for a projector, as Timeline.css has it for a small one. */
-const PRESENTED = 150
+const PRESENTATION_BASE_HEIGHT_PX = 150
 /** The usual size of labels and numbers. */
-export const TEXT = 10.5
+export const TIMELINE_FONT_SIZE_PX = 10.5
 
-export function layoutOf(height: number, servers: number, presenting = false): Layout {
-  return presenting ? largeLayout(height, servers) : usualLayout(height, servers)
+export function computeTimelineLayout(height: number, servers: number, presenting = false): TimelineLayout {
+  return presenting ? presentationLayout(height, servers) : defaultLayout(height, servers)
 }
 
 /** For a projector there are lanes and terms, in words that the back row can read, and no smaller print. */
-function largeLayout(height: number, servers: number): Layout {
-  const text = (20 * height) / PRESENTED
-  const bandHeight = 1.2 * text
+function presentationLayout(height: number, servers: number): TimelineLayout {
+  const fontSize = (20 * height) / PRESENTATION_BASE_HEIGHT_PX
+  const bandHeight = 1.2 * fontSize
   const bandTop = height - bandHeight - 2
-  const edge = 0.6 * text
-  const gap = servers > 1 ? Math.min(2 * text, (bandTop - 2 * edge) / (servers - 1)) : 0
+  const edge = 0.6 * fontSize
+  const gap = servers > 1 ? Math.min(2 * fontSize, (bandTop - 2 * edge) / (servers - 1)) : 0
   const top = (bandTop - gap * (servers - 1)) / 2
-  return { top, gap, servers, labelRows: [], bandTop, bandHeight, axis: null, text }
+  return { top, gap, servers, labelRows: [], bandTop, bandHeight, axis: null, fontSize }
 }
 
-function usualLayout(height: number, servers: number): Layout {
-  const low = height < LOW
+function defaultLayout(height: number, servers: number): TimelineLayout {
+  const low = height < COMPACT_HEIGHT_PX
   const axis = height - 5
   const bandHeight = low ? 12 : 14
   const bandTop = axis - 14 - bandHeight
   const labelRows = low ? [bandTop - 5] : [bandTop - 18, bandTop - 5]
   const top = low ? 15 : 18
   const bottom = (labelRows[0] ?? bandTop) - 18
-  const gap = servers > 1 ? Math.min(WIDEST_GAP, (bottom - top) / (servers - 1)) : 0
+  const gap = servers > 1 ? Math.min(MAX_LANE_GAP_PX, (bottom - top) / (servers - 1)) : 0
   // A cluster too small to fill the room stands in its middle.
   const free = Math.max(0, bottom - top - gap * (servers - 1))
-  return { top: top + free / 2, gap, servers, labelRows, bandTop, bandHeight, axis, text: TEXT }
+  return {
+    top: top + free / 2,
+    gap,
+    servers,
+    labelRows,
+    bandTop,
+    bandHeight,
+    axis,
+    fontSize: TIMELINE_FONT_SIZE_PX,
+  }
 }
 
 /** The height of a server's lane. */
-export const laneY = ({ top, gap }: Layout, server: number): number => top + (server - 1) * gap
+export const serverLaneY = ({ top, gap }: TimelineLayout, server: number): number => top + (server - 1) * gap
 
-export const sameLayout = (a: Layout, b: Layout): boolean =>
+export const isSameTimelineLayout = (a: TimelineLayout, b: TimelineLayout): boolean =>
   a.top === b.top && a.gap === b.gap && a.servers === b.servers && a.bandTop === b.bandTop

@@ -1,8 +1,8 @@
-import type { Layout } from './layout.ts'
-import type { Palette } from './palette.ts'
+import type { TimelineLayout } from './layout.ts'
+import type { TimelinePalette } from './palette.ts'
 
 /** An intervention's mark: a line through the lanes and a label at its foot, or none where there is no room. */
-export interface Mark {
+export interface InterventionMark {
   readonly at: number
   readonly text: string
   readonly width: number
@@ -12,6 +12,7 @@ export interface Mark {
   readonly row: number
 }
 
-export const INSET = 5
+export const INTERVENTION_LABEL_INSET_PX = 5
 
-export const labelFont = ({ text }: Layout, palette: Palette): string => `600 ${text}px ${palette['font-ui']}`
+export const interventionLabelFont = ({ fontSize }: TimelineLayout, palette: TimelinePalette): string =>
+  `600 ${fontSize}px ${palette['font-ui']}`

@@ -1,10 +1,10 @@
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 
-const BLOCK = 64
+const BLOCK_SIZE = 64
 
 /** The growing records that are indexed: messages in the order of sending, the oldest of which may be forgotten. */
-export interface Growing {
+export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   readonly rewrites: number
   readonly forgotten: { readonly messages: number }
@@ -14,7 +14,7 @@ export interface Growing {
  * Finds the messages of a stretch of time among very many, however long some of them are on their way, and tells
  * what has changed since it last looked.
  */
-export class MessageIndex {
+export class MessageIntervalIndex {
   /** The records as they were last seen: one that has changed is another object. */
   private readonly seen: MessageRecord[] = []
   /** The latest end among the messages of each block. */
@@ -23,9 +23,12 @@ export class MessageIndex {
   private forgotten = 0
 
   /** Takes in what is new, and calls `touch` for each stretch of time in which something looks different now. */
-  update({ messages, rewrites, forgotten }: Growing, touch: (from: number, to: number) => void): void {
+  update(
+    { messages, rewrites, forgotten }: MessageRecordSource,
+    invalidate: (from: number, to: number) => void,
+  ): void {
     const { seen } = this
-    if (forgotten.messages > this.forgotten) this.forget(forgotten.messages - this.forgotten)
+    if (forgotten.messages > this.forgotten) this.evict(forgotten.messages - this.forgotten)
     this.forgotten = forgotten.messages
     let i = rewrites === this.rewrites ? seen.length : 0
     this.rewrites = rewrites
@@ -33,26 +36,26 @@ export class MessageIndex {
       const record = messages[i] as MessageRecord
       const old = seen[i]
       if (old === record) continue
-      if (old !== undefined) touch(old.sentAt, old.endsAt)
-      touch(record.sentAt, record.endsAt)
+      if (old !== undefined) invalidate(old.sentAt, old.endsAt)
+      invalidate(record.sentAt, record.endsAt)
       this.put(i, record)
     }
     for (let gone = messages.length; gone < seen.length; gone++) {
       const old = seen[gone] as MessageRecord
-      touch(old.sentAt, old.endsAt)
+      invalidate(old.sentAt, old.endsAt)
     }
     seen.length = messages.length
-    this.ends.length = Math.ceil(messages.length / BLOCK)
-    if (messages.length > 0) this.measure(this.ends.length - 1)
+    this.ends.length = Math.ceil(messages.length / BLOCK_SIZE)
+    if (messages.length > 0) this.updateBlockEnd(this.ends.length - 1)
   }
 
   /** Calls `visit` for every message that is on its way at some time from `from` to `to`. */
-  between(from: number, to: number, visit: (record: MessageRecord) => void): void {
-    const last = this.sentBy(to)
-    for (let block = 0; block * BLOCK < last; block++) {
+  forEachBetween(from: number, to: number, visit: (record: MessageRecord) => void): void {
+    const last = this.countSentBy(to)
+    for (let block = 0; block * BLOCK_SIZE < last; block++) {
       if ((this.ends[block] ?? 0) < from) continue
-      const end = Math.min(last, (block + 1) * BLOCK)
-      for (let i = block * BLOCK; i < end; i++) {
+      const end = Math.min(last, (block + 1) * BLOCK_SIZE)
+      for (let i = block * BLOCK_SIZE; i < end; i++) {
         const record = this.seen[i] as MessageRecord
         if (record.endsAt >= from) visit(record)
       }
@@ -60,27 +63,28 @@ export class MessageIndex {
   }
 
   /** How many messages are sent by a time. */
-  sentBy(time: number): number {
+  countSentBy(time: number): number {
     return countWhile(this.seen, ({ sentAt }) => sentAt <= time)
   }
 
-  private forget(count: number): void {
+  private evict(count: number): void {
     this.seen.splice(0, count)
-    for (let block = 0; block * BLOCK < this.seen.length; block++) this.measure(block)
+    for (let block = 0; block * BLOCK_SIZE < this.seen.length; block++) this.updateBlockEnd(block)
   }
 
   private put(i: number, record: MessageRecord): void {
     const isAtEnd = i >= this.seen.length
     this.seen[i] = record
-    const block = Math.floor(i / BLOCK)
-    if (isAtEnd) this.ends[block] = Math.max(i % BLOCK === 0 ? 0 : (this.ends[block] ?? 0), record.endsAt)
-    else this.measure(block)
+    const block = Math.floor(i / BLOCK_SIZE)
+    if (isAtEnd)
+      this.ends[block] = Math.max(i % BLOCK_SIZE === 0 ? 0 : (this.ends[block] ?? 0), record.endsAt)
+    else this.updateBlockEnd(block)
   }
 
-  private measure(block: number): void {
+  private updateBlockEnd(block: number): void {
     let end = 0
-    const to = Math.min(this.seen.length, (block + 1) * BLOCK)
-    for (let i = block * BLOCK; i < to; i++) end = Math.max(end, (this.seen[i] as MessageRecord).endsAt)
+    const to = Math.min(this.seen.length, (block + 1) * BLOCK_SIZE)
+    for (let i = block * BLOCK_SIZE; i < to; i++) end = Math.max(end, (this.seen[i] as MessageRecord).endsAt)
     this.ends[block] = end
   }
 }

@@ -1,6 +1,6 @@
 import { colorName, TERM_COLORS } from '../../components/term-colors.ts'
 
-const NAMES = [
+const CSS_VARIABLES = [
   'surface',
   'line',
   'line-strong',
@@ -22,20 +22,20 @@ const NAMES = [
 ] as const
 
 /** The page's colours and font as a canvas needs them: resolved. */
-export type Palette = Readonly<Record<(typeof NAMES)[number], string>>
+export type TimelinePalette = Readonly<Record<(typeof CSS_VARIABLES)[number], string>>
 
-export function readPalette(themed: Element = document.documentElement): Palette {
-  const style = getComputedStyle(themed)
-  const entries = NAMES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()] as const)
-  return Object.fromEntries(entries) as Palette
+export function readTimelinePalette(element: Element = document.documentElement): TimelinePalette {
+  const style = getComputedStyle(element)
+  const entries = CSS_VARIABLES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()] as const)
+  return Object.fromEntries(entries) as TimelinePalette
 }
 
 /** Calls back when the theme changes. Returns how to stop. */
-export function onThemeChange(changed: () => void): () => void {
-  const observer = new MutationObserver(changed)
+export function onThemeChange(listener: () => void): () => void {
+  const observer = new MutationObserver(listener)
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
   return () => observer.disconnect()
 }
 
-export const colorOfTerm = (palette: Palette, term: number): string =>
+export const timelineTermColor = (palette: TimelinePalette, term: number): string =>
   term === 0 ? palette.edge : palette[colorName(term)]

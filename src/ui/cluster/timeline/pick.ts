@@ -1,25 +1,26 @@
-import type { Layout } from './layout.ts'
-import type { MessageIndex } from './message-index.ts'
-import { distanceTo, lineOf } from './message-line.ts'
+import type { TimelineLayout } from './layout.ts'
+import type { MessageIntervalIndex } from './message-index.ts'
+import { computeMessageLine, distanceToMessageLine } from './message-line.ts'
 
 /** How near to a line the pointer has to be, in CSS pixels. */
-const REACH = 5
+const LINE_HIT_RADIUS_PX = 5
 
 /** The serial of the message whose line is nearest to a point; −1 if none is near. Of two as near, the one that is no routine. */
-export function messageAt(
-  messages: MessageIndex,
-  layout: Layout,
+export function findMessageLineAt(
+  messages: MessageIntervalIndex,
+  layout: TimelineLayout,
   time: number,
   y: number,
   perPixel: number,
 ): number {
   let best = -1
-  let least = REACH
-  const reach = REACH * perPixel
-  messages.between(time - reach, time + reach, (record) => {
-    const distance = distanceTo(lineOf(record, layout), time, y, perPixel) + (record.routine ? 1 : 0)
-    if (distance > least) return
-    least = distance
+  let minDistance = LINE_HIT_RADIUS_PX
+  const reach = LINE_HIT_RADIUS_PX * perPixel
+  messages.forEachBetween(time - reach, time + reach, (record) => {
+    const distance =
+      distanceToMessageLine(computeMessageLine(record, layout), time, y, perPixel) + (record.routine ? 1 : 0)
+    if (distance > minDistance) return
+    minDistance = distance
     best = record.serial
   })
   return best

@@ -1,22 +1,26 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { type Opened, openPainting } from '../../canvas/painter.ts'
-import { camera } from './camera.ts'
-import { ConditionIndex } from './condition-index.ts'
-import { type Layout, sameLayout } from './layout.ts'
-import { MessageIndex } from './message-index.ts'
-import { lineOf } from './message-line.ts'
-import { linesIn } from './message-lines.ts'
-import { SignIndex } from './signs.ts'
-import { OVERHANG, TILE_WIDTH, Tiles } from './tiles.ts'
-import type { Look, Stressed, TimelineOrder } from './timeline-painting.ts'
-import { TimelinePainting } from './timeline-painting.ts'
-import type { View } from './view.ts'
+import { timelineCamera } from './camera.ts'
+import { ServerStatusIndex } from './condition-index.ts'
+import { isSameTimelineLayout, type TimelineLayout } from './layout.ts'
+import { MessageIntervalIndex } from './message-index.ts'
+import { computeMessageLine } from './message-line.ts'
+import { packMessageLines } from './message-lines.ts'
+import { LaneIconIndex } from './signs.ts'
+import { DirtyTileTracker, TILE_OVERHANG_PX, TILE_WIDTH_PX } from './tiles.ts'
+import type {
+  HighlightedMessageLine,
+  TimelineRenderCommand,
+  TimelineRenderConfig,
+} from './timeline-painting.ts'
+import { TimelineRenderer } from './timeline-painting.ts'
+import type { TimelineViewport } from './view.ts'
 
-const STRESS = { hovered: 2.4, selected: 3.4 } as const
+const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
 /** What is shown in the camera's window; messages by their serials, −1 for none. */
-interface Shown extends Pick<Look, 'layout' | 'palette' | 'marks' | 'height'> {
+interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' | 'marks' | 'height'> {
   /** Where the lanes end. */
   readonly known: number
   /** In CSS pixels from the left edge. */
@@ -26,96 +30,101 @@ interface Shown extends Pick<Look, 'layout' | 'palette' | 'marks' | 'height'> {
 }
 
 /** The page's side of the timeline's painting: tells the painter what it does not know yet of the records. */
-export class PlotCanvas {
+export class TimelineCanvas {
   private readonly run: Run
-  readonly messages = new MessageIndex()
-  readonly conditions = new ConditionIndex()
-  readonly signs = new SignIndex()
+  readonly messages = new MessageIntervalIndex()
+  readonly statuses = new ServerStatusIndex()
+  readonly icons = new LaneIconIndex()
   private readonly canvas = document.createElement('canvas')
-  private readonly painting: Opened<TimelineOrder>
-  private readonly messageTiles = new Tiles()
-  private readonly laneTiles = new Tiles()
-  private look: Look | null = null
+  private readonly renderer: Opened<TimelineRenderCommand>
+  private readonly messageTiles = new DirtyTileTracker()
+  private readonly laneTiles = new DirtyTileTracker()
+  private config: TimelineRenderConfig | null = null
   /** What was last shown. */
   private shown: readonly number[] = []
 
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.append(this.canvas)
-    this.painting = openPainting(TimelinePainting, this.canvas)
+    this.renderer = openPainting(TimelineRenderer, this.canvas)
   }
 
-  stop(): void {
-    this.painting.close()
+  dispose(): void {
+    this.renderer.close()
     this.canvas.remove()
   }
 
   /** Takes in what is new in the records. */
   update(): void {
-    this.messages.update(this.run.records, (from, to) => this.messageTiles.touch(from, to))
-    const changedFrom = this.conditions.update(this.run.records.conditions)
-    if (changedFrom < Infinity) this.laneTiles.touch(changedFrom, Infinity, true)
+    this.messages.update(this.run.records, (from, to) => this.messageTiles.invalidate(from, to))
+    const changedFrom = this.statuses.update(this.run.records.conditions)
+    if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
     // Signs come with many facts, and none of them is the worse for coming a little later.
-    const signsFrom = this.signs.update(this.run.records.facts) - OVERHANG * camera.perPixel
-    if (signsFrom < Infinity) this.laneTiles.touch(signsFrom, Infinity)
+    const iconsFrom = this.icons.update(this.run.records.facts) - TILE_OVERHANG_PX * timelineCamera.perPixel
+    if (iconsFrom < Infinity) this.laneTiles.invalidate(iconsFrom, Infinity)
   }
 
-  show({ known, playhead, hovered, selected, ...dress }: Shown, time: number): void {
-    const { start, perPixel, width } = camera
-    const isNew = this.wear({ ...dress, width, ratio: devicePixelRatio, perPixel })
-    const drew = this.drawTiles(dress.layout, time)
-    const end = Math.min(known, start + camera.span)
+  show({ known, playhead, hovered, selected, ...appearance }: DisplayState, time: number): void {
+    const { start, perPixel, width } = timelineCamera
+    const isNew = this.configure({ ...appearance, width, ratio: devicePixelRatio, perPixel })
+    const drew = this.drawTiles(appearance.layout, time)
+    const end = Math.min(known, start + timelineCamera.span)
     const shown = [start, end, playhead, hovered, selected]
     if (!isNew && !drew && shown.every((value, i) => value === this.shown[i])) return
     this.shown = shown
-    const stressed = [...this.stressed(hovered, STRESS.hovered), ...this.stressed(selected, STRESS.selected)]
-    this.painting.take({ kind: 'show', start, known: end, playhead, stressed })
+    const stressed = [
+      ...this.highlight(hovered, HIGHLIGHT_WIDTH_PX.hovered),
+      ...this.highlight(selected, HIGHLIGHT_WIDTH_PX.selected),
+    ]
+    this.renderer.take({ kind: 'show', start, known: end, playhead, stressed })
   }
 
-  private wear(look: Look): boolean {
-    if (this.look !== null && sameLook(look, this.look)) return false
-    this.look = look
+  private configure(look: TimelineRenderConfig): boolean {
+    if (this.config !== null && isSameConfig(look, this.config)) return false
+    this.config = look
     this.canvas.style.width = `${look.width}px`
     this.canvas.style.height = `${look.height}px`
     this.messageTiles.clear(look.perPixel)
     this.laneTiles.clear(look.perPixel)
-    this.painting.take({ kind: 'look', look })
+    this.renderer.take({ kind: 'look', look })
     return true
   }
 
-  private drawTiles(layout: Layout, time: number): boolean {
-    const { start, perPixel, width } = camera
-    const viewOf = (place: number): View => {
-      return { start: place * TILE_WIDTH * perPixel, perPixel, width: TILE_WIDTH }
+  private drawTiles(layout: TimelineLayout, time: number): boolean {
+    const { start, perPixel, width } = timelineCamera
+    const viewOf = (place: number): TimelineViewport => {
+      return { start: place * TILE_WIDTH_PX * perPixel, perPixel, width: TILE_WIDTH_PX }
     }
-    const messages = this.messageTiles.due(start, width, time)
+    const messages = this.messageTiles.takeDue(start, width, time)
     for (const place of messages) {
-      const lines = linesIn(this.messages, layout, viewOf(place))
-      this.painting.take({ kind: 'messages', place, lines }, [lines.buffer])
+      const lines = packMessageLines(this.messages, layout, viewOf(place))
+      this.renderer.take({ kind: 'messages', place, lines }, [lines.buffer])
     }
-    const lanes = this.laneTiles.due(start, width, time)
+    const lanes = this.laneTiles.takeDue(start, width, time)
     for (const place of lanes) {
       const from = viewOf(place).start
-      const to = from + TILE_WIDTH * perPixel
-      const signs = this.signs.within(from - OVERHANG * perPixel, to + OVERHANG * perPixel)
-      const part = { ...this.conditions.within(from, to, layout.servers), signs }
-      this.painting.take({ kind: 'lanes', place, part })
+      const to = from + TILE_WIDTH_PX * perPixel
+      const signs = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
+      const part = { ...this.statuses.within(from, to, layout.servers), signs }
+      this.renderer.take({ kind: 'lanes', place, part })
     }
     if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
     return messages.length + lanes.length > 0
   }
 
-  private stressed(serial: number, width: number): Stressed[] {
+  private highlight(serial: number, width: number): HighlightedMessageLine[] {
     const record = this.run.records.message(serial)
-    return record === undefined || this.look === null ? [] : [{ ...lineOf(record, this.look.layout), width }]
+    return record === undefined || this.config === null
+      ? []
+      : [{ ...computeMessageLine(record, this.config.layout), width }]
   }
 }
 
-const sameLook = (a: Look, b: Look): boolean =>
+const isSameConfig = (a: TimelineRenderConfig, b: TimelineRenderConfig): boolean =>
   a.width === b.width &&
   a.height === b.height &&
   a.ratio === b.ratio &&
   a.perPixel === b.perPixel &&
   a.palette === b.palette &&
   a.marks === b.marks &&
-  sameLayout(a.layout, b.layout)
+  isSameTimelineLayout(a.layout, b.layout)

@@ -5,23 +5,23 @@ import { goToEvents, goToTime, pause, play } from '../../../services/actions/nav
 import { inspect } from '../../../services/selection/selection.ts'
 import { isPresenting } from '../../../services/ui-state/page.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
-import { isSelected } from '../selectors/is-selected.ts'
-import { TermName } from './band-name.ts'
-import { camera } from './camera.ts'
-import type { Sign } from './condition-index.ts'
-import { listen } from './gestures.ts'
-import { GivingWay } from './giving-way.ts'
-import { type Layout, layoutOf } from './layout.ts'
-import type { Mark } from './mark.ts'
-import { markAt, marksOf } from './marks.ts'
-import { onThemeChange, type Palette, readPalette } from './palette.ts'
-import { messageAt } from './pick.ts'
-import { Playhead, playheadAt } from './playhead.ts'
-import { PlotCanvas } from './plot-canvas.ts'
-import { placeTip, signAt, tipText } from './tip.ts'
+import { isMessageSelected } from '../selectors/is-selected.ts'
+import { StickyTermLabel } from './band-name.ts'
+import { timelineCamera } from './camera.ts'
+import type { LaneIcon } from './condition-index.ts'
+import { attachTimelineGestures } from './gestures.ts'
+import { AdaptiveFrameThrottle } from './giving-way.ts'
+import { computeTimelineLayout, type TimelineLayout } from './layout.ts'
+import type { InterventionMark } from './mark.ts'
+import { findInterventionMarkAt, layOutInterventionMarks } from './marks.ts'
+import { onThemeChange, readTimelinePalette, type TimelinePalette } from './palette.ts'
+import { findMessageLineAt } from './pick.ts'
+import { getPlayheadX, PlayheadSlider } from './playhead.ts'
+import { TimelineCanvas } from './plot-canvas.ts'
+import { findLaneIconAt, formatTimelineTooltip, showTimelineTooltip } from './tip.ts'
 
 /** The elements that the scene draws on and moves. */
-export interface Parts {
+export interface TimelineElements {
   readonly plot: HTMLElement
   /** Where the canvas is put. */
   readonly canvas: HTMLElement
@@ -35,71 +35,71 @@ export interface Parts {
 }
 
 /** While the playhead is held this near to an edge, the window moves on. */
-const EDGE = 28
+const AUTO_PAN_MARGIN_PX = 28
 
 /** The timeline: it follows the player's loop and the viewer's hands, and has the canvas painted. */
-export class Scene {
+export class TimelineController {
   private readonly run: Run
-  private readonly parts: Parts
-  private readonly canvas: PlotCanvas
-  private readonly playhead: Playhead
-  private readonly term: TermName
-  private readonly givingWay = new GivingWay()
+  private readonly elements: TimelineElements
+  private readonly canvas: TimelineCanvas
+  private readonly playhead: PlayheadSlider
+  private readonly term: StickyTermLabel
+  private readonly throttle = new AdaptiveFrameThrottle()
   /** Measures texts. */
-  private readonly measuring = present(document.createElement('canvas').getContext('2d'))
-  private readonly calm = reducedMotionQuery()
-  private readonly stops: (() => void)[]
-  private palette: Palette = readPalette()
-  private layout: Layout = layoutOf(190, 0)
+  private readonly measureContext = requireContext(document.createElement('canvas').getContext('2d'))
+  private readonly reducedMotion = reducedMotionQuery()
+  private readonly disposers: (() => void)[]
+  private palette: TimelinePalette = readTimelinePalette()
+  private layout: TimelineLayout = computeTimelineLayout(190, 0)
   private height = 0
-  private marks: readonly Mark[] = []
+  private marks: readonly InterventionMark[] = []
   private pointer: { readonly x: number; readonly y: number } | null = null
   private hovered = -1
   private selected = -1
-  private pulledTo: number | null = null
+  private dragX: number | null = null
   private wasPlaying = false
   /** What the marks were last made from. */
-  private markedFrom: readonly unknown[] = []
+  private markInputs: readonly unknown[] = []
 
-  constructor(run: Run, parts: Parts) {
-    this.parts = parts
+  constructor(run: Run, parts: TimelineElements) {
+    this.elements = parts
     this.run = run
-    this.canvas = new PlotCanvas(run, parts.canvas)
-    this.playhead = new Playhead(run, parts.playhead)
-    this.term = new TermName(parts.term, this.measuring)
+    this.canvas = new TimelineCanvas(run, parts.canvas)
+    this.playhead = new PlayheadSlider(run, parts.playhead)
+    this.term = new StickyTermLabel(parts.term, this.measureContext)
     const observer = new ResizeObserver(() => this.measure())
     observer.observe(parts.plot)
     this.measure()
     const repaint = () => {
-      this.palette = readPalette()
+      this.palette = readTimelinePalette()
       requestRedraw()
     }
     void document.fonts.ready.then(repaint)
     // Moving the window to another screen can change the pixel ratio without a resize.
     const resolution = matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
     resolution.addEventListener('change', repaint)
-    this.stops = [
+    this.disposers = [
       () => resolution.removeEventListener('change', repaint),
       () => observer.disconnect(),
       onThemeChange(repaint),
-      listen(parts.plot, this.wishes()),
+      attachTimelineGestures(parts.plot, this.gestureHandlers()),
       this.run.player.onTick((now, frame, elapsedMs) => this.tick(now, frame, elapsedMs)),
-      () => this.canvas.stop(),
+      () => this.canvas.dispose(),
     ]
   }
 
-  stop(): void {
-    for (const stop of this.stops) stop()
-    camera.held = false
+  dispose(): void {
+    for (const stop of this.disposers) stop()
+    timelineCamera.isScrubbing = false
   }
 
   private measure(): void {
-    const { clientWidth, clientHeight } = this.parts.plot
+    const { clientWidth, clientHeight } = this.elements.plot
     this.height = clientHeight
-    camera.resize(clientWidth)
+    timelineCamera.resize(clientWidth)
   }
 
-  private wishes() {
+  private gestureHandlers() {
     return {
       hover: (x: number, y: number) => {
         this.pointer = { x, y }
@@ -110,41 +110,41 @@ export class Scene {
         requestRedraw()
       },
       click: (x: number, y: number) => this.click(x, y),
-      hold: () => this.hold(),
+      hold: () => this.startScrubbing(),
       pull: (x: number) => {
-        this.pulledTo = x
+        this.dragX = x
         this.pointer = null
         requestRedraw()
-        goToTime(this.run, camera.timeAt(x))
+        goToTime(this.run, timelineCamera.timeAt(x))
       },
       letGo: () => {
-        this.pulledTo = null
-        camera.held = false
-        camera.follow(true)
+        this.dragX = null
+        timelineCamera.isScrubbing = false
+        timelineCamera.follow(true)
         if (this.wasPlaying) play(this.run)
       },
-      pan: (pixels: number) => camera.pan(pixels, this.run.records.knownTo),
-      zoom: (factor: number, x: number) => camera.zoom(factor, x),
+      pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
+      zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
     }
   }
 
-  private hold(): void {
+  private startScrubbing(): void {
     this.wasPlaying = this.run.state.getState().playing
-    camera.held = true
+    timelineCamera.isScrubbing = true
     pause(this.run)
-    this.parts.playhead.focus({ preventScroll: true })
+    this.elements.playhead.focus({ preventScroll: true })
   }
 
   private click(x: number, y: number): void {
-    const act = this.markAt(x, y) ?? this.signAt(x, y)
-    const message = act === null ? this.messageNear(x, y) : -1
-    if (message >= 0) return this.choose(message)
-    camera.follow(true)
-    goToTime(this.run, act?.at ?? camera.timeAt(x))
+    const marker = this.markAt(x, y) ?? this.iconAt(x, y)
+    const message = marker === null ? this.messageNear(x, y) : -1
+    if (message >= 0) return this.activateMessage(message)
+    timelineCamera.follow(true)
+    goToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
   }
 
   /** A message that is on its way now is selected; any other takes to the moment it was sent. */
-  private choose(message: number): void {
+  private activateMessage(message: number): void {
     const { frame } = this.run.state.getState()
     const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
     const flight = [...(frame?.flights ?? []), ...waiting].find(({ serial }) => serial === message)
@@ -155,93 +155,109 @@ export class Scene {
 
   private messageNear(x: number, y: number): number {
     if (y > this.layout.bandTop) return -1
-    return messageAt(this.canvas.messages, this.layout, camera.timeAt(x), y, camera.perPixel)
+    return findMessageLineAt(
+      this.canvas.messages,
+      this.layout,
+      timelineCamera.timeAt(x),
+      y,
+      timelineCamera.perPixel,
+    )
   }
 
   private tick(now: number, frame: Frame, elapsed: number): void {
     const time = performance.now()
     this.moveCamera(now, elapsed)
-    const mayGiveWay = this.run.state.getState().playing && this.pointer === null
-    if (mayGiveWay && this.givingWay.skips(Number(document.timeline.currentTime))) return
+    const mayThrottle = this.run.state.getState().playing && this.pointer === null
+    if (mayThrottle && this.throttle.shouldSkip(Number(document.timeline.currentTime))) return
     this.canvas.update()
-    const servers = Math.max(frame.servers.length, this.canvas.conditions.servers)
-    if (servers !== this.layout.servers) this.parts.onServers(servers)
-    this.layout = layoutOf(this.height, servers, isPresenting())
-    this.findMarks()
-    this.point(frame)
+    const servers = Math.max(frame.servers.length, this.canvas.statuses.servers)
+    if (servers !== this.layout.servers) this.elements.onServers(servers)
+    this.layout = computeTimelineLayout(this.height, servers, isPresenting())
+    this.updateMarks()
+    this.updateHighlights(frame)
     this.show(now, time)
-    this.playhead.follow(now, time, this.pointer !== null)
-    this.placeTip()
+    this.playhead.update(now, time, this.pointer !== null)
+    this.updateTooltip()
   }
 
   private moveCamera(now: number, elapsed: number): void {
-    const x = this.pulledTo
-    if (x !== null && (x < EDGE || x > camera.width - EDGE)) {
-      const beyond = x < EDGE ? x - EDGE : x - camera.width + EDGE
-      camera.pan(
-        Math.max(-EDGE, Math.min(EDGE, beyond)) * (elapsed / 40),
-        this.run.records.knownTo + camera.span,
+    const x = this.dragX
+    if (x !== null && (x < AUTO_PAN_MARGIN_PX || x > timelineCamera.width - AUTO_PAN_MARGIN_PX)) {
+      const beyond =
+        x < AUTO_PAN_MARGIN_PX ? x - AUTO_PAN_MARGIN_PX : x - timelineCamera.width + AUTO_PAN_MARGIN_PX
+      timelineCamera.pan(
+        Math.max(-AUTO_PAN_MARGIN_PX, Math.min(AUTO_PAN_MARGIN_PX, beyond)) * (elapsed / 40),
+        this.run.records.knownTo + timelineCamera.span,
       )
-      goToTime(this.run, camera.timeAt(Math.max(0, Math.min(camera.width, x))))
+      goToTime(this.run, timelineCamera.timeAt(Math.max(0, Math.min(timelineCamera.width, x))))
     }
-    const { start } = camera
-    camera.advance(now, elapsed, this.run.state.getState().playing, this.calm.matches)
+    const { start } = timelineCamera
+    timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)
     // Overlays drawn earlier in this frame used the previous position.
-    if (camera.start !== start) requestRedraw()
+    if (timelineCamera.start !== start) requestRedraw()
   }
 
   /** Finds what stands out now: what is under the pointer, and what is selected. */
-  private point({ flights }: Frame): void {
+  private updateHighlights({ flights }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
-    const isFree = pointer !== null && this.signAt(pointer.x, pointer.y) === null
+    const isFree = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
     this.hovered = isFree ? this.messageNear(pointer.x, pointer.y) : -1
     // A message is known by its flight; after its end it is still marked here.
     if (selection?.kind !== 'message') this.selected = -1
-    else this.selected = flights.find(({ name }) => isSelected(selection, name))?.serial ?? this.selected
+    else
+      this.selected = flights.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
   }
 
-  private findMarks(): void {
-    const { layout, palette, measuring } = this
+  private updateMarks(): void {
+    const { layout, palette, measureContext } = this
     const { script } = this.run.state.getState().scenario
-    const from = [script, camera.perPixel, layout.labelRows.length, layout.text, palette]
-    if (from.every((value, i) => value === this.markedFrom[i])) return
-    this.marks = marksOf(measuring, script, camera.perPixel, layout, palette)
-    this.markedFrom = from
+    const inputs = [script, timelineCamera.perPixel, layout.labelRows.length, layout.fontSize, palette]
+    if (inputs.every((value, i) => value === this.markInputs[i])) return
+    this.marks = layOutInterventionMarks(measureContext, script, timelineCamera.perPixel, layout, palette)
+    this.markInputs = inputs
   }
 
   private show(now: number, time: number): void {
     const known = Math.max(this.run.records.knownTo, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
-    const { start, perPixel, width } = camera
-    canvas.show({ layout, palette, marks, height, known, playhead: playheadAt(now), hovered, selected }, time)
-    this.term.write(canvas.conditions.reigns, layout, palette, { start, perPixel, width }, { now, known })
+    const { start, perPixel, width } = timelineCamera
+    canvas.show(
+      { layout, palette, marks, height, known, playhead: getPlayheadX(now), hovered, selected },
+      time,
+    )
+    this.term.update(canvas.statuses.termStarts, layout, palette, { start, perPixel, width }, { now, known })
   }
 
-  private placeTip(): void {
+  private updateTooltip(): void {
     const { pointer, height } = this
-    const { tip, plot } = this.parts
+    const { tip, plot } = this.elements
     // To set it to what it is would cost a new style in each frame.
     const hidden = pointer === null
     if (tip.hidden !== hidden) tip.hidden = hidden
     if (pointer === null) return
     const mark = this.markAt(pointer.x, pointer.y)
-    const sign = this.signAt(pointer.x, pointer.y)
-    const text = tipText(camera.timeAt(pointer.x), mark, sign, this.run.records.message(this.hovered))
-    plot.style.cursor = this.hovered >= 0 || mark !== null || sign !== null ? 'pointer' : 'default'
-    placeTip(tip, pointer, text, camera.width, height)
+    const icon = this.iconAt(pointer.x, pointer.y)
+    const text = formatTimelineTooltip(
+      timelineCamera.timeAt(pointer.x),
+      mark,
+      icon,
+      this.run.records.message(this.hovered),
+    )
+    plot.style.cursor = this.hovered >= 0 || mark !== null || icon !== null ? 'pointer' : 'default'
+    showTimelineTooltip(tip, pointer, text, timelineCamera.width, height)
   }
 
-  private markAt(x: number, y: number): Mark | null {
-    return markAt(this.marks, this.layout, camera, x, y)
+  private markAt(x: number, y: number): InterventionMark | null {
+    return findInterventionMarkAt(this.marks, this.layout, timelineCamera, x, y)
   }
 
-  private signAt(x: number, y: number): Sign | null {
-    return signAt(this.canvas.signs, this.layout, camera, x, y)
+  private iconAt(x: number, y: number): LaneIcon | null {
+    return findLaneIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
   }
 }
 
-function present<T>(context: T | null): T {
+function requireContext<T>(context: T | null): T {
   if (context === null) throw new Error('there is nothing to draw with')
   return context
 }

@@ -1,7 +1,7 @@
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { firstAt, type Sign, type SignKind } from './condition-index.ts'
+import { findIndexAtTime, type LaneIcon, type LaneIconKind } from './condition-index.ts'
 
-function kindOf({ fact }: FactRecord): SignKind | null {
+function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
   switch (fact.kind) {
     case 'SnapshotTaken':
     case 'SnapshotInstalled':
@@ -37,27 +37,27 @@ function lanesOf({ fact }: FactRecord): readonly number[] {
 }
 
 /** The signs among the growing record of facts. */
-export class SignIndex {
-  private readonly signs: Sign[] = []
+export class LaneIconIndex {
+  private readonly icons: LaneIcon[] = []
   private count = 0
   private last: FactRecord | undefined
 
   /** Those of a stretch of time. */
-  within(from: number, to: number): readonly Sign[] {
-    return this.signs.slice(firstAt(this.signs, from), firstAt(this.signs, to) + 1)
+  within(from: number, to: number): readonly LaneIcon[] {
+    return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
   }
 
   /** Takes in what is new. Returns from when on something is different now: Infinity if nothing is. */
   update(facts: readonly FactRecord[]): number {
     // Records are only ever cut off at the end: if the last one seen still stands, so do all before it.
-    const isCut = this.count > 0 && facts[this.count - 1] !== this.last
-    let changedFrom = isCut && this.signs.length > 0 ? 0 : Infinity
-    if (isCut) this.signs.length = this.count = 0
+    const wasTruncated = this.count > 0 && facts[this.count - 1] !== this.last
+    let changedFrom = wasTruncated && this.icons.length > 0 ? 0 : Infinity
+    if (wasTruncated) this.icons.length = this.count = 0
     for (; this.count < facts.length; this.count++) {
       const record = facts[this.count] as FactRecord
-      const kind = kindOf(record)
+      const kind = iconKindOf(record)
       if (kind === null) continue
-      for (const server of lanesOf(record)) this.signs.push({ at: record.at, server, kind })
+      for (const server of lanesOf(record)) this.icons.push({ at: record.at, server, kind })
       changedFrom = Math.min(changedFrom, record.at)
     }
     this.last = facts[this.count - 1]

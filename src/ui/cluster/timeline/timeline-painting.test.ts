@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { layoutOf } from './layout.ts'
-import type { Palette } from './palette.ts'
-import { TILE_WIDTH } from './tiles.ts'
-import { type Look, TimelinePainting } from './timeline-painting.ts'
+import { computeTimelineLayout } from './layout.ts'
+import type { TimelinePalette } from './palette.ts'
+import { TILE_WIDTH_PX } from './tiles.ts'
+import { type TimelineRenderConfig, TimelineRenderer } from './timeline-painting.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -20,22 +20,22 @@ function countSheets(): { made: number } {
   return count
 }
 
-const look: Look = {
-  width: 2 * TILE_WIDTH,
+const look: TimelineRenderConfig = {
+  width: 2 * TILE_WIDTH_PX,
   height: 200,
   ratio: 1,
   perPixel: 100,
-  layout: layoutOf(200, 5),
-  palette: {} as Palette,
+  layout: computeTimelineLayout(200, 5),
+  palette: {} as TimelinePalette,
   marks: [],
 }
 
 test('however far the window goes, the timeline draws on the same few tiles', () => {
   const sheets = countSheets()
-  const painting = new TimelinePainting({ getContext: () => null } as never)
+  const painting = new TimelineRenderer({ getContext: () => null } as never)
   painting.take({ kind: 'look', look })
   const goTo = (place: number) => {
-    painting.take({ kind: 'show', start: place * TILE_WIDTH * 100, known: 0, playhead: 0, stressed: [] })
+    painting.take({ kind: 'show', start: place * TILE_WIDTH_PX * 100, known: 0, playhead: 0, stressed: [] })
     for (const one of [place, place + 1, place + 2])
       painting.take({ kind: 'messages', place: one, lines: new Float32Array() })
   }

@@ -1,41 +1,41 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { type Painting, type Pen, penOf, type Surface, sheet } from '../../canvas/painting.ts'
-import type { LanesPart } from './condition-index.ts'
-import { drawAxis } from './draw-axis.ts'
-import { drawBand, drawGuides, drawLanes } from './draw-lanes.ts'
-import { drawMarks } from './draw-marks.ts'
-import { drawMessages, drawStress } from './draw-messages.ts'
+import type { TimelineLaneSlice } from './condition-index.ts'
+import { drawTimeAxis } from './draw-axis.ts'
+import { drawLaneGuides, drawServerLanes, drawTermBand } from './draw-lanes.ts'
+import { drawInterventionMarks } from './draw-marks.ts'
+import { drawHighlightedLine, drawMessageLines } from './draw-messages.ts'
 import { drawPlayhead } from './draw-playhead.ts'
-import { drawSigns } from './draw-signs.ts'
-import type { Layout } from './layout.ts'
-import type { Mark } from './mark.ts'
-import type { Line } from './message-line.ts'
-import type { Lines } from './message-lines.ts'
-import type { Palette } from './palette.ts'
-import { isKept, placesOf, TILE_WIDTH } from './tiles.ts'
-import type { View } from './view.ts'
+import { drawLaneIcons } from './draw-signs.ts'
+import type { TimelineLayout } from './layout.ts'
+import type { InterventionMark } from './mark.ts'
+import type { TimelineMessageLine } from './message-line.ts'
+import type { PackedMessageLines } from './message-lines.ts'
+import type { TimelinePalette } from './palette.ts'
+import { shouldRetainTile, TILE_WIDTH_PX, visibleTileRange } from './tiles.ts'
+import type { TimelineViewport } from './view.ts'
 
 /** Everything but the records and the window that decides what the timeline looks like. */
-export interface Look {
+export interface TimelineRenderConfig {
   readonly width: number
   readonly height: number
   /** Device pixels to a CSS pixel. */
   readonly ratio: number
   readonly perPixel: number
-  readonly layout: Layout
-  readonly palette: Palette
-  readonly marks: readonly Mark[]
+  readonly layout: TimelineLayout
+  readonly palette: TimelinePalette
+  readonly marks: readonly InterventionMark[]
 }
 
 /** A message that stands out, with the width of its line. */
-export type Stressed = Line & { readonly width: number }
+export type HighlightedMessageLine = TimelineMessageLine & { readonly width: number }
 
-export type TimelineOrder =
+export type TimelineRenderCommand =
   /** Nothing that was drawn before is of use any more. */
-  | { readonly kind: 'look'; readonly look: Look }
+  | { readonly kind: 'look'; readonly look: TimelineRenderConfig }
   /** What a tile shows from now on. */
-  | { readonly kind: 'messages'; readonly place: number; readonly lines: Lines }
-  | { readonly kind: 'lanes'; readonly place: number; readonly part: LanesPart }
+  | { readonly kind: 'messages'; readonly place: number; readonly lines: PackedMessageLines }
+  | { readonly kind: 'lanes'; readonly place: number; readonly part: TimelineLaneSlice }
   /** The window to show: from a time on, with lanes up to where something is known. */
   | {
       readonly kind: 'show'
@@ -43,26 +43,26 @@ export type TimelineOrder =
       readonly known: number
       /** In CSS pixels from the left edge. */
       readonly playhead: number
-      readonly stressed: readonly Stressed[]
+      readonly stressed: readonly HighlightedMessageLine[]
     }
 
 interface Tile {
   readonly messages: Surface
   /** What never changes: guides, marks, axis. */
-  readonly signs: Surface
+  readonly annotations: Surface
   readonly lanes: Surface
 }
 
 /** The timeline's drawing: tiles of fixed stretches of time, put together as the window wants them. */
-export class TimelinePainting implements Painting<TimelineOrder> {
+export class TimelineRenderer implements Painting<TimelineRenderCommand> {
   static readonly kind = 'timeline'
   private readonly surface: Surface
-  private readonly pen: Pen | null
+  private readonly context: Pen | null
   private readonly tiles = new Map<number, Tile>()
   /** Tiles out of sight, to be drawn anew: the memory of one that is let go of stays taken for seconds. */
-  private spare: Tile[] = []
-  private look: Look | null = null
-  private shown: TimelineOrder & { kind: 'show' } = {
+  private pool: Tile[] = []
+  private look: TimelineRenderConfig | null = null
+  private shown: TimelineRenderCommand & { kind: 'show' } = {
     kind: 'show',
     start: 0,
     known: 0,
@@ -72,39 +72,39 @@ export class TimelinePainting implements Painting<TimelineOrder> {
 
   constructor(surface: Surface) {
     this.surface = surface
-    this.pen = penOf(surface)
+    this.context = penOf(surface)
   }
 
-  take(order: TimelineOrder): void {
-    switch (order.kind) {
+  take(command: TimelineRenderCommand): void {
+    switch (command.kind) {
       case 'look':
-        this.put(order.look)
+        this.configure(command.look)
         return
       case 'messages':
-        this.draw(order.place, 'messages', (pen, { layout, palette }) =>
-          drawMessages(pen, order.lines, layout, palette),
+        this.draw(command.place, 'messages', (pen, { layout, palette }) =>
+          drawMessageLines(pen, command.lines, layout, palette),
         )
         return
       case 'lanes':
-        this.draw(order.place, 'lanes', (pen, { layout, palette }, view) => {
-          drawLanes(pen, order.part, layout, palette, view)
-          drawBand(pen, order.part, layout, palette, view)
-          drawSigns(pen, order.part.signs, layout, palette, view)
+        this.draw(command.place, 'lanes', (pen, { layout, palette }, view) => {
+          drawServerLanes(pen, command.part, layout, palette, view)
+          drawTermBand(pen, command.part, layout, palette, view)
+          drawLaneIcons(pen, command.part.signs, layout, palette, view)
         })
         return
       case 'show':
-        this.shown = order
-        this.forget()
+        this.shown = command
+        this.recycleTiles()
         return
       default:
-        unreachable(order)
+        unreachable(command)
     }
   }
 
-  private put(look: Look): void {
+  private configure(look: TimelineRenderConfig): void {
     const { surface } = this
     const isSameSize = this.look?.height === look.height && this.look.ratio === look.ratio
-    this.spare = isSameSize ? [...this.spare, ...this.tiles.values()] : []
+    this.pool = isSameSize ? [...this.pool, ...this.tiles.values()] : []
     this.tiles.clear()
     this.look = look
     surface.width = Math.round(look.width * look.ratio)
@@ -112,83 +112,87 @@ export class TimelinePainting implements Painting<TimelineOrder> {
   }
 
   /** Draws a part of a tile, in CSS pixels. */
-  private draw(place: number, part: keyof Tile, drawing: (pen: Pen, look: Look, view: View) => void): void {
+  private draw(
+    place: number,
+    part: keyof Tile,
+    drawing: (pen: Pen, look: TimelineRenderConfig, view: TimelineViewport) => void,
+  ): void {
     const { look } = this
     if (look === null) return
     const pen = penOf(this.tile(place, look)[part])
     if (pen === null) return
-    pen.clearRect(0, 0, TILE_WIDTH, look.height)
+    pen.clearRect(0, 0, TILE_WIDTH_PX, look.height)
     drawing(pen, look, {
-      start: place * TILE_WIDTH * look.perPixel,
+      start: place * TILE_WIDTH_PX * look.perPixel,
       perPixel: look.perPixel,
-      width: TILE_WIDTH,
+      width: TILE_WIDTH_PX,
     })
   }
 
-  private tile(place: number, look: Look): Tile {
+  private tile(place: number, look: TimelineRenderConfig): Tile {
     const found = this.tiles.get(place)
     if (found !== undefined) return found
-    const tile = this.spare.pop() ?? blankTile(look)
-    for (const surface of Object.values(tile)) penOf(surface)?.clearRect(0, 0, TILE_WIDTH, look.height)
+    const tile = this.pool.pop() ?? blankTile(look)
+    for (const surface of Object.values(tile)) penOf(surface)?.clearRect(0, 0, TILE_WIDTH_PX, look.height)
     this.tiles.set(place, tile)
     this.draw(place, 'signs', (pen, { layout, palette, marks }, view) => {
-      drawGuides(pen, layout, palette, view)
-      drawMarks(pen, marks, layout, palette, view)
-      drawAxis(pen, layout, palette, view)
+      drawLaneGuides(pen, layout, palette, view)
+      drawInterventionMarks(pen, marks, layout, palette, view)
+      drawTimeAxis(pen, layout, palette, view)
     })
     return tile
   }
 
-  private forget(): void {
+  private recycleTiles(): void {
     const { look, shown } = this
     if (look === null) return
-    const [first, last] = placesOf(shown.start, look.width, look.perPixel)
+    const [first, last] = visibleTileRange(shown.start, look.width, look.perPixel)
     for (const [place, tile] of this.tiles) {
-      if (isKept(place, first, last)) continue
+      if (shouldRetainTile(place, first, last)) continue
       this.tiles.delete(place)
-      this.spare.push(tile)
+      this.pool.push(tile)
     }
   }
 
   paint(): void {
-    const { pen, look, shown } = this
-    if (pen === null || look === null) return
+    const { context, look, shown } = this
+    if (context === null || look === null) return
     const { width, height, ratio, perPixel, palette } = look
-    pen.setTransform(1, 0, 0, 1, 0, 0)
-    pen.clearRect(0, 0, this.surface.width, this.surface.height)
-    this.copy(pen, 'messages', look)
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0)
+    context.setTransform(1, 0, 0, 1, 0, 0)
+    context.clearRect(0, 0, this.surface.width, this.surface.height)
+    this.copyLayer(context, 'messages', look)
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
     for (const { t1, y1, t2, y2, width: stroke } of shown.stressed) {
       const [x1, x2] = [(t1 - shown.start) / perPixel, (t2 - shown.start) / perPixel]
-      drawStress(pen, { x1, y1, x2, y2 }, palette, stroke)
+      drawHighlightedLine(context, { x1, y1, x2, y2 }, palette, stroke)
     }
-    pen.setTransform(1, 0, 0, 1, 0, 0)
-    this.copy(pen, 'signs', look)
+    context.setTransform(1, 0, 0, 1, 0, 0)
+    this.copyLayer(context, 'signs', look)
     const known = Math.max(0, Math.min(width, (shown.known - shown.start) / perPixel))
-    pen.save()
-    pen.beginPath()
-    pen.rect(0, 0, Math.round(known * ratio), Math.round(height * ratio))
-    pen.clip()
-    this.copy(pen, 'lanes', look)
-    pen.restore()
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0)
-    drawPlayhead(pen, shown.playhead, width, look.layout, palette)
+    context.save()
+    context.beginPath()
+    context.rect(0, 0, Math.round(known * ratio), Math.round(height * ratio))
+    context.clip()
+    this.copyLayer(context, 'lanes', look)
+    context.restore()
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    drawPlayhead(context, shown.playhead, width, look.layout, palette)
   }
 
   /** One part of all tiles in view, at whole device pixels, so that lines stay as sharp as drawn. */
-  private copy(pen: Pen, part: keyof Tile, { perPixel, ratio }: Look): void {
+  private copyLayer(pen: Pen, part: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
     for (const [place, tile] of this.tiles) {
-      const x = Math.round((place * TILE_WIDTH - this.shown.start / perPixel) * ratio)
-      if (x < this.surface.width && x + TILE_WIDTH * ratio > 0) pen.drawImage(tile[part], x, 0)
+      const x = Math.round((place * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
+      if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) pen.drawImage(tile[part], x, 0)
     }
   }
 }
 
-function blankTile({ height, ratio }: Look): Tile {
+function blankTile({ height, ratio }: TimelineRenderConfig): Tile {
   const blank = () => {
-    const surface = sheet(Math.ceil(TILE_WIDTH * ratio), Math.max(1, Math.round(height * ratio)))
+    const surface = sheet(Math.ceil(TILE_WIDTH_PX * ratio), Math.max(1, Math.round(height * ratio)))
     penOf(surface)?.setTransform(ratio, 0, 0, ratio, 0, 0)
     return surface
   }
-  return { messages: blank(), signs: blank(), lanes: blank() }
+  return { messages: blank(), annotations: blank(), lanes: blank() }
 }

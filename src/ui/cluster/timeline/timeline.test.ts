@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, logIndex, micros, type ServerId, serverId, term } from '../../../core/base/ids.ts'
 import type { Condition, FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
-import { Camera } from './camera.ts'
-import { ConditionIndex, firstAt } from './condition-index.ts'
-import { ticksOf } from './draw-axis.ts'
-import { stack } from './labels.ts'
-import { laneY, layoutOf } from './layout.ts'
-import { MessageIndex } from './message-index.ts'
-import { distanceTo, lineOf } from './message-line.ts'
-import { candidateOf, lookOf } from './message-lines.ts'
-import { messageAt } from './pick.ts'
-import { SignIndex } from './signs.ts'
-import { placesOf, TILE_WIDTH, touches } from './tiles.ts'
-import { signAt, tipText } from './tip.ts'
+import { TimelineCamera } from './camera.ts'
+import { findIndexAtTime, ServerStatusIndex } from './condition-index.ts'
+import { computeAxisTicks } from './draw-axis.ts'
+import { assignLabelRows } from './labels.ts'
+import { computeTimelineLayout, serverLaneY } from './layout.ts'
+import { MessageIntervalIndex } from './message-index.ts'
+import { computeMessageLine, distanceToMessageLine } from './message-line.ts'
+import { candidateOfVoteRecord, getMessageLineStyle } from './message-lines.ts'
+import { findMessageLineAt } from './pick.ts'
+import { LaneIconIndex } from './signs.ts'
+import { TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './tiles.ts'
+import { findLaneIconAt, formatTimelineTooltip } from './tip.ts'
 
 const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = {}): MessageRecord => ({
   serial: sentAt,
@@ -32,7 +32,7 @@ const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = 
 })
 
 /** The records as the page has them. */
-const growing = (messages: MessageRecord[], rewrites = 0, forgotten = 0) => ({
+const records = (messages: MessageRecord[], rewrites = 0, forgotten = 0) => ({
   messages,
   rewrites,
   forgotten: { messages: forgotten },
@@ -40,7 +40,7 @@ const growing = (messages: MessageRecord[], rewrites = 0, forgotten = 0) => ({
 
 describe('camera', () => {
   const at = (start: number, perPixel: number, width: number) =>
-    Object.assign(new Camera(), { start, perPixel, width })
+    Object.assign(new TimelineCamera(), { start, perPixel, width })
 
   test('time and x are each other’s inverse', () => {
     const camera = at(5000, 250, 800)
@@ -137,25 +137,25 @@ describe('camera', () => {
 })
 
 describe('message index', () => {
-  const found = (index: MessageIndex, from: number, to: number) => {
+  const found = (index: MessageIntervalIndex, from: number, to: number) => {
     const all: number[] = []
-    index.between(from, to, ({ serial }) => all.push(serial))
+    index.forEachBetween(from, to, ({ serial }) => all.push(serial))
     return all
   }
 
   test('finds what is on its way, long flights too', () => {
     const messages = Array.from({ length: 500 }, (_, i) => message(i * 100, i * 100 + 50))
     messages[3] = message(300, 40_000)
-    const index = new MessageIndex()
-    index.update(growing(messages), () => undefined)
+    const index = new MessageIntervalIndex()
+    index.update(records(messages), () => undefined)
     expect(found(index, 20_000, 20_120)).toEqual([300, 20_000, 20_100])
     expect(found(index, 45_060, 45_090)).toEqual([])
   })
 
   test('agrees with a plain search', () => {
     const messages = Array.from({ length: 300 }, (_, i) => message(i * 10, i * 10 + ((i * 7919) % 997)))
-    const index = new MessageIndex()
-    index.update(growing(messages), () => undefined)
+    const index = new MessageIntervalIndex()
+    index.update(records(messages), () => undefined)
     for (const [from, to] of [
       [0, 0],
       [500, 700],
@@ -168,16 +168,16 @@ describe('message index', () => {
 
   test('tells just the stretches that have changed', () => {
     const messages = [message(0, 10), message(5, 30), message(40, 60)]
-    const index = new MessageIndex()
+    const index = new MessageIntervalIndex()
     const touched: number[][] = []
     const touch = (from: number, to: number) => touched.push([from, to])
-    index.update(growing(messages), touch)
+    index.update(records(messages), touch)
     touched.length = 0
-    index.update(growing(messages, 1), touch)
+    index.update(records(messages, 1), touch)
     expect(touched).toEqual([])
     messages[1] = message(5, 90)
     messages.push(message(70, 80))
-    index.update(growing(messages, 2), touch)
+    index.update(records(messages, 2), touch)
     expect(touched).toEqual([
       [5, 30],
       [5, 90],
@@ -188,21 +188,21 @@ describe('message index', () => {
 
   test('forgets what a rewrite has cut off', () => {
     const messages = [message(0, 10), message(20, 30)]
-    const index = new MessageIndex()
-    index.update(growing(messages), () => undefined)
+    const index = new MessageIntervalIndex()
+    index.update(records(messages), () => undefined)
     const touched: number[][] = []
-    index.update(growing(messages.slice(0, 1), 1), (from, to) => touched.push([from, to]))
+    index.update(records(messages.slice(0, 1), 1), (from, to) => touched.push([from, to]))
     expect(touched).toEqual([[20, 30]])
     expect(found(index, 0, 100)).toEqual([0])
   })
 
   test('leaves out what the records have forgotten, and draws nothing anew for that', () => {
     const messages = Array.from({ length: 300 }, (_, i) => message(i * 10, i * 10 + 25))
-    const index = new MessageIndex()
-    index.update(growing(messages), () => undefined)
+    const index = new MessageIntervalIndex()
+    index.update(records(messages), () => undefined)
     const touched: number[][] = []
     const left = [...messages.slice(100), message(3000, 3025)]
-    index.update(growing(left, 0, 100), (from, to) => touched.push([from, to]))
+    index.update(records(left, 0, 100), (from, to) => touched.push([from, to]))
     expect(touched).toEqual([[3000, 3025]])
     expect(found(index, 0, 1001)).toEqual([1000])
     expect(found(index, 2999, 3001)).toEqual([2980, 2990, 3000])
@@ -210,7 +210,7 @@ describe('message index', () => {
 })
 
 describe('conditions', () => {
-  const condition = (at: number, server: number, term: number): Condition => ({
+  const change = (at: number, server: number, term: number): Condition => ({
     event: 0,
     at: micros(at),
     server: serverId(server),
@@ -220,27 +220,27 @@ describe('conditions', () => {
   })
 
   test('are kept by server, with the highest term so far', () => {
-    const index = new ConditionIndex()
-    index.update([condition(0, 1, 0), condition(0, 2, 0), condition(5, 2, 1), condition(9, 1, 1)])
-    expect(index.of(2).map(({ at }) => at)).toEqual([0, 5])
-    expect(index.reigns).toEqual([
+    const index = new ServerStatusIndex()
+    index.update([change(0, 1, 0), change(0, 2, 0), change(5, 2, 1), change(9, 1, 1)])
+    expect(index.forServer(2).map(({ at }) => at)).toEqual([0, 5])
+    expect(index.termStarts).toEqual([
       { at: 0, term: 0 },
       { at: 5, term: 1 },
     ])
   })
 
   test('start anew when the record was cut', () => {
-    const all = [condition(0, 1, 0), condition(5, 1, 1)]
-    const index = new ConditionIndex()
+    const all = [change(0, 1, 0), change(5, 1, 1)]
+    const index = new ServerStatusIndex()
     index.update(all)
-    index.update([...all.slice(0, 1), condition(7, 1, 1)])
-    expect(index.reigns.at(-1)).toEqual({ at: 7, term: 1 })
-    expect(index.of(1)).toHaveLength(2)
+    index.update([...all.slice(0, 1), change(7, 1, 1)])
+    expect(index.termStarts.at(-1)).toEqual({ at: 7, term: 1 })
+    expect(index.forServer(1)).toHaveLength(2)
   })
 
   test('firstAt begins at the one that holds at a time', () => {
     const list = [{ at: 0 }, { at: 10 }, { at: 20 }]
-    expect([-5, 0, 9, 10, 99].map((time) => firstAt(list, time))).toEqual([0, 0, 0, 1, 2])
+    expect([-5, 0, 9, 10, 99].map((time) => findIndexAtTime(list, time))).toEqual([0, 0, 0, 1, 2])
   })
 })
 
@@ -281,7 +281,7 @@ describe('signs on the lanes', () => {
       stale,
     })
     const round = { round: 1, took: micros(5), fast: true, learners: [serverId(4), serverId(5)] }
-    const index = new SignIndex()
+    const index = new LaneIconIndex()
     index.update([
       fact(1, { ...of, kind: 'WriteDone', upTo: logIndex(2) }),
       fact(2, { ...of, kind: 'CatchUpRoundDone', ...round }),
@@ -298,9 +298,9 @@ describe('signs on the lanes', () => {
       { at: 4, server: 2, kind: 'steppedDown' },
       { at: 6, server: 2, kind: 'stale' },
     ])
-    const layout = layoutOf(190, 5)
+    const layout = computeTimelineLayout(190, 5)
     const near = (x: number, server: number, below = 0) =>
-      signAt(index, layout, { start: 0, perPixel: 1 }, x, laneY(layout, server) + below)?.kind
+      findLaneIconAt(index, layout, { start: 0, perPixel: 1 }, x, serverLaneY(layout, server) + below)?.kind
     expect([near(3.4, 2), near(2, 5, 5), near(7, 2), near(12, 2)]).toEqual([
       'storageLost',
       'caughtUp',
@@ -309,11 +309,11 @@ describe('signs on the lanes', () => {
     ])
     expect([near(13, 2), near(2, 3), near(2, 5, 7)]).toEqual([undefined, undefined, undefined])
     const stale = { at: 6000, server: 2, kind: 'stale' } as const
-    expect(tipText(0, null, stale, undefined)).toBe('6.0 ms  S2 gave a stale answer')
+    expect(formatTimelineTooltip(0, null, stale, undefined)).toBe('6.0 ms  S2 gave a stale answer')
   })
 
   test('are for snapshots, members and transfers', () => {
-    const index = new SignIndex()
+    const index = new LaneIconIndex()
     expect(index.update([taken, crashed, transfer])).toBe(10)
     expect(index.within(0, 100).map(({ at, kind }) => [at, kind])).toEqual([
       [10, 'snapshot'],
@@ -323,30 +323,31 @@ describe('signs on the lanes', () => {
   })
 
   test('start anew when the record was cut', () => {
-    const index = new SignIndex()
+    const index = new LaneIconIndex()
     index.update([taken, crashed, transfer])
     expect(index.update([taken, crashed])).toBe(0)
     expect(index.within(0, 100)).toHaveLength(1)
   })
 
   test('a lane is there before its server comes', () => {
-    const index = new ConditionIndex()
-    const condition = { event: 0, role: 'follower', term: 0, state: 'up' } as const
-    index.update([1, 2, 6].map((id) => ({ ...condition, at: micros(id), server: serverId(id) })))
+    const index = new ServerStatusIndex()
+    const change = { event: 0, role: 'follower', term: 0, state: 'up' } as const
+    index.update([1, 2, 6].map((id) => ({ ...change, at: micros(id), server: serverId(id) })))
     expect(index.servers).toBe(6)
   })
 })
 
 describe('tiles', () => {
-  const span = TILE_WIDTH * 1000
+  const span = TILE_WIDTH_PX * 1000
 
   test('cover the window, also what lies before the start', () => {
-    expect(placesOf(-12_000, 1000, 1000)).toEqual([-1, 1])
-    expect(placesOf(span * 3 + 1, 1000, 1000)).toEqual([3, 4])
+    expect(visibleTileRange(-12_000, 1000, 1000)).toEqual([-1, 1])
+    expect(visibleTileRange(span * 3 + 1, 1000, 1000)).toEqual([3, 4])
   })
 
   test('are stale only where something changed', () => {
-    const stale = (from: number, to: number) => [0, 1, 2, 3].filter((place) => touches(place, from, to, 1000))
+    const stale = (from: number, to: number) =>
+      [0, 1, 2, 3].filter((place) => tileOverlapsInterval(place, from, to, 1000))
     expect(stale(span + 9000, span + 20_000)).toEqual([1])
     expect(stale(span - 9000, 2 * span + 9000)).toEqual([0, 1, 2])
     expect(stale(span + 1000, span + 2000)).toEqual([0, 1])
@@ -354,24 +355,26 @@ describe('tiles', () => {
 })
 
 describe('labels', () => {
-  const wish = (x: number, width: number, rank = 1) => ({ x, width, rank })
+  const label = (x: number, width: number, rank = 1) => ({ x, width, rank })
 
   test('go to the lowest row with room, and are dropped where there is none', () => {
-    expect(stack([wish(0, 50), wish(20, 50), wish(30, 50), wish(60, 50)], 2)).toEqual([1, 0, -1, 1])
+    expect(assignLabelRows([label(0, 50), label(20, 50), label(30, 50), label(60, 50)], 2)).toEqual([
+      1, 0, -1, 1,
+    ])
   })
 
   test('commands give way to what is done to the cluster', () => {
-    expect(stack([wish(0, 50, 2), wish(20, 50)], 1)).toEqual([-1, 0])
+    expect(assignLabelRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([-1, 0])
   })
 
   test('what Raft assumes never to happen has its label before all others', () => {
-    expect(stack([wish(0, 50), wish(20, 50), wish(40, 50, 0)], 1)).toEqual([-1, -1, 0])
+    expect(assignLabelRows([label(0, 50), label(20, 50), label(40, 50, 0)], 1)).toEqual([-1, -1, 0])
   })
 
   test('stay in their rows wherever they scroll to', () => {
-    const wishes = [wish(0, 80), wish(40, 30), wish(90, 60), wish(100, 10)]
-    const moved = wishes.map(({ x, ...rest }) => ({ ...rest, x: x - 7321 }))
-    expect(stack(moved, 2)).toEqual(stack(wishes, 2))
+    const labels = [label(0, 80), label(40, 30), label(90, 60), label(100, 10)]
+    const moved = labels.map(({ x, ...rest }) => ({ ...rest, x: x - 7321 }))
+    expect(assignLabelRows(moved, 2)).toEqual(assignLabelRows(labels, 2))
   })
 })
 
@@ -383,9 +386,9 @@ describe('layout', () => {
     [150, 9],
     [150, 3],
   ])('at %i px, %i lanes keep clear of labels and band', (height, servers) => {
-    const layout = layoutOf(height, servers)
-    const last = laneY(layout, servers)
-    expect(laneY(layout, 1)).toBeGreaterThanOrEqual(15)
+    const layout = computeTimelineLayout(height, servers)
+    const last = serverLaneY(layout, servers)
+    expect(serverLaneY(layout, 1)).toBeGreaterThanOrEqual(15)
     expect(last).toBeLessThanOrEqual((layout.labelRows[0] ?? 0) - 14)
     expect(layout.bandTop + layout.bandHeight).toBeLessThan((layout.axis ?? 0) - 8)
     if (servers > 1) expect(layout.gap).toBeGreaterThan(8)
@@ -393,7 +396,7 @@ describe('layout', () => {
 })
 
 describe('message lines', () => {
-  const layout = layoutOf(190, 5)
+  const layout = computeTimelineLayout(190, 5)
 
   test.for<[MessageRecord['kind'], MessageRecord['tone'], string]>([
     ['RequestVote', 'plain', 'vote'],
@@ -404,12 +407,12 @@ describe('message lines', () => {
     ['InstallSnapshotReply', 'accepted', 'accept'],
     ['TimeoutNow', 'plain', 'timeoutNow'],
   ])('%s, %s, is drawn as %s', ([kind, tone, look]) => {
-    expect(lookOf(message(0, 10, { kind, tone }))).toBe(look)
+    expect(getMessageLineStyle(message(0, 10, { kind, tone }))).toBe(look)
   })
 
   test('a vote has its candidate’s colour, asked for and given; a refusal has not', () => {
     const candidate = (kind: MessageRecord['kind'], tone: MessageRecord['tone'] = 'plain') =>
-      candidateOf(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
+      candidateOfVoteRecord(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
     expect([candidate('RequestVote'), candidate('RequestVoteReply', 'accepted')]).toEqual([3, 4])
     expect([candidate('RequestVoteReply', 'refused'), candidate('AppendEntriesReply', 'accepted')]).toEqual([
       0, 0,
@@ -417,67 +420,69 @@ describe('message lines', () => {
   })
 
   test('a lost message ends where it is lost', () => {
-    const line = lineOf(message(0, 1000, { lost: true, place: 500_000 }), layout)
-    expect(line.y2).toBeCloseTo((laneY(layout, 1) + laneY(layout, 2)) / 2)
+    const line = computeMessageLine(message(0, 1000, { lost: true, place: 500_000 }), layout)
+    expect(line.y2).toBeCloseTo((serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2)
   })
 
   test('of a message that only one line of a trace shows, that half of the way is drawn', () => {
-    const middle = (laneY(layout, 1) + laneY(layout, 2)) / 2
+    const middle = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
     const unsent = message(0, 1000, { unseen: 'sending' })
-    expect(lineOf(unsent, layout)).toMatchObject({ y1: middle, y2: laneY(layout, 2) })
-    expect(lineOf(message(0, 1000, { unseen: 'arrival', place: 500_000 }), layout)).toMatchObject({
-      y1: laneY(layout, 1),
-      y2: middle,
-    })
-    expect(tipText(0, null, null, unsent)).toContain('no line shows that it was sent')
+    expect(computeMessageLine(unsent, layout)).toMatchObject({ y1: middle, y2: serverLaneY(layout, 2) })
+    expect(computeMessageLine(message(0, 1000, { unseen: 'arrival', place: 500_000 }), layout)).toMatchObject(
+      {
+        y1: serverLaneY(layout, 1),
+        y2: middle,
+      },
+    )
+    expect(formatTimelineTooltip(0, null, null, unsent)).toContain('no line shows that it was sent')
   })
 
   test('a client’s message is a stub at the server’s lane', () => {
-    const line = lineOf(message(0, 1000, { kind: 'ClientRequest', from: 11 as ServerId }), layout)
-    expect(line).toMatchObject({ t2: 1000, y2: laneY(layout, 2) })
+    const line = computeMessageLine(message(0, 1000, { kind: 'ClientRequest', from: 11 as ServerId }), layout)
+    expect(line).toMatchObject({ t2: 1000, y2: serverLaneY(layout, 2) })
     expect(line.y1).toBeLessThan(line.y2)
     expect(line.t1).toBeGreaterThan(0)
   })
 
   test('the distance to a line ends at its ends', () => {
     const line = { t1: 0, y1: 0, t2: 1000, y2: 10 }
-    expect(distanceTo(line, 500, 5, 100)).toBeCloseTo(0)
-    expect(distanceTo(line, 2000, 10, 100)).toBeCloseTo(10)
+    expect(distanceToMessageLine(line, 500, 5, 100)).toBeCloseTo(0)
+    expect(distanceToMessageLine(line, 2000, 10, 100)).toBeCloseTo(10)
   })
 
   test('the nearest message within reach is picked', () => {
-    const index = new MessageIndex()
-    index.update(growing([message(0, 10_000), message(8000, 18_000)]), () => undefined)
-    const y = (laneY(layout, 1) + laneY(layout, 2)) / 2
-    expect(messageAt(index, layout, 13_000, y, 500)).toBe(8000)
-    expect(messageAt(index, layout, 40_000, y, 500)).toBe(-1)
+    const index = new MessageIntervalIndex()
+    index.update(records([message(0, 10_000), message(8000, 18_000)]), () => undefined)
+    const y = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
+    expect(findMessageLineAt(index, layout, 13_000, y, 500)).toBe(8000)
+    expect(findMessageLineAt(index, layout, 40_000, y, 500)).toBe(-1)
   })
 })
 
 test('for a projector lanes and terms fill the height, and words grow with it', () => {
-  const [small, large] = [layoutOf(150, 5, true), layoutOf(300, 5, true)]
-  expect(small.text).toBeGreaterThanOrEqual(20)
-  expect(small.gap).toBeGreaterThanOrEqual(small.text)
+  const [small, large] = [computeTimelineLayout(150, 5, true), computeTimelineLayout(300, 5, true)]
+  expect(small.fontSize).toBeGreaterThanOrEqual(20)
+  expect(small.gap).toBeGreaterThanOrEqual(small.fontSize)
   expect(small.bandTop + small.bandHeight).toBeLessThanOrEqual(150)
-  expect(large.text).toBe(2 * small.text)
+  expect(large.fontSize).toBe(2 * small.fontSize)
 })
 
 test('the whole of a run stays in view, and then the playhead is followed as near as before', () => {
-  const camera = new Camera()
+  const camera = new TimelineCamera()
   const { perPixel } = camera
-  camera.showWhole(900_000)
+  camera.startAutoFit(900_000)
   for (const now of [0, 900_000, 2_000_000, 5_000_000]) {
     camera.advance(now, 16, true, false)
     expect(camera.xOf(0)).toBeGreaterThanOrEqual(0)
     expect(camera.xOf(now)).toBeLessThan(camera.width)
   }
-  camera.showPart()
+  camera.stopAutoFit()
   expect(camera.perPixel).toBe(perPixel)
   expect(camera.xOf(5_000_000)).toBeLessThan(camera.width)
 })
 
 test('a story fits the timeline, also if it is there before the timeline is measured', () => {
-  const camera = new Camera()
+  const camera = new TimelineCamera()
   camera.fit(900_000)
   camera.resize(0)
   camera.resize(350)
@@ -485,7 +490,7 @@ test('a story fits the timeline, also if it is there before the timeline is meas
 })
 
 test('the axis names round times, and the same ones wherever the window begins', () => {
-  const ticks = ticksOf({ start: 50_000, perPixel: 1000, width: 500 })
+  const ticks = computeAxisTicks({ start: 50_000, perPixel: 1000, width: 500 })
   expect(ticks).toEqual([100_000, 200_000, 300_000, 400_000, 500_000])
-  expect(ticksOf({ start: 99_999.7, perPixel: 1000, width: 500 })[0]).toBe(100_000)
+  expect(computeAxisTicks({ start: 99_999.7, perPixel: 1000, width: 500 })[0]).toBe(100_000)
 })

@@ -2,13 +2,13 @@ import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import { msText, serverName } from '../../components/format.ts'
-import type { Sign, SignKind } from './condition-index.ts'
-import { type Layout, laneY } from './layout.ts'
-import type { Mark } from './mark.ts'
-import type { SignIndex } from './signs.ts'
-import type { View } from './view.ts'
+import type { LaneIcon, LaneIconKind } from './condition-index.ts'
+import { serverLaneY, type TimelineLayout } from './layout.ts'
+import type { InterventionMark } from './mark.ts'
+import type { LaneIconIndex } from './signs.ts'
+import type { TimelineViewport } from './view.ts'
 
-const SIGN_WORDS: Readonly<Record<SignKind, string>> = {
+const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
   snapshot: 'has a new snapshot',
   configuration: 'counts other members',
   rolledBack: 'counts the former members again',
@@ -22,50 +22,54 @@ const SIGN_WORDS: Readonly<Record<SignKind, string>> = {
 }
 
 /** The trace of another program may have only one of a message's two lines. */
-const UNSEEN = { sending: ', no line shows that it was sent', arrival: ', no line shows that it arrived' }
+const UNSEEN_SUFFIXES = {
+  sending: ', no line shows that it was sent',
+  arrival: ', no line shows that it arrived',
+}
 
 /** What the tip says of a time, and of the mark, sign or message there. */
-export function tipText(
+export function formatTimelineTooltip(
   time: number,
-  mark: Mark | null,
-  sign: Sign | null,
+  mark: InterventionMark | null,
+  icon: LaneIcon | null,
   record: MessageRecord | undefined,
 ): string {
-  const text = `${msText(Math.max(0, mark?.at ?? sign?.at ?? time))} ms`
+  const text = `${msText(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
   if (mark !== null) return `${text}  ${mark.text}`
-  if (sign !== null) return `${text}  ${serverName(sign.server)} ${SIGN_WORDS[sign.kind]}`
+  if (icon !== null) return `${text}  ${serverName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
   if (record === undefined) return text
   const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
   const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''
-  const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN[record.unseen]
+  const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN_SUFFIXES[record.unseen]
   return `${text}  ${kind}${tone} ${nameOf(record.from)} → ${nameOf(record.to)}${end}`
 }
 
 /** How near to a sign the pointer has to be, in CSS pixels. */
-const REACH = 6
+const ICON_HIT_RADIUS_PX = 6
 
 /** The sign nearest to a point. */
-export function signAt(
-  signs: SignIndex,
-  layout: Layout,
-  { start, perPixel }: Pick<View, 'start' | 'perPixel'>,
+export function findLaneIconAt(
+  icons: LaneIconIndex,
+  layout: TimelineLayout,
+  { start, perPixel }: Pick<TimelineViewport, 'start' | 'perPixel'>,
   x: number,
   y: number,
-): Sign | null {
+): LaneIcon | null {
   const time = start + x * perPixel
-  let least = REACH * perPixel
-  let best: Sign | null = null
-  for (const sign of signs.within(time - least, time + least)) {
-    const distance = Math.abs(sign.at - time)
-    if (distance > least || Math.abs(y - laneY(layout, sign.server)) > REACH) continue
-    least = distance
-    best = sign
+  let minDistance = ICON_HIT_RADIUS_PX * perPixel
+  let best: LaneIcon | null = null
+  for (const icon of icons.within(time - minDistance, time + minDistance)) {
+    const distance = Math.abs(icon.at - time)
+    if (distance > minDistance || Math.abs(y - serverLaneY(layout, icon.server)) > ICON_HIT_RADIUS_PX)
+      continue
+    minDistance = distance
+    best = icon
   }
   return best
 }
 
 /** Puts the tip beside the pointer, within a plot of this size. */
-export function placeTip(
+export function showTimelineTooltip(
   tip: HTMLElement,
   { x, y }: { readonly x: number; readonly y: number },
   text: string,

@@ -1,23 +1,23 @@
 import { type RefObject, useEffect } from 'react'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { camera } from './camera.ts'
+import { timelineCamera } from './camera.ts'
 
 /** Keeps what stands in a box at its times on the timeline: each says its own in `data-at`, in µs. */
-export function useMarks(box: RefObject<HTMLElement | null>): void {
+export function useTimelineMarkerPositions(container: RefObject<HTMLElement | null>): void {
   const run = useRun()
   // Any render may add marks that have no position yet.
   useEffect(requestRedraw)
   useEffect(
     () =>
       run.player.onTick(() => {
-        for (const mark of box.current?.children ?? []) {
+        for (const mark of container.current?.children ?? []) {
           if (!(mark instanceof HTMLElement)) continue
-          const x = camera.xOf(Number(mark.dataset['at']))
-          mark.hidden = x < 0 || x > camera.width
+          const x = timelineCamera.xOf(Number(mark.dataset['at']))
+          mark.hidden = x < 0 || x > timelineCamera.width
           mark.style.transform = `translateX(${x}px)`
         }
       }),
-    [run.player.onTick, box],
+    [run.player.onTick, container],
   )
 }

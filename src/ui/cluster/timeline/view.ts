@@ -1,8 +1,9 @@
 /** A window onto time, as something is drawn on it. */
-export interface View {
+export interface TimelineViewport {
   readonly start: number
   readonly perPixel: number
   readonly width: number
 }
 
-export const xIn = ({ start, perPixel }: View, time: number): number => (time - start) / perPixel
+export const timeToViewportX = ({ start, perPixel }: TimelineViewport, time: number): number =>
+  (time - start) / perPixel

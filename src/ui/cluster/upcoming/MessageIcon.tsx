@@ -1,11 +1,11 @@
 import type { Flight } from '../../../core/simulation/flight.ts'
 import { candidateColor } from '../../components/format.ts'
-import { candidateOf } from '../stage/cells.ts'
-import { type Look, lookOf } from '../stage/flights.ts'
+import { candidateOfVoteMessage } from '../stage/cells.ts'
+import { getMessageGlyphKind, type MessageGlyphKind } from '../stage/flights.ts'
 
 /** The mark of a message, as on the stage. */
 export function MessageIcon({ flight }: { flight: Flight }) {
-  const candidate = candidateOf(flight.message)
+  const candidate = candidateOfVoteMessage(flight.message)
   return (
     <svg
       className="message-icon"
@@ -15,7 +15,7 @@ export function MessageIcon({ flight }: { flight: Flight }) {
       style={candidate === null ? undefined : voteColors(candidateColor(candidate))}
       aria-hidden="true"
     >
-      {SHAPES[lookOf(flight)]}
+      {SHAPES[getMessageGlyphKind(flight)]}
     </svg>
   )
 }
@@ -40,7 +40,7 @@ const DASHED = { strokeDasharray: '2.2 2' } as const
 const TICK = 'M-2.7.2-.9 2.1 2.9-2.2'
 const CROSS = 'M-2.3-2.3 2.3 2.3M2.3-2.3-2.3 2.3'
 
-const SHAPES: Readonly<Record<Look, React.ReactNode>> = {
+const SHAPES: Readonly<Record<MessageGlyphKind, React.ReactNode>> = {
   vote: <rect {...DIAMOND} />,
   preVote: <rect {...DIAMOND} {...DASHED} />,
   append: (

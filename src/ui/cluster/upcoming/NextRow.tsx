@@ -18,9 +18,9 @@ import { act } from '../../../services/actions/edit.ts'
 import { inspect } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
-import { FlightActions } from '../actions/FlightActions.tsx'
+import { MessageActions } from '../actions/FlightActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
-import { aheadOf, isSameAhead } from './ahead.ts'
+import { isSameUpcomingEvent, resolveUpcomingEvent } from './ahead.ts'
 import { MessageIcon } from './MessageIcon.tsx'
 
 interface Props {
@@ -30,11 +30,11 @@ interface Props {
 }
 
 /** Something that is due: in how long, what, and what can be done about it. */
-export const NextRow = memo(function NextRow({ next, script, selected }: Props) {
+export const UpcomingEventRow = memo(function NextRow({ next, script, selected }: Props) {
   const run = useRun()
-  const ahead = aheadOf(next, script)
+  const ahead = resolveUpcomingEvent(next, script)
   if (ahead === null) return null
-  const words = formatUpcomingEventLine(ahead).map((part, i) =>
+  const description = formatUpcomingEventLine(ahead).map((part, i) =>
     part.strong === true ? <b key={i}>{part.text}</b> : part.text,
   )
   const flight = 'flight' in next ? next.flight : null
@@ -46,7 +46,7 @@ export const NextRow = memo(function NextRow({ next, script, selected }: Props) 
       </span>
       <span className="next-icon">{iconOf(next)}</span>
       {flight === null ? (
-        <span className="next-words">{words}</span>
+        <span className="next-words">{description}</span>
       ) : (
         <button
           type="button"
@@ -54,22 +54,22 @@ export const NextRow = memo(function NextRow({ next, script, selected }: Props) 
           title="Select this message"
           onClick={() => inspect(run, { kind: 'message', message: flight.name })}
         >
-          {words}
+          {description}
         </button>
       )}
-      {flight === null ? <NowButton next={next} /> : <FlightActions message={flight.name} />}
+      {flight === null ? <NowButton next={next} /> : <MessageActions message={flight.name} />}
     </li>
   )
-}, isUnchanged)
+}, arePropsEqual)
 
 /** Each frame brings new objects for the same things: a row is drawn anew only if its words would differ. */
-function isUnchanged(a: Props, b: Props): boolean {
-  return a.selected === b.selected && a.script === b.script && isSameAhead(a.next, b.next)
+function arePropsEqual(a: Props, b: Props): boolean {
+  return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
 }
 
 function NowButton({ next }: { next: Upcoming }) {
   const run = useRun()
-  const intervention = atOnce(next)
+  const intervention = triggerIntervention(next)
   if (intervention === null) return null
   return (
     <span className="next-actions">
@@ -81,7 +81,7 @@ function NowButton({ next }: { next: Upcoming }) {
 }
 
 /** How to make it happen at once; `null` for what cannot be. */
-function atOnce(next: Upcoming): Intervention | null {
+function triggerIntervention(next: Upcoming): Intervention | null {
   switch (next.kind) {
     case 'Election':
       return { kind: 'TimeOut', server: next.server }

@@ -3,32 +3,34 @@ import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
-import { isSelected } from '../selectors/is-selected.ts'
-import { keyOf } from './ahead.ts'
-import { NextRow } from './NextRow.tsx'
+import { isMessageSelected } from '../selectors/is-selected.ts'
+import { upcomingEventKey } from './ahead.ts'
+import { UpcomingEventRow } from './NextRow.tsx'
 import './next.css'
 
 /** What happens next, and ways to change it. */
-export function WhatComesNext() {
-  const upcoming = useCalm((state) => state.frame?.upcoming ?? NOTHING)
+export function UpcomingEventsPanel() {
+  const upcoming = useCalm((state) => state.frame?.upcoming ?? NO_EVENTS)
   const script = useCalm((state) => state.scenario.script)
   const selection = useCalm((state) => state.selection)
-  if (upcoming.length === 0) return <NothingNext />
+  if (upcoming.length === 0) return <EmptyState />
   return (
     <>
       <ol className="next-list" aria-label="What comes next">
         {upcoming.map((next) => {
-          const selected = 'flight' in next && isSelected(selection, next.flight.name)
-          return <NextRow key={keyOf(next)} next={next} script={script} selected={selected} />
+          const selected = 'flight' in next && isMessageSelected(selection, next.flight.name)
+          return (
+            <UpcomingEventRow key={upcomingEventKey(next)} next={next} script={script} selected={selected} />
+          )
         })}
       </ol>
-      <Crowd />
+      <OverflowNote />
     </>
   )
 }
 
 /** Where there are more messages than are drawn: how many. */
-function Crowd() {
+function OverflowNote() {
   const all = useCalm((state) => state.frame?.flightCount ?? 0)
   const drawn = useCalm((state) => state.frame?.flights.length ?? 0)
   if (all === drawn) return null
@@ -39,9 +41,9 @@ function Crowd() {
   )
 }
 
-const NOTHING: readonly Upcoming[] = []
+const NO_EVENTS: readonly Upcoming[] = []
 
-function NothingNext() {
+function EmptyState() {
   const run = useRun()
   const end = useCalm((state) => state.frame?.end ?? null)
   return (

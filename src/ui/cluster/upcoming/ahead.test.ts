@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
-import { aheadOf, isSameAhead, keyOf } from './ahead.ts'
+import { isSameUpcomingEvent, resolveUpcomingEvent, upcomingEventKey } from './ahead.ts'
 
 const arrival = (serial: number, at: number): Upcoming => ({
   kind: 'Arrival',
@@ -36,18 +36,18 @@ const arrival = (serial: number, at: number): Upcoming => ({
 
 test('a message keeps its key when it is delayed, but is drawn anew', () => {
   const [before, after] = [arrival(3, 20), arrival(3, 70)]
-  expect(keyOf(after)).toBe(keyOf(before))
-  expect(isSameAhead(before, after)).toBe(false)
-  expect(isSameAhead(before, structuredClone(before))).toBe(true)
+  expect(upcomingEventKey(after)).toBe(upcomingEventKey(before))
+  expect(isSameUpcomingEvent(before, after)).toBe(false)
+  expect(isSameUpcomingEvent(before, structuredClone(before))).toBe(true)
 })
 
 test('two timers of one server have different keys', () => {
   const [at, cause, server] = [5 as Micros, 0, serverId(1)]
   const keys = [
-    keyOf({ kind: 'Heartbeat', at, cause, server, to: [serverId(2)] }),
-    keyOf({ kind: 'Heartbeat', at, cause, server, to: [serverId(3)] }),
-    keyOf({ kind: 'Retry', at, cause, server, peer: serverId(2) }),
-    keyOf({ kind: 'Election', at, cause, server }),
+    upcomingEventKey({ kind: 'Heartbeat', at, cause, server, to: [serverId(2)] }),
+    upcomingEventKey({ kind: 'Heartbeat', at, cause, server, to: [serverId(3)] }),
+    upcomingEventKey({ kind: 'Retry', at, cause, server, peer: serverId(2) }),
+    upcomingEventKey({ kind: 'Election', at, cause, server }),
   ]
   expect(new Set(keys).size).toBe(4)
 })
@@ -55,6 +55,6 @@ test('two timers of one server have different keys', () => {
 test('a line of the script that is gone is not foretold', () => {
   const act = { kind: 'Crash', server: serverId(4) } as const
   const next: Upcoming = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
-  expect(aheadOf(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
-  expect(aheadOf(next, [])).toBeNull()
+  expect(resolveUpcomingEvent(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
+  expect(resolveUpcomingEvent(next, [])).toBeNull()
 })

@@ -5,14 +5,17 @@ import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 
 /** What words need of something that is due. `null` where the script has just lost the line that was due. */
-export function aheadOf(next: Upcoming, script: readonly ScriptItem[]): UpcomingEventInfo | null {
+export function resolveUpcomingEvent(
+  next: Upcoming,
+  script: readonly ScriptItem[],
+): UpcomingEventInfo | null {
   if (next.kind !== 'Act') return next
   const act = script[next.index]?.act
   return act === undefined ? null : { kind: 'Act', act }
 }
 
 /** The same for the same thing as long as it is due, so that its row stays. */
-export function keyOf(next: Upcoming): string {
+export function upcomingEventKey(next: Upcoming): string {
   switch (next.kind) {
     case 'Arrival':
     case 'Loss':
@@ -42,15 +45,15 @@ export function keyOf(next: Upcoming): string {
 }
 
 /** Whether two are the same thing, due at the same time: one of the same name may have been changed meanwhile. */
-export function isSameAhead(a: Upcoming, b: Upcoming): boolean {
-  if (a.kind !== b.kind || a.at !== b.at || keyOf(a) !== keyOf(b)) return false
+export function isSameUpcomingEvent(a: Upcoming, b: Upcoming): boolean {
+  if (a.kind !== b.kind || a.at !== b.at || upcomingEventKey(a) !== upcomingEventKey(b)) return false
   if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
-  if ('flight' in a && 'flight' in b) return isSameFlight(a.flight, b.flight)
+  if ('flight' in a && 'flight' in b) return isSameDelivery(a.flight, b.flight)
   if (a.kind === 'CatchUpEnd' && b.kind === a.kind) return a.learners.join() === b.learners.join()
   if (a.kind === 'TransferEnd' && b.kind === a.kind) return a.to === b.to
   return a.kind !== 'ClientWait' || b.kind !== 'ClientWait' || a.operation.cause === b.operation.cause
 }
 
 /** After an edit, another message may have the place of one that was on its way. */
-export const isSameFlight = (a: Flight, b: Flight): boolean =>
+export const isSameDelivery = (a: Flight, b: Flight): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost
