@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { corpusHashes } from '../src/core/check/testing/corpus.ts'
+import { computeCorpusHashes } from '../src/core/check/testing/corpus.ts'
 import { EXPECTED_HASHES } from '../src/core/check/testing/expected-hashes.ts'
 import { asScript } from '../src/tooling/vite/as-script.ts'
 import { expect, test } from './visit.ts'
@@ -17,6 +17,6 @@ test('a browser worker gives the same histories as Node, and as ever', async ({ 
     script,
   )
   expect(Object.keys(EXPECTED_HASHES).length).toBeGreaterThan(8)
-  expect(hashes).toEqual(corpusHashes())
+  expect(hashes).toEqual(computeCorpusHashes())
   expect(hashes).toEqual(EXPECTED_HASHES)
 })

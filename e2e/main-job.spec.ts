@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { decodeLink } from '../src/core/scenario/link.ts'
+import { decodeScenarioLink } from '../src/core/scenario/link.ts'
 import {
   cluster,
   dialog,
@@ -124,7 +124,7 @@ test('a crashed leader is replaced; undo and redo bring back the very same state
 })
 
 async function hashOf(link: string): Promise<number | null> {
-  const decoded = await decodeLink(new URL(link).hash)
+  const decoded = await decodeScenarioLink(new URL(link).hash)
   return decoded.ok ? decoded.stateHash : null
 }
 

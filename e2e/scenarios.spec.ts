@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
-import { fresh } from '../src/core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../src/core/scenario/fresh.ts'
 import { isClean } from './is-clean.ts'
 import {
   cluster,
@@ -69,7 +69,7 @@ test('the last stop offers the next scenario', async ({ page }) => {
 
 test('a story fits on a phone, and axe finds nothing wrong with it', async ({ newVisitor }) => {
   const page = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? fresh
+  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
   await open(page, await linkTo(story, story.view.at / 1000))
   await expect(storyBar(page)).toContainText('Watch whose copies count')
   await expect(storyBar(page)).not.toBeFocused()

@@ -1,9 +1,9 @@
 import { type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
-import { fresh } from '../src/core/scenario/fresh.ts'
-import { encodeLink } from '../src/core/scenario/link.ts'
-import type { Scenario, View } from '../src/core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../src/core/scenario/fresh.ts'
+import { encodeScenarioLink } from '../src/core/scenario/link.ts'
+import type { Scenario, ScenarioViewState } from '../src/core/scenario/scenario.ts'
 import type { Settings } from '../src/core/simulation/settings.ts'
 import { expect } from './visit.ts'
 
@@ -45,10 +45,13 @@ export async function drawn(page: Page): Promise<void> {
 export async function linkTo(
   scenario: Scenario,
   ms: number,
-  view: Partial<View> = {},
+  view: Partial<ScenarioViewState> = {},
   hash: number | null = null,
 ): Promise<string> {
-  return encodeLink({ ...scenario, view: { ...scenario.view, at: millis(ms), skip: null, ...view } }, hash)
+  return encodeScenarioLink(
+    { ...scenario, view: { ...scenario.view, at: millis(ms), skip: null, ...view } },
+    hash,
+  )
 }
 
 /** A run of the library, without its story: the page shows it as it shows any other. */
@@ -60,9 +63,9 @@ export const libraryScenario = (id: string): Scenario => {
 
 /** The fresh cluster with other servers or settings. */
 export const clusterOf = (servers: number, settings: Partial<Settings> = {}): Scenario => ({
-  ...fresh,
+  ...DEFAULT_SCENARIO,
   servers,
-  settings: { ...fresh.settings, ...settings },
+  settings: { ...DEFAULT_SCENARIO.settings, ...settings },
 })
 
 export const play = (page: Page): Promise<void> =>

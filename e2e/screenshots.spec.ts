@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '../src/core/base/ids.ts'
-import { partition } from '../src/core/scenario/script-builders.ts'
+import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
 import { plantFault, plantViolation } from './broken-worker.ts'
 import {
   clusterOf,
@@ -25,7 +25,7 @@ const SIZES = [
 const busy = clusterOf(5, { clientRate: 200 })
 const halves = {
   ...clusterOf(5),
-  script: [{ at: millis(250), skip: 0, act: partition([1, 2], [3, 4, 5]) }],
+  script: [{ at: millis(250), skip: 0, act: partitionNetwork([1, 2], [3, 4, 5]) }],
 }
 const mid = { selection: { kind: 'server', server: serverId(3) } } as const
 

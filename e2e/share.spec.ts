@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { millis, serverId } from '../src/core/base/ids.ts'
-import { decodeLink } from '../src/core/scenario/link.ts'
+import { decodeScenarioLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
   dialog,
@@ -63,7 +63,7 @@ test('a link made while time runs leads to the moment that is then on the screen
   for (let i = 0; i < 4; i++) {
     if (i > 0) await play(page)
     await expect.poll(() => timeOf(page)).toBeGreaterThan(100 * (i + 1))
-    const decoded = await decodeLink((await linkOf(page)).replace(/^.*#/, '#'))
+    const decoded = await decodeScenarioLink((await linkOf(page)).replace(/^.*#/, '#'))
     const at = decoded.ok ? decoded.scenario.view.at : -1
     expect(Math.floor(at / 100) / 10).toBe(await timeOf(page))
   }

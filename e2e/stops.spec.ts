@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { decodeLink } from '../src/core/scenario/link.ts'
-import type { Stop } from '../src/core/scenario/stops.ts'
+import { decodeScenarioLink } from '../src/core/scenario/link.ts'
+import type { TourStep } from '../src/core/scenario/stops.ts'
 import {
   cluster,
   dialog,
@@ -30,8 +30,8 @@ async function add(page: Page, text: string): Promise<void> {
   await expect(words(page)).toHaveText(text)
 }
 
-async function stopsIn(link: string): Promise<readonly Stop[]> {
-  const decoded = await decodeLink(link.replace(/^.*#/, '#'))
+async function stopsIn(link: string): Promise<readonly TourStep[]> {
+  const decoded = await decodeScenarioLink(link.replace(/^.*#/, '#'))
   return decoded.ok ? decoded.scenario.stops : []
 }
 

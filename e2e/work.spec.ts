@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { formatInterventionLabel } from '../src/content/narration/acts.ts'
-import { decodeLink } from '../src/core/scenario/link.ts'
+import { decodeScenarioLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,
   dialog,
@@ -44,7 +44,7 @@ async function crash(page: Page, ...servers: readonly number[]): Promise<void> {
 
 /** The interventions of the scenario on the screen, in a few words each. */
 async function script(page: Page): Promise<readonly string[]> {
-  const decoded = await decodeLink((await linkOf(page)).replace(/^.*#/, '#'))
+  const decoded = await decodeScenarioLink((await linkOf(page)).replace(/^.*#/, '#'))
   return decoded.ok
     ? decoded.scenario.script.map(({ act }) => formatInterventionLabel(act))
     : [decoded.sentence]

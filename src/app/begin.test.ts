@@ -2,7 +2,7 @@ import { setNotice } from '../services/ui-state/page.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '../core/base/ids.ts'
-import { fresh } from '../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import { undoneVersions } from '../engine/client/run/edits.ts'
 import { Run } from '../engine/client/run/run.ts'
@@ -46,7 +46,7 @@ const crash = (server: number) => act(run, { kind: 'Crash', server: serverId(ser
 const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
 const said = () => page.getState().notice?.text ?? null
 const earlier = async () => (await earlierWorks(run)).works.map(({ name }) => name)
-const named = (name: string): Scenario => ({ ...fresh, name })
+const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
 /** The present work, once it is on the disk. */
 async function kept(): Promise<Work | null> {
@@ -131,7 +131,7 @@ test('changes that were undone before others were made can be brought back, also
 })
 
 test('a moment that was asked for and not reached is never kept', async () => {
-  const busy = { ...named('Far'), settings: { ...fresh.settings, clientRate: 20 } }
+  const busy = { ...named('Far'), settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
   void openAnother(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
   for (let i = 0; i < 4; i++) await port.answer()
   const reached = run.player.now

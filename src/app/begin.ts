@@ -1,4 +1,4 @@
-import type { View } from '../core/scenario/scenario.ts'
+import type { ScenarioViewState } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
 import { titleOf } from '../services/persistence/names.ts'
@@ -159,7 +159,11 @@ function resume(run: Run, work: Work, link: ScenarioLink | null): void {
 }
 
 /** Where the viewer was when the page was closed: nothing else is written as fast then. */
-function leftAt(): { readonly id: unknown; readonly savedAt: number; readonly view: View } | null {
+function leftAt(): {
+  readonly id: unknown
+  readonly savedAt: number
+  readonly view: ScenarioViewState
+} | null {
   try {
     return JSON.parse(lasting.get(IN_PROGRESS) ?? 'null')
   } catch {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { fresh } from '../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { resolveCommands } from '../services/commands/command.ts'
 import { shortcutOf } from '../services/commands/keys.ts'
@@ -75,7 +75,7 @@ test.for([
 })
 
 test('a recorded run has playback commands, but no tools or dialogs', () => {
-  const recorded = new Run(fresh, true)
+  const recorded = new Run(DEFAULT_SCENARIO, true)
   for (const shortcut of [...'xtcmrfqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(page.getState().dialog).toBeNull()

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { fresh } from '../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { openAnother } from '../services/persistence/current.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'
@@ -20,7 +20,7 @@ function followSlowLink(name: string): () => Promise<void> {
   let finish = () => {}
   vi.mocked(loadScenario).mockReturnValueOnce(
     new Promise((resolve) => {
-      finish = () => resolve({ ok: true, scenario: { ...fresh, name }, stateHash: null })
+      finish = () => resolve({ ok: true, scenario: { ...DEFAULT_SCENARIO, name }, stateHash: null })
     }),
   )
   navigate(`#/scenario/${name}`)
@@ -46,7 +46,7 @@ test('a slow link does not replace a later one', async () => {
 test.for([
   ['going back', () => history.back(), ['initial', '#/scenario/initial']],
   ['going to another page', () => navigate('#/learn'), ['initial', '#/learn']],
-  ['opening a scenario', () => void openAnother(run, { ...fresh, name: 'other' }), ['other', '']],
+  ['opening a scenario', () => void openAnother(run, { ...DEFAULT_SCENARIO, name: 'other' }), ['other', '']],
 ] as const)('%s cancels a link that is still loading', async ([, interrupt, expected]) => {
   const finish = followSlowLink('slow')
   interrupt()

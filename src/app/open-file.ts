@@ -1,4 +1,4 @@
-import { fromFile, LONGEST_FILE } from '../core/scenario/file.ts'
+import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
 import { isLectureFile } from '../core/scenario/lecture-mark.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { openLecture } from '../features/lecture/state/lecture-files.ts'
@@ -21,8 +21,8 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
     navigate(TRACE_ADDRESS)
     return true
   }
-  if (file.size > LONGEST_FILE) {
-    const [size, most] = [(file.size / 1e6).toFixed(1), LONGEST_FILE / 1e6]
+  if (file.size > MAX_SCENARIO_FILE_LENGTH) {
+    const [size, most] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
     say(`This file is too large for a scenario: ${size} MB, and at most ${most} MB are read.`, 'bad')
     return false
   }
@@ -30,7 +30,7 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
   if (text !== null && isLectureFile(text)) {
     return openLecture(text)
   }
-  const checked = text === null ? null : fromFile(text)
+  const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {
     // The file was saved at this moment.
     if (checked.scenario.view.at > 0) pause(run)

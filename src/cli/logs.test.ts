@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeLink } from '../core/scenario/link.ts'
+import { decodeScenarioLink } from '../core/scenario/link.ts'
 import { runTo } from '../core/simulation/position.ts'
 import { World } from '../core/simulation/world.ts'
 
@@ -22,7 +22,7 @@ test('--json says all about some logs, with a link to a run that ends in them', 
     electable: ['S1'],
     committed: [['maybe', 'maybe', 'no'], ['maybe', 'maybe'], []],
   })
-  const opened = await decodeLink(link)
+  const opened = await decodeScenarioLink(link)
   if (!opened.ok) throw new Error(opened.sentence)
   const world = new World(opened.scenario)
   runTo(world, opened.scenario.view.at, null)

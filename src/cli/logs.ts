@@ -1,11 +1,11 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { answerBoard, type BoardAnswer } from '../analysis/log-board/answer.ts'
-import type { Board } from '../analysis/log-board/board.ts'
+import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../analysis/log-board/board.ts'
 import { parseBoard } from '../content/log-board/parse.ts'
 import { buildBoardHistoryScenario } from '../content/log-board/scenarios.ts'
 import { describeBoardCandidate, describeLogReachability } from '../content/narration/board.ts'
 import { nameOf } from '../core/base/ids.ts'
-import { encodeLink } from '../core/scenario/link.ts'
+import { encodeScenarioLink } from '../core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './tool.ts'
 
 const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
@@ -15,13 +15,15 @@ const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
 
 async function main(args: readonly string[]): Promise<void> {
   const { board, json } = readOptions(args)
-  const answer = answerBoard(board)
+  const answer = analyzeLogBoard(board)
   const link =
-    answer.kind === 'possible' ? await encodeLink(buildBoardHistoryScenario(answer.played), null) : null
+    answer.kind === 'possible'
+      ? await encodeScenarioLink(buildBoardHistoryScenario(answer.replay), null)
+      : null
   printOutput(json ? formatJson(answer, link) : formatText(board, answer, link))
 }
 
-function readOptions(args: readonly string[]): { readonly board: Board; readonly json: boolean } {
+function readOptions(args: readonly string[]): { readonly board: LogBoardState; readonly json: boolean } {
   const { values, positionals } = parseArguments(args)
   if (positionals.length === 0) throw new UsageError(USAGE)
   const parsed = parseBoard(positionals.join('\n'))
@@ -62,7 +64,7 @@ const describeUnknownOption = (message: string): string =>
 
 const REACHABLE = { possible: true, impossible: false, undecided: null } as const
 
-function formatJson(answer: BoardAnswer, link: string | null): string {
+function formatJson(answer: LogBoardAnalysis, link: string | null): string {
   const { candidates, fates } = answer.kind === 'impossible' ? { candidates: [], fates: [] } : answer
   return JSON.stringify({
     reachable: REACHABLE[answer.kind],
@@ -73,7 +75,7 @@ function formatJson(answer: BoardAnswer, link: string | null): string {
   })
 }
 
-function formatText(board: Board, answer: BoardAnswer, link: string | null): string {
+function formatText(board: LogBoardState, answer: LogBoardAnalysis, link: string | null): string {
   if (answer.kind === 'impossible') return describeLogReachability(answer)
   return [
     describeLogReachability(answer),

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeLink } from '../core/scenario/link.ts'
+import { decodeScenarioLink } from '../core/scenario/link.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 
@@ -19,7 +19,7 @@ test('a broken rule is found, and told of, and its link is the scenario', async 
   expect(lines[1]).toMatch(/^Shrunk from \d+ interventions to \d+ in [\d.]+ s\.$/)
   expect(lines[3]).toMatch(/^Count a minority as a majority: /)
   const link = lines.at(-1) ?? ''
-  expect(await decodeLink(link)).toMatchObject({ ok: true, scenario: { name: lines[3] } })
+  expect(await decodeScenarioLink(link)).toMatchObject({ ok: true, scenario: { name: lines[3] } })
   const sim = spawnSync(process.execPath, [RUN, 'cli/sim', link], { encoding: 'utf8' })
   expect([sim.status, sim.stderr]).toEqual([0, ''])
 })

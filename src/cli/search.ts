@@ -1,15 +1,15 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import {
-  BREAKAGES,
-  type Breakage,
-  breakageNamed,
-  settingsWith,
-  shownBy,
+  expectedViolationKinds,
+  findBugByName,
+  SEARCHABLE_BUGS,
+  type SearchableBug,
+  settingsWithBugs,
 } from '../analysis/search/breakages.ts'
-import type { Broken, FoundKind } from '../analysis/search/finding.ts'
-import { FOUND_KINDS } from '../analysis/search/finding.ts'
-import { Search } from '../analysis/search/search.ts'
-import { shrunk } from '../analysis/search/shrink.ts'
+import type { Counterexample, SearchFindingKind } from '../analysis/search/finding.ts'
+import { SEARCH_FINDING_KINDS } from '../analysis/search/finding.ts'
+import { CounterexampleSearch } from '../analysis/search/search.ts'
+import { shrinkCounterexample } from '../analysis/search/shrink.ts'
 import { summarizeFinding } from '../content/counterexample/endings.ts'
 import {
   buildCounterexampleScenario,
@@ -23,9 +23,9 @@ import { printOutput, runCliCommand, UsageError } from './tool.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
-              ${BREAKAGES.map(({ name }) => name).join(', ')}
+              ${SEARCHABLE_BUGS.map(({ name }) => name).join(', ')}
   --property  what must go wrong; by default, what shows the broken rule best:
-              any, ${FOUND_KINDS.join(', ')}
+              any, ${SEARCH_FINDING_KINDS.join(', ')}
   --seconds   how long to search; 10 by default
   --seed      which scenarios to try; 1 by default
   --json      print one JSON object`
@@ -37,9 +37,9 @@ const BATCH_SIZE = 50
 const CORRECT_SETTINGS: Settings = { ...defaultSettings, sessions: true }
 
 interface Options {
-  readonly breakages: readonly Breakage[]
+  readonly breakages: readonly SearchableBug[]
   readonly settings: Settings
-  readonly wanted: readonly FoundKind[] | null
+  readonly wanted: readonly SearchFindingKind[] | null
   readonly seconds: number
   readonly seed: number
   readonly json: boolean
@@ -68,7 +68,7 @@ async function main(args: readonly string[]): Promise<void> {
     return
   }
   const start = performance.now()
-  const minimized = shrunk(found, { settings: options.settings })
+  const minimized = shrinkCounterexample(found, { settings: options.settings })
   const [before, after] = [found.setup.script.length, minimized.setup.script.length]
   const sizes = { before, after, seconds: (performance.now() - start) / 1000 }
   const [only, ...others] = options.breakages
@@ -89,7 +89,7 @@ function readOptions(args: readonly string[]): Options {
   const breakages = values.break.map(parseBreakage)
   return {
     breakages,
-    settings: breakages.length === 0 ? CORRECT_SETTINGS : settingsWith(breakages),
+    settings: breakages.length === 0 ? CORRECT_SETTINGS : settingsWithBugs(breakages),
     wanted: parseProperty(values.property, breakages),
     seconds: parseInteger('--seconds', values.seconds, 1, 86_400),
     seed: parseInteger('--seed', values.seed, 0, 4_294_967_295),
@@ -112,22 +112,22 @@ function parseArguments(args: readonly string[]) {
   }
 }
 
-function parseBreakage(name: string): Breakage {
-  const found = breakageNamed(name)
+function parseBreakage(name: string): SearchableBug {
+  const found = findBugByName(name)
   if (found !== undefined) return found
-  const known = BREAKAGES.map((one) => one.name).join(', ')
+  const known = SEARCHABLE_BUGS.map((one) => one.name).join(', ')
   throw new UsageError(`There is no rule "${name}" to break. There are: ${known}.`)
 }
 
 function parseProperty(
   name: string | undefined,
-  breakages: readonly Breakage[],
-): readonly FoundKind[] | null {
-  if (name === undefined) return shownBy(breakages)
+  breakages: readonly SearchableBug[],
+): readonly SearchFindingKind[] | null {
+  if (name === undefined) return expectedViolationKinds(breakages)
   if (name === 'any') return null
-  const kind = FOUND_KINDS.find((one) => one === name)
+  const kind = SEARCH_FINDING_KINDS.find((one) => one === name)
   if (kind !== undefined) return [kind]
-  throw new UsageError(`There is no property "${name}". There are: any, ${FOUND_KINDS.join(', ')}.`)
+  throw new UsageError(`There is no property "${name}". There are: any, ${SEARCH_FINDING_KINDS.join(', ')}.`)
 }
 
 function parseInteger(option: string, given: string, min: number, max: number): number {
@@ -137,9 +137,17 @@ function parseInteger(option: string, given: string, min: number, max: number): 
 }
 
 /** Searches until something is found or the time is up. */
-function runSearch(options: Options): { readonly found: Broken | null; readonly effort: SearchStats } {
+function runSearch(options: Options): {
+  readonly found: Counterexample | null
+  readonly effort: SearchStats
+} {
   const { settings, wanted, seed, breakages } = options
-  const search = new Search({ settings, wanted, seed, beyond: breakages.flatMap((one) => one.beyond) })
+  const search = new CounterexampleSearch({
+    settings,
+    wanted,
+    seed,
+    beyond: breakages.flatMap((one) => one.extraFaults),
+  })
   const start = performance.now()
   for (;;) {
     const { found, scenarios, events } = search.step(BATCH_SIZE)
@@ -155,7 +163,7 @@ function formatStats({ scenarios, events, seconds }: SearchStats): string {
 }
 
 function formatJson(
-  { finding }: Broken,
+  { finding }: Counterexample,
   { scenario, captions }: CounterexampleScenario,
   effort: SearchStats,
   sizes: ShrinkStats,
@@ -170,7 +178,7 @@ function formatJson(
 }
 
 function formatText(
-  minimized: Broken,
+  minimized: Counterexample,
   { scenario, captions }: CounterexampleScenario,
   effort: SearchStats,
   { before, after, seconds }: ShrinkStats,
@@ -190,7 +198,7 @@ function formatText(
 }
 
 /** What went wrong. */
-function describeFinding({ finding }: Broken): string {
+function describeFinding({ finding }: Counterexample): string {
   if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
   const ending = summarizeFinding(finding)
   return `${ending.charAt(0).toUpperCase()}${ending.slice(1)}.`

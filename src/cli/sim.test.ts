@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { toFile } from '../core/scenario/file.ts'
-import { fresh } from '../core/scenario/fresh.ts'
-import { encodeLink } from '../core/scenario/link.ts'
+import { serializeScenario } from '../core/scenario/file.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
+import { encodeScenarioLink } from '../core/scenario/link.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 let folder = ''
@@ -15,7 +15,7 @@ let file = ''
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
   file = join(folder, 'fresh.whitewater.json')
-  writeFileSync(file, toFile(fresh))
+  writeFileSync(file, serializeScenario(DEFAULT_SCENARIO))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -27,7 +27,7 @@ function sim(...args: string[]) {
 }
 
 test('a file, a link and a name give the same history', async () => {
-  const link = await encodeLink(fresh, null)
+  const link = await encodeScenarioLink(DEFAULT_SCENARIO, null)
   const whole = `https://example.org/raft/${link}`
   const [first, ...others] = ['fresh', file, link, link.slice(1), whole].map((what) =>
     sim(what, '--until', '200'),
@@ -60,7 +60,7 @@ test('--link prints a link that replays the same here, and another hash is told 
   const { stdout } = sim(file, '--link')
   expect(stdout).toMatch(/^#w[01]\.[\w-]+\n$/)
   expect(sim(stdout.trim(), '--until', '10').stderr).toBe('')
-  const odd = sim(await encodeLink(fresh, 1), '--until', '10')
+  const odd = sim(await encodeScenarioLink(DEFAULT_SCENARIO, 1), '--until', '10')
   expect([odd.status, odd.stderr]).toEqual([
     0,
     expect.stringMatching(/^This scenario replays differently here/),

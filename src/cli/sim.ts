@@ -5,8 +5,8 @@ import { SCENARIO_LIBRARY } from '../content/library/library.ts'
 import { describeFact } from '../content/narration/facts/tell.ts'
 import { toPlainText } from '../content/narration/sentence.ts'
 import type { Micros } from '../core/base/ids.ts'
-import { fromFile } from '../core/scenario/file.ts'
-import { decodeLink, encodeLink, replaysDifferently } from '../core/scenario/link.ts'
+import { parseScenarioFile } from '../core/scenario/file.ts'
+import { decodeScenarioLink, describeReplayMismatch, encodeScenarioLink } from '../core/scenario/link.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import type { Fact } from '../core/simulation/facts.ts'
 import { runTo } from '../core/simulation/position.ts'
@@ -29,8 +29,8 @@ async function main(args: readonly string[]): Promise<void> {
   if (source === undefined || positionals.length !== 1) throw new UsageError(USAGE)
   const { scenario, expectedHash } = await loadScenario(source)
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
-  if (expectedHash !== null && expectedHash !== hash) printError(replaysDifferently(scenario.view.at))
-  if (values.link) return printOutput(await encodeLink(scenario, hash))
+  if (expectedHash !== null && expectedHash !== hash) printError(describeReplayMismatch(scenario.view.at))
+  if (values.link) return printOutput(await encodeScenarioLink(scenario, hash))
   const until = parseEndTime(values.until, scenario)
   if (values.trace) return printTrace(scenario, until)
   const world = run(scenario, until, (event) => {
@@ -71,11 +71,11 @@ async function loadScenario(source: string): Promise<LoadedScenario> {
   if (built !== undefined) return { scenario: built.scenario, expectedHash: null }
   const fragment = /#w.*$/s.exec(source)?.[0] ?? (/^w\d+\./.test(source) ? source : null)
   if (fragment !== null && !existsSync(source)) {
-    const decoded = await decodeLink(fragment)
+    const decoded = await decodeScenarioLink(fragment)
     if (!decoded.ok) throw new UsageError(decoded.sentence)
     return { scenario: decoded.scenario, expectedHash: decoded.stateHash }
   }
-  const read = fromFile(readScenarioFile(source))
+  const read = parseScenarioFile(readScenarioFile(source))
   if (!read.ok) throw new UsageError(`${source}: ${read.sentence}`)
   return { scenario: read.scenario, expectedHash: null }
 }

@@ -1,34 +1,34 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { ServerId } from '../../core/base/ids.ts'
-import type { EntryName } from '../queries/entry.ts'
-import { type CommitAnswer, whatCommits } from './commit.ts'
-import { type ElectionAnswer, electionOf } from './election.ts'
-import { Moment } from './future.ts'
-import { canBeLost, type LossAnswer } from './loss.ts'
-import { canProgress, type ProgressAnswer } from './progress.ts'
+import type { LogEntryRef } from '../queries/entry.ts'
+import { type CommitAnswer, findCommitConditions } from './commit.ts'
+import { type ElectionAnswer, simulateElection } from './election.ts'
+import { ForkPoint } from './future.ts'
+import { analyzeEntryLoss, type EntryLossAnswer } from './loss.ts'
+import { analyzeProgress, type ProgressAnswer } from './progress.ts'
 
 /** What can be asked about a moment. Each answer comes from futures that were tried. */
-export type Asked =
+export type ClusterQuestion =
   | { readonly kind: 'election'; readonly server: ServerId }
-  | { readonly kind: 'loss'; readonly entry: EntryName }
-  | { readonly kind: 'commit'; readonly entry: EntryName }
+  | { readonly kind: 'loss'; readonly entry: LogEntryRef }
+  | { readonly kind: 'commit'; readonly entry: LogEntryRef }
   | { readonly kind: 'progress' }
 
-export type Answered = ElectionAnswer | LossAnswer | CommitAnswer | ProgressAnswer
+export type ClusterAnswer = ElectionAnswer | EntryLossAnswer | CommitAnswer | ProgressAnswer
 
-export { Moment }
+export { ForkPoint as Moment }
 
-export function answerTo(moment: Moment, asked: Asked): Answered {
-  switch (asked.kind) {
+export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion): ClusterAnswer {
+  switch (question.kind) {
     case 'election':
-      return electionOf(moment, asked.server)
+      return simulateElection(fork, question.server)
     case 'loss':
-      return canBeLost(moment, asked.entry)
+      return analyzeEntryLoss(fork, question.entry)
     case 'commit':
-      return whatCommits(moment, asked.entry)
+      return findCommitConditions(fork, question.entry)
     case 'progress':
-      return canProgress(moment)
+      return analyzeProgress(fork)
     default:
-      return unreachable(asked)
+      return unreachable(question)
   }
 }

@@ -1,75 +1,86 @@
 import type { ServerId, Term } from '../../core/base/ids.ts'
 import { rulesBroken } from '../../core/simulation/rules-broken.ts'
 import type { World } from '../../core/simulation/world.ts'
-import { clusterConfiguration, commitStatus, countQuorum, type QuorumCount } from '../queries/cluster.ts'
-import { type EntryName, fateOf, hasEntry, holdersOf } from '../queries/entry.ts'
-import { type Obstacle, obstaclesOf } from '../queries/obstacles.ts'
-import { clusterOf, leaderOf } from '../queries/world.ts'
-import { type Future, type Moment, waitUnitMicros } from './future.ts'
-import { type Help, type Helped, leastHelp } from './help.ts'
+import {
+  clusterConfiguration,
+  countQuorum,
+  getCommitKnowledge,
+  type QuorumCount,
+} from '../queries/cluster.ts'
+import { findServersStoringEntry, getEntryOutcome, type LogEntryRef, logHasEntry } from '../queries/entry.ts'
+import { type CommitObstacle, findCommitObstacles } from '../queries/obstacles.ts'
+import { findLeaderHost, summarizeCluster } from '../queries/world.ts'
+import { baseTimeoutMicros, type ForkPoint, type SimulatedFuture } from './future.ts'
+import { findSmallestRemedy, type Remedy, type RemedyStep } from './help.ts'
 
 /** What must happen before an entry is committed. */
 export interface CommitAnswer {
   readonly kind: 'commit'
-  readonly entry: EntryName
+  readonly entry: LogEntryRef
   readonly fate: 'committed' | 'replaced' | 'open'
   /** Whether all rules have been kept. */
-  readonly isPromised: boolean
+  readonly rulesIntact: boolean
   /** The running servers that know that its index is committed. */
   readonly knownBy: readonly ServerId[]
   /** How many members have it on disk. */
   readonly stored: QuorumCount
   /** How many servers exist, members or not. */
   readonly servers: number
-  readonly obstacles: readonly Obstacle[]
+  readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasIt: boolean } | null
   /** The smallest remedy found; `null` if no future was found in which it is committed. */
-  readonly found: Helped | null
+  readonly found: Remedy | null
   readonly tried: number
 }
 
-export function whatCommits(moment: Moment, entry: EntryName): CommitAnswer {
-  const { setup, state } = moment
+export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): CommitAnswer {
+  const { setup, state } = fork
   const { hosts } = state
-  const fate = fateOf(state, entry)
-  const leader = leaderOf(hosts)
-  const cluster = clusterOf(state)
-  const holders = holdersOf(hosts, entry)
+  const fate = getEntryOutcome(state, entry)
+  const leader = findLeaderHost(hosts)
+  const cluster = summarizeCluster(state)
+  const holders = findServersStoringEntry(hosts, entry)
   const elections = hosts
-    .filter((host) => host.server.role !== 'leader' && hasEntry(host.server.log, entry))
-    .map(({ id }): Help => ({ kind: 'Elect', server: id }))
-  const also: readonly Help[] = [{ kind: 'Command' }, ...elections]
+    .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
+    .map(({ id }): RemedyStep => ({ kind: 'Elect', server: id }))
+  const extraSteps: readonly RemedyStep[] = [{ kind: 'Command' }, ...elections]
   const found =
-    fate === 'open' ? leastHelp(moment, also, (future, help) => commits(future, help, entry)) : null
+    fate === 'open'
+      ? findSmallestRemedy(fork, extraSteps, (future, help) => tryToCommitEntry(future, help, entry))
+      : null
   return {
     kind: 'commit',
     entry,
     fate,
-    isPromised: !rulesBroken({ setup, scriptDone: state.scriptDone }),
-    knownBy: commitStatus(cluster, entry.index).knownBy,
+    rulesIntact: !rulesBroken({ setup, scriptDone: state.scriptDone }),
+    knownBy: getCommitKnowledge(cluster, entry.index).knownBy,
     stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
     servers: hosts.length,
-    obstacles: obstaclesOf(cluster),
+    obstacles: findCommitObstacles(cluster),
     leader: leader && {
       id: leader.id,
       term: leader.server.currentTerm,
-      hasIt: hasEntry(leader.server.log, entry),
+      hasIt: logHasEntry(leader.server.log, entry),
     },
     found,
-    tried: moment.tried,
+    tried: fork.tried,
   }
 }
 
-function commits(future: Future, help: readonly Help[], entry: EntryName): boolean {
-  const patience = 4 * waitUnitMicros(future.world)
-  const isDecided = (world: World) => fateOf(world, entry) !== 'open'
-  for (const one of help) if (one.kind === 'Elect' && !future.elect(one.server)) return false
+function tryToCommitEntry(future: SimulatedFuture, help: readonly RemedyStep[], entry: LogEntryRef): boolean {
+  const timeout = 4 * baseTimeoutMicros(future.world)
+  const isDecided = (world: World) => getEntryOutcome(world, entry) !== 'open'
+  for (const step of help) if (step.kind === 'Elect' && !future.elect(step.server)) return false
   if (help.some(({ kind }) => kind === 'Command')) {
-    const leads = ({ hosts }: World) => leaderOf(hosts) !== null
-    if (!future.until((world) => leads(world) || isDecided(world), patience)) return false
-    const leader = leaderOf(future.world.hosts)
+    const leads = ({ hosts }: World) => findLeaderHost(hosts) !== null
+    if (!future.runUntil((world) => leads(world) || isDecided(world), timeout)) return false
+    const leader = findLeaderHost(future.world.hosts)
     if (leader !== null)
-      future.act({ kind: 'Command', server: leader.id, command: { kind: 'Put', key: 'new', value: '1' } })
+      future.intervene({
+        kind: 'Command',
+        server: leader.id,
+        command: { kind: 'Put', key: 'new', value: '1' },
+      })
   }
-  return future.until(isDecided, patience) && fateOf(future.world, entry) === 'committed'
+  return future.runUntil(isDecided, timeout) && getEntryOutcome(future.world, entry) === 'committed'
 }

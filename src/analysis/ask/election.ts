@@ -1,15 +1,15 @@
 import type { ServerId } from '../../core/base/ids.ts'
-import type { Moment, Played } from './future.ts'
+import type { ForkPoint, FutureScript } from './future.ts'
 
 /** A future in which one server starts an election, to be watched. */
 export interface ElectionAnswer {
   readonly kind: 'election'
   readonly wins: boolean
-  readonly future: Played
+  readonly future: FutureScript
 }
 
-export function electionOf(moment: Moment, server: ServerId): ElectionAnswer {
-  const future = moment.begin()
+export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAnswer {
+  const future = fork.createFuture()
   const wins = future.elect(server)
-  return { kind: 'election', wins, future: future.played() }
+  return { kind: 'election', wins, future: future.toScript() }
 }

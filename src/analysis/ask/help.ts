@@ -1,11 +1,11 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { type Cluster, countQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
-import { clusterOf } from '../queries/world.ts'
-import type { Future, Moment, Played } from './future.ts'
+import { type ClusterSummary, countQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
+import { summarizeCluster } from '../queries/world.ts'
+import type { ForkPoint, FutureScript, SimulatedFuture } from './future.ts'
 
 /** One step of a remedy. */
-export type Help =
+export type RemedyStep =
   | { readonly kind: 'Restart'; readonly server: ServerId }
   | { readonly kind: 'Resume'; readonly server: ServerId }
   | { readonly kind: 'Heal' }
@@ -18,60 +18,64 @@ export type Help =
   | { readonly kind: 'Command' }
 
 /** The smallest remedy that was found, and the future in which it works. It is an example, not a requirement. */
-export interface Helped {
-  readonly help: readonly Help[]
+export interface Remedy {
+  readonly steps: readonly RemedyStep[]
   /** Other remedies with as many steps that also worked. */
-  readonly instead: readonly (readonly Help[])[]
-  readonly future: Played
+  readonly alternatives: readonly (readonly RemedyStep[])[]
+  readonly future: FutureScript
   /** How long after the moment it happens, in µs. */
   readonly after: Micros
 }
 
 /** No answer tries more futures than this. */
-const MOST_FUTURES = 60
+const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
 /**
  * Tries futures with ever more help until something happens in one; first the one in which the cluster just goes on.
  * `also` is help that only matters for this question.
  */
-export function leastHelp(
-  moment: Moment,
-  also: readonly Help[],
-  happens: (future: Future, help: readonly Help[]) => boolean,
-): Helped | null {
-  const { hosts } = moment.state
-  const triedBefore = moment.tried
-  const instead: (readonly Help[])[] = []
-  let least: Omit<Helped, 'instead'> | null = null
-  const cluster = clusterOf(moment.state)
+export function findSmallestRemedy(
+  fork: ForkPoint,
+  extraSteps: readonly RemedyStep[],
+  succeeds: (future: SimulatedFuture, help: readonly RemedyStep[]) => boolean,
+): Remedy | null {
+  const { hosts } = fork.state
+  const triedBefore = fork.tried
+  const alternatives: (readonly RemedyStep[])[] = []
+  let smallest: Omit<Remedy, 'instead'> | null = null
+  const cluster = summarizeCluster(fork.state)
   const leader = currentLeader(cluster.servers)
   const depose =
     leader === null ? [] : (['Crash', 'Reboot'] as const).map((kind) => ({ kind, server: leader.id }))
-  for (const help of sets<Help>([...basics(moment, hosts), ...also, ...depose])) {
-    if (least !== null && (help.length > least.help.length || instead.length === MAX_ALTERNATIVES)) break
-    if (moment.isOver || moment.tried - triedBefore >= MOST_FUTURES) break
-    if (help.length > 0 && !isWorthTrying(cluster, help)) continue
-    const future = moment.begin()
-    for (const one of help) {
+  for (const steps of subsets<RemedyStep>([...recoverySteps(fork, hosts), ...extraSteps, ...depose])) {
+    if (
+      smallest !== null &&
+      (steps.length > smallest.steps.length || alternatives.length === MAX_ALTERNATIVES)
+    )
+      break
+    if (fork.isBudgetExhausted || fork.tried - triedBefore >= MAX_FUTURES) break
+    if (steps.length > 0 && !isWorthTrying(cluster, steps)) continue
+    const future = fork.createFuture()
+    for (const one of steps) {
       if (one.kind === 'Reboot') {
-        future.act({ kind: 'Crash', server: one.server })
-        future.act({ kind: 'Restart', server: one.server })
-      } else if (one.kind !== 'Command' && one.kind !== 'Elect') future.act(one)
+        future.intervene({ kind: 'Crash', server: one.server })
+        future.intervene({ kind: 'Restart', server: one.server })
+      } else if (one.kind !== 'Command' && one.kind !== 'Elect') future.intervene(one)
     }
-    if (!happens(future, help)) continue
-    if (least !== null) {
-      instead.push(help)
+    if (!succeeds(future, steps)) continue
+    if (smallest !== null) {
+      alternatives.push(steps)
       continue
     }
-    const played = future.played()
-    least = { help, future: played, after: (played.until - moment.at) as Micros }
+    const played = future.toScript()
+    smallest = { steps, future: played, after: (played.until - fork.at) as Micros }
   }
-  return least && { ...least, instead }
+  return smallest && { ...smallest, alternatives }
 }
 
-function basics(moment: Moment, hosts: readonly Host[]): Help[] {
-  const { network } = moment.state
+function recoverySteps(fork: ForkPoint, hosts: readonly Host[]): RemedyStep[] {
+  const { network } = fork.state
   const cut = hosts.some((a) => hosts.some((b) => network.isCut(a.id, b.id)))
   return [
     ...(cut ? [{ kind: 'Heal' } as const] : []),
@@ -81,19 +85,19 @@ function basics(moment: Moment, hosts: readonly Host[]): Help[] {
 }
 
 /** All subsets, the smallest first; of one size, those with what comes first. */
-function* sets<T>(all: readonly T[]): Generator<readonly T[]> {
-  for (let size = 0; size <= all.length; size++) yield* ofSize(all, size)
+function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
+  for (let size = 0; size <= all.length; size++) yield* subsetsOfSize(all, size)
 }
 
-function* ofSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
+function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
   if (size === 0) return yield []
   for (const [i, one] of all.entries())
-    for (const rest of ofSize(all.slice(i + 1), size - 1)) yield [one, ...rest]
+    for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [one, ...rest]
 }
 
 /** Rejects remedies that contradict themselves, or that leave no server with a running quorum. */
-function isWorthTrying({ servers, settings }: Cluster, help: readonly Help[]): boolean {
-  const has = (kind: Help['kind'], id: ServerId) =>
+function isWorthTrying({ servers, settings }: ClusterSummary, help: readonly RemedyStep[]): boolean {
+  const has = (kind: RemedyStep['kind'], id: ServerId) =>
     help.some((one) => one.kind === kind && 'server' in one && one.server === id)
   const runs = (id: ServerId) =>
     servers[id - 1]?.state === 'up' ? !has('Crash', id) : has('Restart', id) || has('Resume', id)

@@ -4,44 +4,60 @@ import { configuration } from '../../core/raft/server.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import { rulesBroken } from '../../core/simulation/rules-broken.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
-import { type EntryName, fateOf, hasEntry, holdersOf, isBehind } from '../queries/entry.ts'
-import { leaderOf } from '../queries/world.ts'
-import { type Future, type Moment, type Played, waitUnitMicros } from './future.ts'
+import {
+  findServersStoringEntry,
+  getEntryOutcome,
+  isLogBehind,
+  type LogEntryRef,
+  logHasEntry,
+} from '../queries/entry.ts'
+import { findLeaderHost } from '../queries/world.ts'
+import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
 
 /** Whether an entry can still be lost: another entry is committed in its place. */
-export interface LossAnswer {
+export interface EntryLossAnswer {
   readonly kind: 'loss'
-  readonly entry: EntryName
+  readonly entry: LogEntryRef
   readonly fate: 'committed' | 'replaced' | 'open'
   /** Whether all rules have been kept: only then a committed entry is safe. */
-  readonly isPromised: boolean
+  readonly rulesIntact: boolean
   /** Those that have it on disk: a crash takes the rest. */
   readonly holders: readonly ServerId[]
   readonly servers: number
   /** Every server stores it, and no pending message or disk write can take it from one. */
   readonly isEverywhere: boolean
   /** The future in which it is lost, and who leads there; `null` if none was found, which proves nothing. */
-  readonly found: { readonly future: Played; readonly leader: ServerId; readonly term: Term } | null
+  readonly found: { readonly future: FutureScript; readonly leader: ServerId; readonly term: Term } | null
   readonly tried: number
 }
 
 /** Looks for a future in which an entry is lost: a server without it becomes leader, and the others take its log. */
-export function canBeLost(moment: Moment, entry: EntryName): LossAnswer {
-  const { setup, state } = moment
+export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer {
+  const { setup, state } = fork
   const { hosts } = state
-  const fate = fateOf(state, entry)
-  const isPromised = !rulesBroken({ setup, scriptDone: state.scriptDone })
-  const isDecided = fate === 'replaced' || (fate === 'committed' && isPromised)
-  const found = isDecided ? null : findLoss(moment, entry)
-  const holders = holdersOf(hosts, entry)
+  const fate = getEntryOutcome(state, entry)
+  const rulesIntact = !rulesBroken({ setup, scriptDone: state.scriptDone })
+  const isDecided = fate === 'replaced' || (fate === 'committed' && rulesIntact)
+  const found = isDecided ? null : findLoss(fork, entry)
+  const holders = findServersStoringEntry(hosts, entry)
   const isEverywhere = holders.length === hosts.length && !isOverwritePending(state, entry)
-  const { tried } = moment
-  return { kind: 'loss', entry, fate, isPromised, holders, servers: hosts.length, isEverywhere, found, tried }
+  const { tried } = fork
+  return {
+    kind: 'loss',
+    entry,
+    fate,
+    rulesIntact,
+    holders,
+    servers: hosts.length,
+    isEverywhere,
+    found,
+    tried,
+  }
 }
 
 /** A delayed AppendEntries from a leader that lacked the entry can still erase it (§5.3). */
-function isOverwritePending({ hosts, network }: WorldState, entry: EntryName): boolean {
-  if (hosts.some(({ writing: { content } }) => content !== null && !hasEntry(content.disk.log, entry)))
+function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef): boolean {
+  if (hosts.some(({ writing: { content } }) => content !== null && !logHasEntry(content.disk.log, entry)))
     return true
   const pending = [
     ...network.flights.all(),
@@ -52,59 +68,61 @@ function isOverwritePending({ hosts, network }: WorldState, entry: EntryName): b
     const { log, currentTerm } = (hosts[message.to - 1] as Host).server
     return (
       message.term >= currentTerm &&
-      message.entries.some((sent) => sent.index <= entry.index && !hasEntry(log, sent))
+      message.entries.some((sent) => sent.index <= entry.index && !logHasEntry(log, sent))
     )
   })
 }
 
-function findLoss(moment: Moment, entry: EntryName): LossAnswer['found'] {
-  for (const one of moment.state.hosts.filter(({ server }) => !hasEntry(server.log, entry)).sort(soonest)) {
-    if (moment.isOver) return null
-    const future = moment.begin()
-    const term = lose(future, one.id, entry)
-    if (term !== null) return { future: future.played(), leader: one.id, term }
+function findLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer['found'] {
+  for (const one of fork.state.hosts
+    .filter(({ server }) => !logHasEntry(server.log, entry))
+    .sort(runningFirst)) {
+    if (fork.isBudgetExhausted) return null
+    const future = fork.createFuture()
+    const term = tryToOverwrite(future, one.id, entry)
+    if (term !== null) return { future: future.toScript(), leader: one.id, term }
   }
   return null
 }
 
 /** A future in which fewer servers must come back is easier to believe. */
-const soonest = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
+const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
 
 /** Returns the term in which `winner` leads, or `null` if the entry survives. */
-function lose(future: Future, winner: ServerId, entry: EntryName): Term | null {
+function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
-  const patience = 4 * waitUnitMicros(world)
-  const own = hosts[winner - 1] as Host
-  if (leaderOf(hosts) !== own) {
-    bringTogether(future, own)
-    if (leaderOf(hosts) !== own && !future.elect(winner)) return null
+  const timeout = 4 * baseTimeoutMicros(world)
+  const winnerHost = hosts[winner - 1] as Host
+  if (findLeaderHost(hosts) !== winnerHost) {
+    connectVoters(future, winnerHost)
+    if (findLeaderHost(hosts) !== winnerHost && !future.elect(winner)) return null
   }
-  const term = own.server.currentTerm
+  const term = winnerHost.server.currentTerm
   // It commits an entry of its own term, which takes the place of the other or follows the one that does.
-  const length = Math.max(own.server.log.length + 1, entry.index)
-  while (own.server.role === 'leader' && own.server.log.length < length) {
-    const before = own.server.log.length
+  const length = Math.max(winnerHost.server.log.length + 1, entry.index)
+  while (winnerHost.server.role === 'leader' && winnerHost.server.log.length < length) {
+    const before = winnerHost.server.log.length
     const command = { kind: 'Put', key: 'new', value: `${before + 1}` } as const
-    future.act({ kind: 'Command', server: winner, command })
-    if (!future.until(() => own.server.log.length > before, patience)) return null
+    future.intervene({ kind: 'Command', server: winner, command })
+    if (!future.runUntil(() => winnerHost.server.log.length > before, timeout)) return null
   }
-  if (!future.until(() => fateOf(world, entry) === 'replaced', patience)) return null
+  if (!future.runUntil(() => getEntryOutcome(world, entry) === 'replaced', timeout)) return null
   // For those who watch: the servers that were kept away come back, and erase it.
-  if (isCut(future, hosts)) future.act(HEAL)
-  future.until(
-    () => hosts.every(({ up, paused, server }) => !up || paused || !hasEntry(server.log, entry)),
-    patience,
+  if (hasCutLink(future, hosts)) future.intervene(HEAL)
+  future.runUntil(
+    () => hosts.every(({ up, paused, server }) => !up || paused || !logHasEntry(server.log, entry)),
+    timeout,
   )
   return term
 }
 
 /** Servers that would vote for the candidate hear each other; the present leader and newer logs are kept away. */
-function bringTogether(future: Future, candidate: Host): void {
+function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const { hosts } = future.world
-  const leader = leaderOf(hosts)
+  const leader = findLeaderHost(hosts)
   const willing = hosts.filter(
-    (host) => host === candidate || (host !== leader && !isBehind(candidate.server.log, host.server.log)),
+    (host) => host === candidate || (host !== leader && !isLogBehind(candidate.server.log, host.server.log)),
   )
   const isUp = ({ up, paused }: Host) => up && !paused
   const group = willing.filter((host) => host === candidate || isUp(host))
@@ -114,15 +132,16 @@ function bringTogether(future: Future, candidate: Host): void {
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
   const others = hosts.filter((host) => !group.includes(host) && host.up)
   const areApart = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
-  if (!areApart) future.act({ kind: 'Partition', groups: [ids] })
-  else if (isCut(future, group)) future.act(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL)
+  if (!areApart) future.intervene({ kind: 'Partition', groups: [ids] })
+  else if (hasCutLink(future, group))
+    future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL)
   for (const { id, up, paused } of group) {
-    if (!up) future.act({ kind: 'Restart', server: id })
-    else if (paused) future.act({ kind: 'Resume', server: id })
+    if (!up) future.intervene({ kind: 'Restart', server: id })
+    else if (paused) future.intervene({ kind: 'Resume', server: id })
   }
 }
 
 const HEAL = { kind: 'Heal' } as const
 
-export const isCut = ({ world }: Future, hosts: readonly Host[]): boolean =>
+export const hasCutLink = ({ world }: SimulatedFuture, hosts: readonly Host[]): boolean =>
   hosts.some((a) => hosts.some((b) => world.network.isCut(a.id, b.id)))

@@ -3,36 +3,36 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import { weightOf } from '../../core/simulation/notable.ts'
 import type { Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import { findLags, type Lag, Milestones } from './lag.ts'
+import { findLags, Milestones, type TimingLag } from './lag.ts'
 
 /** Neither run is followed further than so many events. */
-const MOST_EVENTS = 100_000
+const MAX_EVENTS = 100_000
 
 /** How two runs differ over time. */
 export interface RunDifferences {
   /** When they first differ, followed by each time at which only one of them has a notable event. */
   readonly times: readonly Micros[]
   /** The differences that are only a matter of timing. */
-  readonly lags: readonly Lag[]
+  readonly lags: readonly TimingLag[]
 }
 
 /** Plays two setups up to `until` and compares them. Randomness is keyed, so every difference comes from the setups. */
-export function differencesUntil(a: Setup, b: Setup, until: Micros): RunDifferences {
-  const [first, second] = [play(a, until), play(b, until)]
-  const [here, there] = [first.facts, second.facts]
-  const times = [...new Set([...here.keys(), ...there.keys()])].sort((x, y) => x - y)
+export function compareRunsUntil(a: Setup, b: Setup, until: Micros): RunDifferences {
+  const [first, second] = [recordRun(a, until), recordRun(b, until)]
+  const [factsA, factsB] = [first.facts, second.facts]
+  const times = [...new Set([...factsA.keys(), ...factsB.keys()])].sort((x, y) => x - y)
   const found: Micros[] = []
   for (const at of times) {
-    const [some, others] = [here.get(at) ?? [], there.get(at) ?? []]
-    const apart = [...without(some, others), ...without(others, some)]
-    if (found.length === 0 ? apart.length > 0 : apart.some((fact) => weightOf(fact) === 'beat'))
+    const [some, others] = [factsA.get(at) ?? [], factsB.get(at) ?? []]
+    const differing = [...subtractFacts(some, others), ...subtractFacts(others, some)]
+    if (found.length === 0 ? differing.length > 0 : differing.some((fact) => weightOf(fact) === 'beat'))
       found.push(at)
   }
   return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
 /** What happens in a run, by the time. */
-function play(
+function recordRun(
   setup: Setup,
   until: Micros,
 ): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
@@ -55,12 +55,12 @@ function play(
   do {
     milestones.observe(world, active)
     active.clear()
-  } while (world.events < MOST_EVENTS && world.nextAt() <= until && world.advance())
+  } while (world.events < MAX_EVENTS && world.nextAt() <= until && world.advance())
   return { facts, milestones }
 }
 
 /** The facts that are not among the others. */
-function without(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
+function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
   const known = new Set(others.map((fact) => JSON.stringify(fact)))
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))
 }

@@ -1,17 +1,17 @@
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '../../core/base/ids.ts'
 import { entryAt, type Log } from '../../core/raft/log.ts'
 import type { World } from '../../core/simulation/world.ts'
-import { hostLeads } from '../queries/world.ts'
+import { isLeaderHost } from '../queries/world.ts'
 
 /** A longer delay is reported as a different outcome. This is the default heartbeat interval. */
-const MAX_LAG = millis(50)
+const MAX_LAG_MICROS = millis(50)
 
 /** A quantity by which the outcomes of two runs are compared. */
-export type Measure = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
+export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
 /** During `[from, to)`, one run shows a value of `measure` that the other reaches shortly afterward. */
-export interface Lag {
-  readonly measure: Measure
+export interface TimingLag {
+  readonly measure: ComparedMetric
   readonly from: Micros
   readonly to: Micros
   /** How much later the second run reaches the value, in µs; negative if it gets there first. */
@@ -20,8 +20,8 @@ export interface Lag {
 
 /** Records when each measure of a run takes each of its values. */
 export class Milestones {
-  readonly changes = new Map<Measure, { readonly at: Micros; readonly value: string }[]>()
-  private readonly positions = new Map<Measure, { index: number; term: number }>()
+  readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
+  private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
 
   /** Call at the start and after every event, with the servers that may have changed. */
   observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
@@ -29,7 +29,7 @@ export class Milestones {
       const { id, log, currentTerm, commitIndex } = host.server
       if (!servers.has(id)) continue
       this.record(`term ${id}`, now, String(currentTerm))
-      this.record(`leads ${id}`, now, hostLeads(host) ? String(currentTerm) : 'no')
+      this.record(`leads ${id}`, now, isLeaderHost(host) ? String(currentTerm) : 'no')
       this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
       if (commitIndex === committed && committed <= log.length)
         this.recordEntries('committed', now, log, committed)
@@ -37,7 +37,7 @@ export class Milestones {
   }
 
   /** Entries that arrive together in one run may arrive one by one in the other, so each is a milestone. */
-  private recordEntries(measure: Measure, at: Micros, log: Log, last: LogIndex): void {
+  private recordEntries(measure: ComparedMetric, at: Micros, log: Log, last: LogIndex): void {
     if (last <= log.base) return
     const before = this.positions.get(measure) ?? { index: 0, term: 0 }
     const position = { index: last, term: entryAt(log, last).term }
@@ -49,7 +49,7 @@ export class Milestones {
     }
   }
 
-  private record(measure: Measure, at: Micros, value: string): void {
+  private record(measure: ComparedMetric, at: Micros, value: string): void {
     const changes = this.changes.get(measure)
     if (changes === undefined) this.changes.set(measure, [{ at, value }])
     else if (changes.at(-1)?.value !== value) changes.push({ at, value })
@@ -57,21 +57,21 @@ export class Milestones {
 }
 
 /** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
-export function findLags(first: Milestones, second: Milestones): Lag[] {
+export function findLags(first: Milestones, second: Milestones): TimingLag[] {
   return [
-    ...leadsOver(first, second),
-    ...Array.from(leadsOver(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
+    ...findLagsBehind(first, second),
+    ...Array.from(findLagsBehind(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
   ]
 }
 
-function* leadsOver(ahead: Milestones, behind: Milestones): Generator<Lag> {
+function* findLagsBehind(ahead: Milestones, behind: Milestones): Generator<TimingLag> {
   for (const [measure, changes] of ahead.changes) {
     const others = behind.changes.get(measure) ?? []
     let start = 0
     for (const [i, { at, value }] of changes.entries()) {
       while (start < others.length && others[start]!.at <= at) start++
       if (others[start - 1]?.value === value) continue
-      for (let j = start; j < others.length && others[j]!.at <= at + MAX_LAG; j++) {
+      for (let j = start; j < others.length && others[j]!.at <= at + MAX_LAG_MICROS; j++) {
         const other = others[j]!
         if (other.value !== value) continue
         const to = Math.min(other.at, changes[i + 1]?.at ?? Infinity) as Micros

@@ -2,18 +2,18 @@ import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Condition } from '../../core/simulation/columns.ts'
 
 /** A server was in one condition in one run, and in another in the other. */
-export interface Stretch {
+export interface StatusDiffInterval {
   readonly server: ServerId
   readonly from: Micros
   readonly to: Micros
 }
 
 /** When each server's role, term or state differed between two runs, up to a time. */
-export function stretchesApart(
+export function findStatusDiffIntervals(
   a: readonly Condition[],
   b: readonly Condition[],
   to: Micros,
-): readonly Stretch[] {
+): readonly StatusDiffInterval[] {
   const all = [
     ...a.map((condition) => ({ condition, side: 0 })),
     ...b.map((condition) => ({ condition, side: 1 })),
@@ -22,7 +22,7 @@ export function stretchesApart(
     .sort((x, y) => x.condition.at - y.condition.at)
   const latest = [new Map<ServerId, string>(), new Map<ServerId, string>()] as const
   const since = new Map<ServerId, Micros>()
-  const found: Stretch[] = []
+  const found: StatusDiffInterval[] = []
   const end = (server: ServerId, at: Micros) => {
     const from = since.get(server)
     since.delete(server)

@@ -30,7 +30,7 @@ export interface ComparedServer {
 }
 
 /** In what one server can differ, and what is compared for it. */
-const ASPECTS = {
+const SERVER_FIELDS = {
   state: ({ state }) => state,
   role: ({ role }) => role,
   term: ({ currentTerm }) => currentTerm,
@@ -47,10 +47,10 @@ const ASPECTS = {
 } as const satisfies Readonly<Record<string, (server: ComparedServer) => unknown>>
 
 /** `presence`: only one run has the server. */
-export type Aspect = keyof typeof ASPECTS | 'presence'
+export type ServerDiffField = keyof typeof SERVER_FIELDS | 'presence'
 
 /** One moment of a run. */
-export interface ComparedMoment {
+export interface ComparedClusterState {
   readonly servers: readonly ComparedServer[]
   readonly firstLogIndex: LogIndex
   readonly flights: readonly Flight[]
@@ -59,8 +59,8 @@ export interface ComparedMoment {
 }
 
 /** Where two runs differ at one moment. */
-export interface Difference {
-  readonly servers: readonly { readonly server: ServerId; readonly in: readonly Aspect[] }[]
+export interface ClusterStateDiff {
+  readonly servers: readonly { readonly server: ServerId; readonly in: readonly ServerDiffField[] }[]
   /** Places in logs that hold something else, or nothing. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]
   /** Messages in flight on one side, without a like on the other. */
@@ -70,30 +70,37 @@ export interface Difference {
 }
 
 /** Compares what two runs have at the same moment. */
-export function differenceOf(a: ComparedMoment, b: ComparedMoment): Difference {
+export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterState): ClusterStateDiff {
   const ids = [...new Set([...a.servers, ...b.servers].map(({ id }) => id))].sort((x, y) => x - y)
   const first = Math.max(a.firstLogIndex, b.firstLogIndex)
-  const of = ({ servers }: ComparedMoment, id: ServerId) => servers.find((server) => server.id === id)
+  const findServer = ({ servers }: ComparedClusterState, id: ServerId) =>
+    servers.find((server) => server.id === id)
   return {
     servers: ids
-      .map((server) => ({ server, in: aspectsApart(of(a, server), of(b, server)) }))
+      .map((server) => ({ server, in: diffServers(findServer(a, server), findServer(b, server)) }))
       .filter((found) => found.in.length > 0),
-    entries: ids.flatMap((server) => entriesApart(of(a, server), of(b, server), first)),
-    messages: [without(a.flights, b.flights), without(b.flights, a.flights)],
-    links: linksApart(a.cuts, b.cuts),
+    entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server), first)),
+    messages: [subtractMessages(a.flights, b.flights), subtractMessages(b.flights, a.flights)],
+    links: diffLinks(a.cuts, b.cuts),
   }
 }
 
-function aspectsApart(a: ComparedServer | undefined, b: ComparedServer | undefined): readonly Aspect[] {
+function diffServers(
+  a: ComparedServer | undefined,
+  b: ComparedServer | undefined,
+): readonly ServerDiffField[] {
   if (a === undefined || b === undefined) return ['presence']
   // A server that is down has lost what else there is to compare.
   if (a.state !== b.state) return ['state']
-  return (Object.keys(ASPECTS) as (keyof typeof ASPECTS)[]).filter(
-    (name) => ASPECTS[name](a) !== ASPECTS[name](b),
+  return (Object.keys(SERVER_FIELDS) as (keyof typeof SERVER_FIELDS)[]).filter(
+    (name) => SERVER_FIELDS[name](a) !== SERVER_FIELDS[name](b),
   )
 }
 
-function linksApart(a: ComparedMoment['cuts'], b: ComparedMoment['cuts']): Difference['links'] {
+function diffLinks(
+  a: ComparedClusterState['cuts'],
+  b: ComparedClusterState['cuts'],
+): ClusterStateDiff['links'] {
   const [here, there] = [new Set(a.map(String)), new Set(b.map(String))]
   const apart = [
     ...a.filter((cut) => !there.has(String(cut))),
@@ -102,33 +109,33 @@ function linksApart(a: ComparedMoment['cuts'], b: ComparedMoment['cuts']): Diffe
   return [...new Map(apart.map((link) => [String(link), link])).values()]
 }
 
-function entriesApart(
+function diffEntries(
   a: ComparedServer | undefined,
   b: ComparedServer | undefined,
   first: number,
-): Difference['entries'] {
+): ClusterStateDiff['entries'] {
   if (a === undefined || b === undefined) return []
-  const [there, here] = [contentsOf(a), contentsOf(b)]
+  const [there, here] = [entryKeysByIndex(a), entryKeysByIndex(b)]
   const indexes = [...new Set([...there.keys(), ...here.keys()])].sort((x, y) => x - y)
   return indexes
     .filter((index) => index >= first && there.get(index) !== here.get(index))
     .map((index) => ({ server: a.id, index }))
 }
 
-const contentsOf = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, string> =>
+const entryKeysByIndex = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, string> =>
   new Map(entries.map(({ index, term, command }) => [index, JSON.stringify([term, command])]))
 
 /** Which of these messages are not among the others: one that says the same at another time is another one. */
-function without(these: readonly Flight[], others: readonly Flight[]): readonly MessageName[] {
+function subtractMessages(these: readonly Flight[], others: readonly Flight[]): readonly MessageName[] {
   const rest = new Map<string, number>()
-  for (const flight of others) rest.set(contentOf(flight), (rest.get(contentOf(flight)) ?? 0) + 1)
+  for (const flight of others) rest.set(messageKey(flight), (rest.get(messageKey(flight)) ?? 0) + 1)
   return these.flatMap((flight) => {
-    const left = rest.get(contentOf(flight)) ?? 0
-    rest.set(contentOf(flight), left - 1)
+    const left = rest.get(messageKey(flight)) ?? 0
+    rest.set(messageKey(flight), left - 1)
     return left > 0 ? [] : [flight.name]
   })
 }
 
 /** Numbers of messages say only how many went before them, so they are not compared. */
-const contentOf = ({ sentAt, at, lost, message }: Flight): string =>
+const messageKey = ({ sentAt, at, lost, message }: Flight): string =>
   JSON.stringify([sentAt, at, lost !== null, { ...message, rpcId: 0 }])

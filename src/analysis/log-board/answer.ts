@@ -1,54 +1,54 @@
-import type { Board } from './board.ts'
-import { type Fate, fatesOf } from './committed.ts'
-import { type Candidate, candidatesOf } from './electable.ts'
-import { fewerSteps } from './fewer-steps.ts'
-import { type Impossibility, whyImpossible } from './impossible.ts'
-import { findPast } from './past.ts'
-import { type Played, playPast } from './play.ts'
-import type { Past } from './reign.ts'
-import { shortened } from './shorten.ts'
+import type { LogBoardState } from './board.ts'
+import { type CommitStatus, computeCommitStatuses } from './committed.ts'
+import { type BoardElectionResult, predictBoardElections } from './electable.ts'
+import { minimizeReplayScript } from './fewer-steps.ts'
+import { findUnreachableReason, type UnreachableBoardReason } from './impossible.ts'
+import { findBoardHistory } from './past.ts'
+import { type BoardReplay, replayBoardHistory } from './play.ts'
+import type { BoardHistory } from './reign.ts'
+import { simplifyBoardHistory } from './shorten.ts'
 
 /** All that the log board says about some logs. `src/content/narration/board.ts` puts it into words. */
-export type BoardAnswer = Possible | ImpossibleLogs | Undecided
+export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
 
 /** A correct cluster can come to these logs. */
-export interface Possible extends WhoAndWhat {
+export interface ReachableBoardAnalysis extends BoardDetails {
   readonly kind: 'possible'
-  readonly past: Past
+  readonly history: BoardHistory
   /** A simulated run from empty logs to these logs. */
-  readonly played: Played
+  readonly replay: BoardReplay
 }
 
-export interface ImpossibleLogs {
+export interface UnreachableBoardAnalysis {
   readonly kind: 'impossible'
-  readonly why: Impossibility
+  readonly why: UnreachableBoardReason
 }
 
 /** No past was found, but there may be one: with more than five servers the search is not exact. */
-export interface Undecided extends WhoAndWhat {
+export interface UndecidedBoardAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }
 
-interface WhoAndWhat {
-  readonly candidates: readonly Candidate[]
+interface BoardDetails {
+  readonly candidates: readonly BoardElectionResult[]
   /** For each entry of each log whether it is committed; `null` if that is not decided. */
-  readonly fates: readonly (readonly (Fate | null)[])[]
+  readonly fates: readonly (readonly (CommitStatus | null)[])[]
 }
 
-export function answerBoard(board: Board): BoardAnswer {
-  const candidates = candidatesOf(board)
-  const found = findPast(board)
-  const past = found === null ? null : shortened(board, found)
-  const played = past === null ? null : playPast(board, past)
-  if (past !== null && played !== null)
+export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
+  const candidates = predictBoardElections(board)
+  const found = findBoardHistory(board)
+  const history = found === null ? null : simplifyBoardHistory(board, found)
+  const played = history === null ? null : replayBoardHistory(board, history)
+  if (history !== null && played !== null)
     return {
       kind: 'possible',
-      past,
-      played: fewerSteps(board, played),
+      history,
+      replay: minimizeReplayScript(board, played),
       candidates,
-      fates: fatesOf(board),
+      fates: computeCommitStatuses(board),
     }
-  const why = found === null ? whyImpossible(board) : null
+  const why = found === null ? findUnreachableReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
   return { kind: 'undecided', candidates, fates: board.map(({ log }) => log.map(() => null)) }
 }

@@ -1,8 +1,8 @@
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import { type Board, isUpToDate, lastOf } from './board.ts'
+import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 
 /** How a server would fare if it started an election now, in a term without votes so far. */
-export interface Candidate {
+export interface BoardElectionResult {
   readonly server: ServerId
   readonly up: boolean
   readonly wins: boolean
@@ -12,12 +12,12 @@ export interface Candidate {
 }
 
 /** §5.2, §5.4.1: a candidate needs a majority of all servers, and a server votes for no log older than its own. */
-export function candidatesOf(board: Board): readonly Candidate[] {
+export function predictBoardElections(board: LogBoardState): readonly BoardElectionResult[] {
   return board.map(({ log, up }, candidate) => {
     const others = board.flatMap((other, s) =>
-      other.up && s !== candidate ? [{ id: serverId(s + 1), last: lastOf(other.log) }] : [],
+      other.up && s !== candidate ? [{ id: serverId(s + 1), last: getLogEnd(other.log) }] : [],
     )
-    const isVoter = ({ last }: (typeof others)[number]) => isUpToDate(lastOf(log), last)
+    const isVoter = ({ last }: (typeof others)[number]) => isLogEndUpToDate(getLogEnd(log), last)
     const voters = others.filter(isVoter).map(({ id }) => id)
     const newer = others.filter((other) => !isVoter(other)).map(({ id }) => id)
     const wins = up && (voters.length + 1) * 2 > board.length

@@ -3,57 +3,57 @@ import type { Host } from '../../core/simulation/host.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
-import type { Board } from './board.ts'
-import type { Played } from './play.ts'
-import { disksOf } from './stage.ts'
+import type { LogBoardState } from './board.ts'
+import type { BoardReplay } from './play.ts'
+import { captureDiskStates } from './stage.ts'
 
 /** A longer run is hard to follow anyway, and each try plays all of it. */
-const MOST_STEPS = 30
+const MAX_MINIMIZED_SCRIPT_LENGTH = 30
 
 /** Until then all messages have arrived. */
-const LATER = 1_000_000
+const SETTLE_MICROS = 1_000_000
 
 /**
  * The same story told by fewer steps. A play is written line by line, so it prepares for what may come. Here steps are
  * left out, and partitions are joined, as long as every leader does the same and the run ends in the board.
  */
-export function fewerSteps(board: Board, played: Played): Played {
-  if (played.setup.script.length > MOST_STEPS) return played
-  const wanted = [...momentsOf(played, played.setup.script, board)]
+export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay): BoardReplay {
+  if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
+  const expected = [...checkpointStates(replay, replay.setup.script, board)]
   const isSame = (script: readonly ScriptItem[]) => {
     let i = 0
-    for (const moment of momentsOf(played, script, board)) if (moment !== wanted[i++]) return false
+    for (const state of checkpointStates(replay, script, board)) if (state !== expected[i++]) return false
     return true
   }
-  let { script } = played.setup
+  let { script } = replay.setup
   for (let i = script.length - 1; i >= 0; i--)
-    for (const shorter of shorterBy(script, i, board.length))
+    for (const shorter of shorterScripts(script, i, board.length))
       if (isSame(shorter)) {
         script = shorter
         break
       }
-  if (script === played.setup.script) return played
-  const setup = { ...played.setup, script }
+  if (script === replay.setup.script) return replay
+  const setup = { ...replay.setup, script }
   const world = new World(setup)
-  runTo(world, played.end, null)
-  return { ...played, setup, disks: disksOf(world) }
+  runTo(world, replay.end, null)
+  return { ...replay, setup, disks: captureDiskStates(world) }
 }
 
 /** The logs at the end of each leader's term, and what the board gives at the end. Nothing may follow from it later. */
-function* momentsOf(
-  { setup, end, chapters }: Played,
+function* checkpointStates(
+  { setup, end, termEnds }: BoardReplay,
   script: readonly ScriptItem[],
-  board: Board,
+  board: LogBoardState,
 ): Generator<string> {
   const world = new World({ ...setup, script })
   const logs = () =>
     world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
-  for (const { at, reign } of chapters) {
+  for (const { at, leaderTerm } of termEnds) {
     runTo(world, at, null)
-    const { role, currentTerm } = (world.hostOf(reign.leader) as Host).server
+    const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
     yield JSON.stringify([role, currentTerm, logs()])
   }
-  for (const at of [end, (end + LATER) as Micros]) {
+  for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
     runTo(world, at, null)
     const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
       up,
@@ -65,7 +65,7 @@ function* momentsOf(
 }
 
 /** Without a step; and with a change of the network joined to the next one. */
-function* shorterBy(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
+function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
   const one = groupsAfter((script[i] as ScriptItem).act, servers)
   const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)

@@ -1,11 +1,11 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { Board, Cell } from './board.ts'
-import { findObstacle, findPast, MOST_PROVEN } from './past.ts'
-import type { Obstacle } from './reign.ts'
+import type { LogBoardCell, LogBoardState } from './board.ts'
+import { findBoardHistory, findElectionObstacle, MAX_SERVERS_FOR_EXACT_SEARCH } from './past.ts'
+import type { ElectionObstacle } from './reign.ts'
 import { canBeCandidate } from './votes.ts'
 
 /** Why no correct cluster can come to a board, and the two cells that show it. */
-export type Impossibility = { readonly cells: readonly [Cell, Cell] } & (
+export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
   /** The entry is of a later term than its server. Index 0 is the server itself. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
@@ -24,15 +24,21 @@ export type Impossibility = { readonly cells: readonly [Cell, Cell] } & (
       readonly hasEntries: boolean
     }
   /** The leader that the first cell must have had could not be elected. The second shows one reason. */
-  | ({ readonly kind: 'NoMajority' } & Obstacle)
+  | ({ readonly kind: 'NoMajority' } & ElectionObstacle)
 )
 
 /** For a board without a past. `null` if there may be one all the same, as the cluster is too large. */
-export function whyImpossible(board: Board): Impossibility | null {
-  return inOneLog(board) ?? betweenLogs(board) ?? inCandidates(board) ?? inElections(board) ?? inVotes(board)
+export function findUnreachableReason(board: LogBoardState): UnreachableBoardReason | null {
+  return (
+    checkEachLog(board) ??
+    checkLogPairs(board) ??
+    checkCandidates(board) ??
+    checkElections(board) ??
+    checkVotes(board)
+  )
 }
 
-function inOneLog(board: Board): Impossibility | null {
+function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
   for (const [s, { log, currentTerm }] of board.entries()) {
     const server = serverId(s + 1)
     for (const [i, term] of log.entries()) {
@@ -48,7 +54,7 @@ function inOneLog(board: Board): Impossibility | null {
 }
 
 /** A term had one leader, which added its entries one after the other. So they continue the same log everywhere. */
-function betweenLogs(board: Board): Impossibility | null {
+function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
   for (const [s, { log }] of board.entries())
     for (const [t, { log: other }] of board.slice(0, s).entries())
       for (const [i, term] of log.entries()) {
@@ -65,7 +71,7 @@ function betweenLogs(board: Board): Impossibility | null {
   return null
 }
 
-function inCandidates(board: Board): Impossibility | null {
+function checkCandidates(board: LogBoardState): UnreachableBoardReason | null {
   for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
     if (term === null || votedFor === null || votedFor === 'nobody' || canBeCandidate(board, votedFor, term))
       continue
@@ -84,9 +90,9 @@ function inCandidates(board: Board): Impossibility | null {
   return null
 }
 
-function inElections(board: Board): Impossibility | null {
-  if (board.length > MOST_PROVEN) return null
-  const obstacle = findObstacle(board)
+function checkElections(board: LogBoardState): UnreachableBoardReason | null {
+  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
+  const obstacle = findElectionObstacle(board)
   if (obstacle === null) return null
   const { leader, from, newer, absent } = obstacle
   const [first] = newer
@@ -98,20 +104,20 @@ function inElections(board: Board): Impossibility | null {
 }
 
 /** The logs can occur, so some vote is in the way. */
-function inVotes(board: Board): Impossibility | null {
-  if (board.length > MOST_PROVEN) return null
+function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
+  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
   const before = (end: number) => board.map((one, s) => (s < end ? one : { ...one, votedFor: null }))
-  const s = board.findIndex((_, s) => findPast(before(s + 1)) === null)
-  const { log, currentTerm: term, votedFor } = board[s] as Board[number]
+  const s = board.findIndex((_, s) => findBoardHistory(before(s + 1)) === null)
+  const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
   if (term === null || votedFor === null) return null
   const mine = { server: serverId(s + 1), index: 0 }
   const isOther = votedFor !== 'nobody' && votedFor !== mine.server
-  const theirs = isOther ? { server: votedFor, index: 0 } : traceOf(board, term, mine.server)
+  const theirs = isOther ? { server: votedFor, index: 0 } : findEvidenceOfTerm(board, term, mine.server)
   return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
 }
 
 /** What shows on another server that there was a candidate in a term: its first entry of the term, or the server itself. */
-function traceOf(board: Board, term: Term, except: ServerId): Cell | null {
+function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board
     .map((one, s) => ({ ...one, server: serverId(s + 1) }))
     .filter(({ server }) => server !== except)

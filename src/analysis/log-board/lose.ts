@@ -1,12 +1,12 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import type { Setup } from '../../core/simulation/script.ts'
-import type { Board, Cell } from './board.ts'
-import { type Candidate, candidatesOf } from './electable.ts'
-import { sharedLength } from './past.ts'
-import { Stage } from './stage.ts'
+import type { LogBoardCell, LogBoardState } from './board.ts'
+import { type BoardElectionResult, predictBoardElections } from './electable.ts'
+import { commonPrefixLength } from './past.ts'
+import { ScriptedCluster } from './stage.ts'
 
 /** How an entry can be lost: a server without it wins an election, and the others take its log. */
-export interface Loss {
+export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
   /** Whether the winner has to come back first; and whether others have to, or it has too few votes. */
@@ -18,41 +18,43 @@ export interface Loss {
  * The nearest way to lose an entry; `null` if every server that can win now has it. That is no proof that it is safe
  * later, unless it is committed.
  */
-export function findLoss(board: Board, cell: Cell): Loss | null {
-  const lacks = ({ server, wins }: Candidate) => wins && !hasEntry(board, server, cell)
-  const winner = candidatesOf(board).find(lacks)
+export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): EntryLossPlan | null {
+  const lacks = ({ server, wins }: BoardElectionResult) => wins && !hasEntry(board, server, cell)
+  const winner = predictBoardElections(board).find(lacks)
   if (winner !== undefined)
     return { winner: winner.server, voters: winner.voters, comesBack: false, needsOthers: false }
   for (const [s, { up }] of board.entries()) {
     const back = board.map((one, other) => (other === s ? { ...one, up: true } : one))
-    const one = candidatesOf(back)[s]
+    const one = predictBoardElections(back)[s]
     if (!up && one !== undefined && lacks(one))
       return { winner: one.server, voters: one.voters, comesBack: true, needsOthers: false }
   }
-  const last = candidatesOf(board.map((one) => ({ ...one, up: true }))).find(lacks)
+  const last = predictBoardElections(board.map((one) => ({ ...one, up: true }))).find(lacks)
   if (last === undefined) return null
   const comesBack = board[last.server - 1]?.up === false
   return { winner: last.server, voters: last.voters, comesBack, needsOthers: true }
 }
 
-function hasEntry(board: Board, server: ServerId, { server: holder, index }: Cell): boolean {
-  return sharedLength(board[server - 1]?.log ?? [], board[holder - 1]?.log ?? []) >= index
+function hasEntry(board: LogBoardState, server: ServerId, { server: holder, index }: LogBoardCell): boolean {
+  return commonPrefixLength(board[server - 1]?.log ?? [], board[holder - 1]?.log ?? []) >= index
 }
 
 /** Shows it, from a cluster that begins with these logs. All servers come back, so that the entry is gone everywhere. */
-export function playLoss(
-  board: Board,
+export function simulateEntryLoss(
+  board: LogBoardState,
   initial: Setup['initial'],
-  { winner }: Loss,
+  { winner }: EntryLossPlan,
 ): { setup: Setup; end: Micros } {
-  const stage = new Stage(board.length, { initial })
-  for (const [s, { up }] of board.entries()) if (!up) stage.act({ kind: 'Crash', server: serverId(s + 1) })
-  for (const [s, { up }] of board.entries()) if (!up) stage.act({ kind: 'Restart', server: serverId(s + 1) })
-  const latest = Math.max(...stage.ids.map((id) => stage.server(id).currentTerm))
-  stage.startElection(winner, (latest + 1) as Term, stage.ids)
-  stage.until(() => stage.server(winner).role === 'leader')
-  const length = stage.server(winner).log.length + 1
-  stage.write(winner, length)
-  stage.until(() => stage.ids.every((id) => stage.isEqualUpTo(length, id, winner)))
-  return { setup: stage.setup, end: stage.now }
+  const cluster = new ScriptedCluster(board.length, { initial })
+  for (const [s, { up }] of board.entries())
+    if (!up) cluster.intervene({ kind: 'Crash', server: serverId(s + 1) })
+  for (const [s, { up }] of board.entries())
+    if (!up) cluster.intervene({ kind: 'Restart', server: serverId(s + 1) })
+  const latest = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
+  cluster.startElection(winner, (latest + 1) as Term, cluster.ids)
+  cluster.runUntil(() => cluster.server(winner).role === 'leader')
+  const length = cluster.server(winner).log.length + 1
+  cluster.write(winner, length)
+  cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(length, id, winner)))
+  return { setup: cluster.setup, end: cluster.now }
 }

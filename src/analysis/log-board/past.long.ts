@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { disagreementsWithVotes } from './testing/everywhere-kit.ts'
-import { disagreements } from './testing/test-kit.ts'
-import { mistakesAbout } from './testing/wander-kit.ts'
+import { compareWithMessageModel } from './testing/everywhere-kit.ts'
+import { compareWithTermModel } from './testing/test-kit.ts'
+import { compareWithRandomWalks } from './testing/wander-kit.ts'
 
 test.each([
   { until: [3, 3, 3, 3, 3], entries: 3, written: 3 },
   { until: [6, 6, 6], entries: 4, written: 4 },
   { until: [2, 2, 3, 3, 4], entries: 3, written: 4 },
 ])('last terms $until, $entries entries, written up to term $written', ({ until, entries, written }) => {
-  expect(disagreements(until, entries, written)).toEqual([])
+  expect(compareWithTermModel(until, entries, written)).toEqual([])
 })
 
 test.each([
@@ -17,10 +17,10 @@ test.each([
 ])(
   'with terms and votes: $servers servers, $entries entries, $terms terms',
   ({ servers, entries, terms }) => {
-    expect(disagreementsWithVotes(servers, entries, terms)).toEqual([])
+    expect(compareWithMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
 test('wherever clusters wander, their logs, terms and votes can occur', () => {
-  expect(mistakesAbout(Array.from({ length: 200_000 }, (_, i) => i + 1))).toEqual([])
+  expect(compareWithRandomWalks(Array.from({ length: 200_000 }, (_, i) => i + 1))).toEqual([])
 })

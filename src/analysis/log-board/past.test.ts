@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { findPast } from './past.ts'
-import { boardOf, disagreements } from './testing/test-kit.ts'
+import { findBoardHistory } from './past.ts'
+import { boardFromLogs, compareWithTermModel } from './testing/test-kit.ts'
 
-const canBe = (logs: readonly string[], currentTerms?: readonly number[]) =>
-  findPast(boardOf(logs, currentTerms)) !== null
+const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
+  findBoardHistory(boardFromLogs(logs, currentTerms)) !== null
 
 describe('the search agrees with one that tries everything, also on what is committed', () => {
   // Two terms after the last entries are enough: more change nothing.
@@ -14,32 +14,32 @@ describe('the search agrees with one that tries everything, also on what is comm
     { until: [3, 3, 3, 3], entries: 2, written: 3 },
     { until: [2, 3, 3, 3, 3], entries: 2, written: 2 },
   ])('last terms $until, $entries entries, written up to term $written', ({ until, entries, written }) => {
-    expect(disagreements(until, entries, written)).toEqual([])
+    expect(compareWithTermModel(until, entries, written)).toEqual([])
   })
 })
 
 test('the logs of Figure 7 can occur, all together', () => {
   const followers = ['111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333']
-  expect(canBe(['1114455666', ...followers])).toBe(true)
+  expect(isReachable(['1114455666', ...followers])).toBe(true)
 })
 
 test('the stages of Figure 8 can occur', () => {
-  expect(canBe(['12', '12', '1', '1', '1'])).toBe(true)
-  expect(canBe(['12', '12', '1', '1', '13'])).toBe(true)
-  expect(canBe(['124', '12', '12', '1', '13'])).toBe(true)
-  expect(canBe(['13', '13', '13', '13', '13'])).toBe(true)
-  expect(canBe(['124', '124', '124', '1', '13'])).toBe(true)
+  expect(isReachable(['12', '12', '1', '1', '1'])).toBe(true)
+  expect(isReachable(['12', '12', '1', '1', '13'])).toBe(true)
+  expect(isReachable(['124', '12', '12', '1', '13'])).toBe(true)
+  expect(isReachable(['13', '13', '13', '13', '13'])).toBe(true)
+  expect(isReachable(['124', '124', '124', '1', '13'])).toBe(true)
 })
 
 test('three servers cannot each have led with an empty log: the third had no votes', () => {
-  expect(canBe(['1', '2', '3'])).toBe(false)
-  expect(canBe(['1', '2', '3', ''])).toBe(false)
-  expect(canBe(['1', '2', '3', '', ''])).toBe(true)
+  expect(isReachable(['1', '2', '3'])).toBe(false)
+  expect(isReachable(['1', '2', '3', ''])).toBe(false)
+  expect(isReachable(['1', '2', '3', '', ''])).toBe(true)
 })
 
 test('the terms that servers are in can rule a past out', () => {
-  expect(canBe(['1', '1', '2'])).toBe(true)
+  expect(isReachable(['1', '1', '2'])).toBe(true)
   // S1 or S2 voted for S3 without an entry, so it has its entry from a later term.
-  expect(canBe(['1', '1', '2'], [2, 2, 2])).toBe(false)
-  expect(canBe(['1', '1', '2'], [3, 3, 2])).toBe(true)
+  expect(isReachable(['1', '1', '2'], [2, 2, 2])).toBe(false)
+  expect(isReachable(['1', '1', '2'], [3, 3, 2])).toBe(true)
 })

@@ -1,24 +1,24 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import { type Board, isUpToDate, lastOf } from './board.ts'
-import type { Past, Reign } from './reign.ts'
+import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
+import type { BoardHistory, LeaderTerm } from './reign.ts'
 
 /**
  * Makes a past easier to play. A search back in time gives followers their entries as late as possible, and each one that
  * is left out has to be cut off. So here they take all of a leader's log as soon as they can. A follower that had the same
  * log as a leader can also lead in its place, so that no server has to be deposed to lead once more.
  */
-export function shortened(board: Board, past: Past): Past {
+export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory): BoardHistory {
   // Given votes would have to fit as well.
-  if (board.some(({ votedFor }) => votedFor !== null)) return past
-  let best = past
-  for (const { term } of past)
+  if (board.some(({ votedFor }) => votedFor !== null)) return history
+  let best = history
+  for (const { term } of history)
     for (let s = 0; s < board.length; s++) {
-      best = inOrder(board, withTaker(best, term, serverId(s + 1))) ?? best
+      best = revalidate(board, withRecipient(best, term, serverId(s + 1))) ?? best
     }
-  for (const [i, { leader, takers }] of past.entries()) {
+  for (const [i, { leader, recipients }] of history.entries()) {
     if (best[i + 1]?.leader !== leader) continue
-    for (const { server } of best[i]?.takers ?? takers) {
-      const other = inOrder(board, withLeader(best, i, server))
+    for (const { server } of best[i]?.recipients ?? recipients) {
+      const other = revalidate(board, withLeader(best, i, server))
       if (other === null) continue
       best = other
       break
@@ -28,60 +28,70 @@ export function shortened(board: Board, past: Past): Past {
 }
 
 /** The follower takes all that the leader of this term has. Where it takes no more later, it takes nothing then. */
-function withTaker(past: Past, term: Term, server: ServerId): Past | null {
-  const reign = past.find((one) => one.term === term)
-  if (reign === undefined || reign.leader === server) return null
-  if (reign.takers.some((taker) => taker.server === server)) return null
-  const next = past.find(
+function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
+  const leaderTerm = history.find((one) => one.term === term)
+  if (leaderTerm === undefined || leaderTerm.leader === server) return null
+  if (leaderTerm.recipients.some((recipient) => recipient.server === server)) return null
+  const next = history.find(
     (one) =>
-      one.term > term && (one.leader === server || one.takers.some((taker) => taker.server === server)),
+      one.term > term &&
+      (one.leader === server || one.recipients.some((recipient) => recipient.server === server)),
   )
-  return past.map((one) => {
-    if (one === reign) return { ...one, takers: [...one.takers, { server, length: one.to }] }
+  return history.map((one) => {
+    if (one === leaderTerm) return { ...one, recipients: [...one.recipients, { server, length: one.to }] }
     if (one !== next) return one
     return {
       ...one,
-      takers: one.takers.filter((taker) => taker.server !== server || taker.length !== reign.to),
+      recipients: one.recipients.filter(
+        (recipient) => recipient.server !== server || recipient.length !== leaderTerm.to,
+      ),
     }
   })
 }
 
 /** A follower that takes all of a leader's log trades places with it. */
-function withLeader(past: Past, i: number, server: ServerId): Past | null {
-  const reign = past[i] as Reign
-  if (past[i + 1]?.leader === server || past[i - 1]?.leader === server) return null
-  if (!reign.takers.some((taker) => taker.server === server && taker.length === reign.to)) return null
-  const others = reign.takers.filter((taker) => taker.server !== server)
-  const takers = [...others, { server: reign.leader, length: reign.to }]
-  return past.map((one) => (one === reign ? { ...reign, leader: server, takers } : one))
+function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHistory | null {
+  const leaderTerm = history[i] as LeaderTerm
+  if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
+  if (
+    !leaderTerm.recipients.some(
+      (recipient) => recipient.server === server && recipient.length === leaderTerm.to,
+    )
+  )
+    return null
+  const others = leaderTerm.recipients.filter((recipient) => recipient.server !== server)
+  const recipients = [...others, { server: leaderTerm.leader, length: leaderTerm.to }]
+  return history.map((one) => (one === leaderTerm ? { ...leaderTerm, leader: server, recipients } : one))
 }
 
 /** The same past with the voters that it has now; `null` if it breaks a rule, or does not end in the logs of the board. */
-function inOrder(board: Board, past: Past | null): Past | null {
-  if (past === null) return null
+function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHistory | null {
+  if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
-  const checked: Reign[] = []
-  for (const reign of past) {
-    const { term, leader, from, to, takers } = reign
-    const isThere = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
+  const checked: LeaderTerm[] = []
+  for (const leaderTerm of history) {
+    const { term, leader, from, to, recipients } = leaderTerm
+    const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
     const base = logs[leader - 1] as readonly Term[]
-    const votes = logs.flatMap((log, s) => (isUpToDate(lastOf(base), lastOf(log)) ? [serverId(s + 1)] : []))
-    const voters = votes.filter((id) => id !== leader && isThere(id))
-    if (base.length !== from || !isThere(leader) || (voters.length + 1) * 2 <= board.length) return null
+    const votes = logs.flatMap((log, s) =>
+      isLogEndUpToDate(getLogEnd(base), getLogEnd(log)) ? [serverId(s + 1)] : [],
+    )
+    const voters = votes.filter((id) => id !== leader && reachedTerm(id))
+    if (base.length !== from || !reachedTerm(leader) || (voters.length + 1) * 2 <= board.length) return null
     const log = [...base, ...Array.from({ length: to - from }, () => term)]
     const next = [...logs]
     next[leader - 1] = log
-    for (const { server, length } of takers) {
+    for (const { server, length } of recipients) {
       const taken = log.slice(0, length)
       // Entries that a follower has already would erase nothing.
-      if (!isThere(server) || isPart(taken, logs[server - 1] as readonly Term[])) return null
+      if (!reachedTerm(server) || isPrefix(taken, logs[server - 1] as readonly Term[])) return null
       next[server - 1] = taken
     }
     logs = next
-    checked.push({ ...reign, voters })
+    checked.push({ ...leaderTerm, voters })
   }
   return logs.every((log, s) => `${log}` === `${board[s]?.log}`) ? checked : null
 }
 
-const isPart = (part: readonly Term[], log: readonly Term[]): boolean =>
+const isPrefix = (part: readonly Term[], log: readonly Term[]): boolean =>
   part.length <= log.length && part.every((term, i) => term === log[i])

@@ -11,10 +11,10 @@ import type {
 } from '../../core/simulation/script.ts'
 import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import type { Last } from './board.ts'
+import type { LogEndPosition } from './board.ts'
 
 /** A run that the script directs alone: nothing happens by itself, and every message takes the same time. */
-const DIRECTED: Settings = {
+const SCRIPTED_SETTINGS: Settings = {
   ...section5Defaults,
   electionTimeoutMin: millis(40_000),
   electionTimeoutMax: millis(60_000),
@@ -26,31 +26,37 @@ const DIRECTED: Settings = {
 }
 
 /** Longer than any answer takes. */
-const PATIENCE = millis(2000)
+const WAIT_TIMEOUT_MICROS = millis(2000)
 
 /** Longer than any run takes. */
-const HELD = millis(20_000)
+const HOLD_DELAY_MICROS = millis(20_000)
 
 /** What was waited for does not happen. */
-export class OffScript extends Error {}
+export class ScriptDivergedError extends Error {}
 
 /** A cluster that runs while its script is written, so that each line comes when the one before it has had its effect. */
-export class Stage {
+export class ScriptedCluster {
   readonly setup: Setup
   readonly ids: readonly ServerId[]
   private readonly script: ScriptItem[] = []
   readonly world: World
   /** The servers that hear each other and the present leader. */
-  private together: readonly ServerId[]
+  private connected: readonly ServerId[]
   /** Messages that are on their way until they are released. */
   private readonly held: MessageName[] = []
 
   constructor(servers: number, { initial = null, ...settings }: Partial<Settings & Pick<Setup, 'initial'>>) {
-    this.setup = { seed: 1, servers, settings: { ...DIRECTED, ...settings }, initial, script: this.script }
+    this.setup = {
+      seed: 1,
+      servers,
+      settings: { ...SCRIPTED_SETTINGS, ...settings },
+      initial,
+      script: this.script,
+    }
     // The world reads the script line by line, so lines can be added while it runs.
     this.world = new World(this.setup)
     this.ids = this.world.ids()
-    this.together = this.ids
+    this.connected = this.ids
   }
 
   get now(): Micros {
@@ -58,40 +64,41 @@ export class Stage {
   }
 
   /** Does something at the next whole millisecond, so that the script is easy to read. */
-  act(act: Intervention): void {
+  intervene(act: Intervention): void {
     const at = millis(Math.floor(this.now / 1000) + 1)
     this.script.push({ at, skip: 0, act })
-    this.until(() => this.world.scriptDone === this.script.length)
+    this.runUntil(() => this.world.scriptDone === this.script.length)
   }
 
-  until(isDone: () => boolean): void {
-    const latest = this.now + PATIENCE
-    while (!isDone()) if (this.world.nextAt() > latest || !this.world.advance()) throw new OffScript()
+  runUntil(isDone: () => boolean): void {
+    const deadline = this.now + WAIT_TIMEOUT_MICROS
+    while (!isDone())
+      if (this.world.nextAt() > deadline || !this.world.advance()) throw new ScriptDivergedError()
   }
 
   /** Lets some servers hear each other. The others hear each other too, but without a leader they say nothing. */
   connect(together: readonly ServerId[]): void {
     // A message that is stopped on its way would go on if its link were mended now.
-    if (!together.every((id) => this.together.includes(id)))
-      this.until(() => this.world.messages() === this.held.length)
+    if (!together.every((id) => this.connected.includes(id)))
+      this.runUntil(() => this.world.messages() === this.held.length)
     this.connectNow(together)
   }
 
   /** So that they also hear what has just been said. */
   connectNow(together: readonly ServerId[]): void {
     const group = this.ids.filter((id) => together.includes(id))
-    if (`${group}` === `${this.together}`) return
-    this.together = group
+    if (`${group}` === `${this.connected}`) return
+    this.connected = group
     const areAll = group.length === this.ids.length
-    this.act(areAll ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
+    this.intervene(areAll ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
   }
 
   /** A server starts an election that these servers hear of, in this term. */
-  startElection(candidate: ServerId, term: Term, hearing: readonly ServerId[]): void {
+  startElection(candidate: ServerId, term: Term, recipients: readonly ServerId[]): void {
     if (this.server(candidate).role === 'leader') this.restart(candidate)
     this.raiseTerm(candidate, (term - 1) as Term)
-    this.connect([candidate, ...hearing])
-    this.act({ kind: 'TimeOut', server: candidate })
+    this.connect([candidate, ...recipients])
+    this.intervene({ kind: 'TimeOut', server: candidate })
   }
 
   /** A server that is alone starts elections that it cannot win. */
@@ -101,7 +108,7 @@ export class Stage {
     while (this.server(server).currentTerm < term) {
       // A server that is alone in its cluster wins each time.
       if (this.server(server).role === 'leader') this.restart(server)
-      this.act({ kind: 'TimeOut', server })
+      this.intervene({ kind: 'TimeOut', server })
     }
   }
 
@@ -110,8 +117,8 @@ export class Stage {
     const flight = this.world.network.flights
       .all()
       .findLast(({ name }) => name.from === from && name.to === to)
-    if (flight === undefined) throw new OffScript()
-    this.act({ kind: 'Delay', message: flight.name, by: HELD })
+    if (flight === undefined) throw new ScriptDivergedError()
+    this.intervene({ kind: 'Delay', message: flight.name, by: HOLD_DELAY_MICROS })
     this.held.push(flight.name)
   }
 
@@ -119,33 +126,33 @@ export class Stage {
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // What it said to others would reach them if their links were mended now.
-    this.until(() => this.world.messages() === this.held.length)
+    this.runUntil(() => this.world.messages() === this.held.length)
   }
 
   release(from: ServerId, to: ServerId): void {
     const i = this.held.findIndex((name) => name.from === from && name.to === to)
     const [message] = this.held.splice(i, 1)
-    if (message === undefined) throw new OffScript()
-    this.act({ kind: 'Deliver', message })
+    if (message === undefined) throw new ScriptDivergedError()
+    this.intervene({ kind: 'Deliver', message })
   }
 
   private restart(server: ServerId): void {
-    this.act({ kind: 'Crash', server })
-    this.act({ kind: 'Restart', server })
+    this.intervene({ kind: 'Crash', server })
+    this.intervene({ kind: 'Restart', server })
   }
 
   /** Clients send a leader commands until its log has this length. */
   write(leader: ServerId, length: number): void {
     for (let index = this.server(leader).log.length + 1; index <= length; index++) {
       const command = { kind: 'Put', key: 'x', value: `${index}` } as const
-      this.act({ kind: 'Command', server: leader, command })
+      this.intervene({ kind: 'Command', server: leader, command })
     }
-    this.until(() => this.server(leader).log.length === length)
+    this.runUntil(() => this.server(leader).log.length === length)
   }
 
   server(id: ServerId): Server {
     const host = this.world.hostOf(id)
-    if (host === undefined) throw new OffScript()
+    if (host === undefined) throw new ScriptDivergedError()
     return host.server
   }
 
@@ -156,14 +163,14 @@ export class Stage {
     return termAt(a, logIndex(length)) === termAt(b, logIndex(length))
   }
 
-  lastOf(id: ServerId): Last {
+  logEnd(id: ServerId): LogEndPosition {
     const { log } = this.server(id)
     return { term: lastTerm(log), index: log.length }
   }
 }
 
 /** What the servers have on their disks. */
-export const disksOf = (world: World): InitialServer[] =>
+export const captureDiskStates = (world: World): InitialServer[] =>
   world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,
     votedFor,

@@ -1,61 +1,62 @@
 import type { Term } from '../../core/base/ids.ts'
-import type { Last } from './board.ts'
+import type { LogEndPosition } from './board.ts'
 
 /** The start of some logs: equal ones are one object, so that they are quickly compared. */
-export class Start implements Last {
+export class LogPrefix implements LogEndPosition {
   readonly id: number
   /** Of its last entry; 0 if there is none. */
   readonly term: number
   /** How many entries it has. */
   readonly index: number
   /** It and all that is shorter, the empty one first. */
-  private readonly parts: readonly Start[]
-  private readonly longer = new Map<number, Start>()
+  private readonly prefixes: readonly LogPrefix[]
+  private readonly children = new Map<number, LogPrefix>()
   private readonly count: { value: number }
 
-  constructor(before: Start | null = null, term = 0) {
+  constructor(before: LogPrefix | null = null, term = 0) {
     this.count = before?.count ?? { value: 0 }
     this.id = this.count.value++
     this.term = term
     this.index = before === null ? 0 : before.index + 1
-    this.parts = [...(before?.parts ?? []), this]
+    this.prefixes = [...(before?.prefixes ?? []), this]
   }
 
-  with(term: Term): Start {
-    const known = this.longer.get(term) ?? new Start(this, term)
-    this.longer.set(term, known)
+  append(term: Term): LogPrefix {
+    const known = this.children.get(term) ?? new LogPrefix(this, term)
+    this.children.set(term, known)
     return known
   }
 
-  upTo(index: number): Start {
-    return this.parts[index] as Start
+  upTo(index: number): LogPrefix {
+    return this.prefixes[index] as LogPrefix
   }
 
   /** Without the entries of a term that it ends in. */
-  before(term: Term): Start {
+  before(term: Term): LogPrefix {
     let { index } = this
     while (this.upTo(index).term === term) index--
     return this.upTo(index)
   }
 
   /** Only the entries of terms up to this one. */
-  upToTerm(term: number): Start {
-    return this.parts.findLast((part) => part.term <= term) as Start
+  upToTerm(term: number): LogPrefix {
+    return this.prefixes.findLast((part) => part.term <= term) as LogPrefix
   }
 
   has(term: number): boolean {
-    return this.parts.some((part) => part.term === term)
+    return this.prefixes.some((part) => part.term === term)
   }
 
   /** What is left once a leader has replaced the first entry that differs from this log; this one if that is newer. */
-  replacedBy(log: Start): Start {
+  replacedBy(log: LogPrefix): LogPrefix {
     let shared = 0
-    while (this.parts[shared + 1] !== undefined && this.parts[shared + 1] === log.parts[shared + 1]) shared++
+    while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])
+      shared++
     const next = log.upTo(Math.min(shared + 1, log.index))
     return next.term < this.term || (next.term === this.term && next.index < this.index) ? next : this
   }
 
-  isPartOf(other: Start): boolean {
-    return other.parts[this.index] === this
+  isPrefixOf(other: LogPrefix): boolean {
+    return other.prefixes[this.index] === this
   }
 }

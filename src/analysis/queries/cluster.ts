@@ -16,14 +16,14 @@ export interface ServerStatus {
 }
 
 /** A server with the end of its log and the latest configuration in it (`index` is 0 for the initial one). */
-export interface ServerLog extends ServerStatus {
+export interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
   readonly members: Configuration & { readonly index: LogIndex }
 }
 
 /** Everything that the queries read about one server. */
-export interface ServerSummary extends ServerLog {
+export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
   readonly peers: readonly Pick<Peer, 'id' | 'vote' | 'matchIndex'>[]
@@ -32,7 +32,7 @@ export interface ServerSummary extends ServerLog {
 }
 
 /** A cluster at one moment. */
-export interface Cluster {
+export interface ClusterSummary {
   /** Ordered by id, starting at S1. Includes servers that are not members. */
   readonly servers: readonly ServerSummary[]
   /** The highest commitIndex that any server has ever had. */
@@ -55,21 +55,21 @@ export const isRunningLeader = ({ role, state }: Pick<ServerStatus, 'role' | 'st
   role === 'leader' && state === 'up'
 
 /** The servers in the leader role, including paused ones, highest term first. */
-export const leadersOf = <T extends ServerStatus>(servers: readonly T[]): T[] =>
+export const listLeaders = <T extends ServerStatus>(servers: readonly T[]): T[] =>
   servers
     .filter(({ role, state }) => role === 'leader' && state !== 'down')
     .sort((a, b) => b.currentTerm - a.currentTerm)
 
 /** The running servers in the leader role, highest term first. */
 export const runningLeaders = <T extends ServerStatus>(servers: readonly T[]): T[] =>
-  leadersOf(servers).filter(isRunningLeader)
+  listLeaders(servers).filter(isRunningLeader)
 
 /** "The leader": the running leader with the highest term, or `null`. It need not reach a quorum. */
 export const currentLeader = <T extends ServerStatus>(servers: readonly T[]): T | null =>
   runningLeaders(servers)[0] ?? null
 
 /** Positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equal (§5.4.1). */
-export const compareLogs = (a: ServerLog, b: ServerLog): number =>
+export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): number =>
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**
@@ -77,24 +77,26 @@ export const compareLogs = (a: ServerLog, b: ServerLog): number =>
  * configuration (§5.4.3): it is the latest leader, unless a later term has produced entries, and otherwise the server
  * with the most up-to-date log. Crashed servers count only if the best remaining log could not win an election.
  */
-export function configurationSource<T extends ServerLog>(servers: readonly T[]): T | null {
-  const [leader] = leadersOf(servers)
+export function findConfigurationSource<T extends ServerLogSummary>(servers: readonly T[]): T | null {
+  const [leader] = listLeaders(servers)
   if (leader !== undefined && servers.every(({ lastTerm }) => lastTerm <= leader.currentTerm)) return leader
-  const ranked = servers.filter(({ members }) => members.voters.length > 0).sort((a, b) => compareLogs(b, a))
+  const ranked = servers
+    .filter(({ members }) => members.voters.length > 0)
+    .sort((a, b) => compareLogRecency(b, a))
   const best = ranked.find(({ state }) => state !== 'down')
   const isElectable =
     best !== undefined &&
-    hasQuorum(best.members, (id) => servers.some((one) => one.id === id && compareLogs(best, one) >= 0))
+    hasQuorum(best.members, (id) => servers.some((one) => one.id === id && compareLogRecency(best, one) >= 0))
   return isElectable ? best : (ranked[0] ?? null)
 }
 
 /** The cluster's members (§6): the configuration of `configurationSource`. */
-export const clusterConfiguration = (servers: readonly ServerLog[]): Configuration =>
-  configurationSource(servers)?.members ?? NO_CONFIGURATION
+export const clusterConfiguration = (servers: readonly ServerLogSummary[]): Configuration =>
+  findConfigurationSource(servers)?.members ?? NO_CONFIGURATION
 
 /** Whether an entry has been committed at `index`, and which running servers know that. A crash resets commitIndex. */
-export function commitStatus(
-  { servers, committed }: Pick<Cluster, 'servers' | 'committed'>,
+export function getCommitKnowledge(
+  { servers, committed }: Pick<ClusterSummary, 'servers' | 'committed'>,
   index: LogIndex,
 ): { readonly isCommitted: boolean; readonly knownBy: readonly ServerId[] } {
   const knowing = servers.filter(({ state, commitIndex }) => state === 'up' && commitIndex >= index)
@@ -133,26 +135,26 @@ export const isQuorum = ({ count, needed }: QuorumCount): boolean => count >= ne
 /** A link's loss rate is in parts per million. */
 const TOTAL_LOSS_PPM = 1_000_000
 
-const isRunning = ({ servers }: Cluster, id: ServerId): boolean => servers[id - 1]?.state === 'up'
+const isRunning = ({ servers }: ClusterSummary, id: ServerId): boolean => servers[id - 1]?.state === 'up'
 
 /** Whether both servers are running and a message sent now can get from one to the other. */
-export function canSend(cluster: Cluster, from: ServerId, to: ServerId): boolean {
+export function canSendMessage(cluster: ClusterSummary, from: ServerId, to: ServerId): boolean {
   if (!isRunning(cluster, from) || !isRunning(cluster, to)) return false
   if (from === to) return true
   const { loss } = (cluster.links.find((link) => link.from === from && link.to === to) ?? cluster).settings
   return loss < TOTAL_LOSS_PPM && !cluster.cuts.some(([a, b]) => a === from && b === to)
 }
 
-const areConnected = (cluster: Cluster, a: ServerId, b: ServerId): boolean =>
-  canSend(cluster, a, b) && canSend(cluster, b, a)
+const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId): boolean =>
+  canSendMessage(cluster, a, b) && canSendMessage(cluster, b, a)
 
 /** Whether a server can exchange messages, in both directions, with a quorum of its own configuration. */
-export const reachesQuorum = (cluster: Cluster, { id, members }: ServerLog): boolean =>
+export const reachesQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
 /** The followers whose logs end before the leader's matchIndex for them, because they lost acknowledged entries. */
 export const followersWithLostEntries = (
-  { servers }: Pick<Cluster, 'servers'>,
+  { servers }: Pick<ClusterSummary, 'servers'>,
   leader: ServerSummary,
 ): readonly ServerId[] =>
   leader.peers.flatMap(({ id, matchIndex }) => {
@@ -167,7 +169,7 @@ export const followersWithLostEntries = (
  * Whether it is proven that `candidate` is not the next server to win an election, as long as nobody intervenes.
  * `false` proves nothing: only playing the election shows that a server can win.
  */
-export function isElectionRuledOut(cluster: Cluster, candidate: ServerSummary): boolean {
+export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, flights } = cluster
   if (candidate.state !== 'up') return true
   // A leader can change logs and members, and old votes or unlisted messages can come from anywhere.
@@ -182,7 +184,7 @@ export function isElectionRuledOut(cluster: Cluster, candidate: ServerSummary): 
   const mayVote = (id: ServerId): boolean => {
     const voter = servers[id - 1]
     if (voter === undefined) return false
-    if (areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogs(candidate, voter) >= 0))
+    if (areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogRecency(candidate, voter) >= 0))
       return true
     if (candidate.role !== 'candidate') return false
     // A vote that is already under way counts, even if the voter has since crashed or been cut off.
@@ -191,7 +193,7 @@ export function isElectionRuledOut(cluster: Cluster, candidate: ServerSummary): 
     return (
       candidate.peers.some((peer) => peer.id === id && peer.vote === 'granted') ||
       between('RequestVoteReply', id, candidate.id) ||
-      (canSend(cluster, id, candidate.id) &&
+      (canSendMessage(cluster, id, candidate.id) &&
         (hasHeldMessages(voter) || between('RequestVote', candidate.id, id)))
     )
   }
@@ -211,12 +213,12 @@ const carriesConfiguration = (message: Message): boolean =>
     message.entries.some(({ command }) => command.kind === 'Configuration'))
 
 /** How many members are running, if that is less than a quorum; otherwise `null`. */
-export function quorumShortage(cluster: Cluster): QuorumCount | null {
+export function findQuorumShortage(cluster: ClusterSummary): QuorumCount | null {
   const { servers, settings } = cluster
   const running = countQuorum(clusterConfiguration(servers), settings, (id) => isRunning(cluster, id))
   return running.size === 0 || isQuorum(running) ? null : running
 }
 
 /** Whether it is proven that no running server leads and that none will, as long as nobody intervenes. */
-export const isLeaderRuledOut = (cluster: Cluster): boolean =>
+export const isLeaderRuledOut = (cluster: ClusterSummary): boolean =>
   cluster.servers.every((server) => isElectionRuledOut(cluster, server))

@@ -4,7 +4,7 @@ import type { Host } from '../../core/simulation/host.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 
 /** One entry, wherever it is stored: index and term name it (§5.3, Log Matching). */
-export interface EntryName {
+export interface LogEntryRef {
   readonly index: LogIndex
   readonly term: Term
 }
@@ -13,7 +13,7 @@ export interface EntryName {
  * `committed` if a server has committed this entry, `replaced` if one has committed another entry at its index, and
  * otherwise `open`. If both have happened, which takes a broken rule, a server that still shows the other entry decides.
  */
-export function fateOf(world: WorldState, entry: EntryName): 'committed' | 'replaced' | 'open' {
+export function getEntryOutcome(world: WorldState, entry: LogEntryRef): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
   const shown = world.hosts.flatMap(({ server: { log, commitIndex } }) =>
@@ -27,22 +27,22 @@ export function fateOf(world: WorldState, entry: EntryName): 'committed' | 'repl
 /** Whether a log lacks the last committed entry. Such a server cannot be elected while the rules hold (§5.4.1). */
 export function lacksCommittedEntry({ committed, committedTerms }: WorldState, log: Log): boolean {
   const last = committedTerms.at(-1)
-  return last !== undefined && !hasEntry(log, { index: committed, term: last.term })
+  return last !== undefined && !logHasEntry(log, { index: committed, term: last.term })
 }
 
 /** Whether a log has the entry. What a snapshot replaces was committed, so it is taken for the one asked about. */
-export function hasEntry(log: Log, { index, term }: EntryName): boolean {
+export function logHasEntry(log: Log, { index, term }: LogEntryRef): boolean {
   if (index > log.length) return false
   return index < log.base || termAt(log, logIndex(index)) === term
 }
 
 /** The servers that store an entry: it is in their logs and has reached their disks. */
-export const holdersOf = (hosts: readonly Host[], entry: EntryName): readonly ServerId[] =>
+export const findServersStoringEntry = (hosts: readonly Host[], entry: LogEntryRef): readonly ServerId[] =>
   hosts
-    .filter(({ server, disk }) => hasEntry(server.log, entry) && hasEntry(disk.log, entry))
+    .filter(({ server, disk }) => logHasEntry(server.log, entry) && logHasEntry(disk.log, entry))
     .map(({ id }) => id)
 
 /** §5.4.1: whether a voter with the second log refuses a candidate with the first. */
-export const isBehind = (candidate: Log, voter: Log): boolean =>
+export const isLogBehind = (candidate: Log, voter: Log): boolean =>
   lastTerm(candidate) < lastTerm(voter) ||
   (lastTerm(candidate) === lastTerm(voter) && candidate.length < voter.length)

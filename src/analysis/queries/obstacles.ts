@@ -1,17 +1,17 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import {
-  type Cluster,
-  canSend,
+  type ClusterSummary,
+  canSendMessage,
   currentLeader,
+  findQuorumShortage,
   followersWithLostEntries,
   hasHeldMessages,
   type QuorumCount,
-  quorumShortage,
   reachesQuorum,
 } from './cluster.ts'
 
 /** A fact about the present that delays or prevents commits. It makes no prediction. */
-export type Obstacle =
+export type CommitObstacle =
   /** Too few members are running. `servers` includes those that are not members. */
   | { readonly kind: 'TooFewRunning'; readonly running: QuorumCount; readonly servers: number }
   /** Enough members are running, but no server can exchange messages with a quorum. */
@@ -24,17 +24,17 @@ export type Obstacle =
   | { readonly kind: 'WaitingForDisk'; readonly servers: readonly ServerId[] }
 
 /** Lists what stands in the way of commits, most serious first. Timing problems are not detected. */
-export function obstaclesOf(cluster: Cluster): readonly Obstacle[] {
+export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObstacle[] {
   const { servers } = cluster
   const leader = currentLeader(servers)
-  const running = quorumShortage(cluster)
+  const running = findQuorumShortage(cluster)
   const connected = servers.filter((server) => reachesQuorum(cluster, server))
-  const obstacles: Obstacle[] = []
+  const obstacles: CommitObstacle[] = []
   if (running !== null) obstacles.push({ kind: 'TooFewRunning', running, servers: servers.length })
   else if (connected.length === 0) obstacles.push({ kind: 'NoConnectedQuorum' })
   else if (leader !== null && !connected.includes(leader)) {
     const followers = connected.filter(
-      ({ id, leaderId }) => leaderId === leader.id && canSend(cluster, leader.id, id),
+      ({ id, leaderId }) => leaderId === leader.id && canSendMessage(cluster, leader.id, id),
     )
     obstacles.push({ kind: 'LeaderCutOff', leader: leader.id, followers: followers.map(({ id }) => id) })
   }

@@ -5,7 +5,7 @@ import { lastIndex, lastTerm } from '../../core/raft/log.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
-  type Cluster,
+  type ClusterSummary,
   currentLeader,
   isRunningLeader,
   type ServerStatus,
@@ -13,7 +13,7 @@ import {
 } from './cluster.ts'
 
 /** The cluster of a `World` or of its snapshot. It shares state with a `World`, so use it before the next event. */
-export function clusterOf(world: WorldState): Cluster {
+export function summarizeCluster(world: WorldState): ClusterSummary {
   const { hosts, committed, settings, network } = world
   const flights = network.flights.all()
   const servers = hosts.map(summaryOf)
@@ -23,13 +23,13 @@ export function clusterOf(world: WorldState): Cluster {
     settings,
     flights,
     flightCount: flights.length,
-    cuts: cutsOf(world),
-    links: linksOf(world),
+    cuts: listCutLinks(world),
+    links: listLinkOverrides(world),
   }
 }
 
 /** The directed links that are cut. */
-export function cutsOf({ hosts, network }: WorldState): Cluster['cuts'] {
+export function listCutLinks({ hosts, network }: WorldState): ClusterSummary['cuts'] {
   const cuts: (readonly [ServerId, ServerId])[] = []
   for (const { id: from } of hosts)
     for (const { id: to } of hosts) if (network.isCut(from, to)) cuts.push([from, to])
@@ -37,8 +37,8 @@ export function cutsOf({ hosts, network }: WorldState): Cluster['cuts'] {
 }
 
 /** The directed links that have settings of their own. */
-export function linksOf({ hosts, network }: WorldState): Cluster['links'] {
-  const links: Cluster['links'][number][] = []
+export function listLinkOverrides({ hosts, network }: WorldState): ClusterSummary['links'] {
+  const links: ClusterSummary['links'][number][] = []
   for (const { id: from } of hosts)
     for (const { id: to } of hosts) {
       const settings = network.settingsOf(from, to)
@@ -48,10 +48,10 @@ export function linksOf({ hosts, network }: WorldState): Cluster['links'] {
 }
 
 /** `isRunningLeader` for a host. */
-export const hostLeads = (host: Host): boolean => isRunningLeader(statusOf(host))
+export const isLeaderHost = (host: Host): boolean => isRunningLeader(statusOf(host))
 
 /** The host of `currentLeader`, or `null`. */
-export function leaderOf(hosts: readonly Host[]): Host | null {
+export function findLeaderHost(hosts: readonly Host[]): Host | null {
   const leader = currentLeader(hosts.map(statusOf))
   return leader && (hosts[leader.id - 1] ?? null)
 }

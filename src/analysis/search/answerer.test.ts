@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import type { Trace } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
-import { Search } from './search.ts'
+import { CounterexampleSearch } from './search.ts'
 
 const settings = { ...defaultSettings, sessions: true, reads: 'local' } as const
 
 test.each([156, 214, 285])(
   'a wrong answer is held against the server that gave it, not the one asked last: seed %i',
   (seed) => {
-    const search = new Search({ settings, wanted: ['Linearizability'], seed })
+    const search = new CounterexampleSearch({ settings, wanted: ['Linearizability'], seed })
     const { found } = search.step(2000)
     if (found === null) throw new Error('with local reads there is one')
     const { setup, finding } = found

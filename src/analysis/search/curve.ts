@@ -1,10 +1,10 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Course, Moment } from './course.ts'
-import type { Batch, Tally } from './futures.ts'
+import type { SamplePosition, SamplingPlan } from './course.ts'
+import type { SampleBatch, SampleBatchResult } from './futures.ts'
 
 /** How likely the outcome was at one moment: of so many futures from there, so many came to it. */
-export interface Point {
+export interface LikelihoodPoint {
   readonly events: number
   readonly at: Micros
   /** What the event before it told. */
@@ -18,43 +18,43 @@ export interface Point {
 }
 
 /** How many futures each moment has by the end of each round. */
-const ROUNDS = [40, 120, 300] as const
+const SAMPLES_BY_ROUND = [40, 120, 300] as const
 /** How many it is worth to have of any moment. */
-export const IN_FULL = ROUNDS[2]
+export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
 /** So many futures are handed out at a time. */
-const BATCH = 10
-const MOST_POINTS = 48
+const BATCH_SIZE = 10
+const MAX_POINTS = 48
 /** So many gaps are halved at a time. */
-const MOST_GAPS = 4
+const MAX_BISECTIONS = 4
 /** A step between two shares that is worth a look at where it is. */
-const STEP = 0.05
+const MIN_SIGNIFICANT_STEP = 0.05
 /** How many standard deviations make a step more than chance. */
-const SURE = 2.5
+const MIN_Z_SCORE = 2.5
 
 /**
  * Plans which futures are to be tried so that the curve is soon there as a whole, then finer where it jumps, and then
  * surer. It does not matter who tries them, nor in which order they come back.
  */
-export class Curve {
-  private readonly byEvents = new Map<number, Point>()
-  private readonly happened: Moment | null
-  private waiting: Batch[] = []
-  private open = 0
+export class LikelihoodCurve {
+  private readonly byEvents = new Map<number, LikelihoodPoint>()
+  private readonly happened: SamplePosition | null
+  private queue: SampleBatch[] = []
+  private inProgress = 0
   private round = 0
-  private whole = false
+  private firstPassDone = false
   private futures = 0
 
-  constructor({ moments, happened }: Course) {
+  constructor({ positions, happened }: SamplingPlan) {
     this.happened = happened
-    for (const moment of moments) if (this.isOpen(moment)) this.add(moment)
+    for (const position of positions) if (this.isOpen(position)) this.add(position)
     if (happened !== null)
       this.byEvents.set(happened.events, { ...happened, tried: 0, hits: 0, share: 1, certain: true })
-    this.askForMore(this.goal)
-    if (this.waiting.length === 0) this.round = ROUNDS.length
+    this.enqueueUpTo(this.goal)
+    if (this.queue.length === 0) this.round = SAMPLES_BY_ROUND.length
   }
 
   /** In the order of events; those of which nothing is known yet are left out. */
-  points(): readonly Point[] {
+  points(): readonly LikelihoodPoint[] {
     const known = [...this.byEvents.values()].filter(({ tried, certain }) => tried > 0 || certain)
     return known.sort((a, b) => a.events - b.events)
   }
@@ -65,23 +65,23 @@ export class Curve {
   }
 
   /** Whether something is known of the whole course of it. */
-  get isWhole(): boolean {
-    return this.whole
+  get isFirstPassDone(): boolean {
+    return this.firstPassDone
   }
 
   get isDone(): boolean {
-    return this.round === ROUNDS.length
+    return this.round === SAMPLES_BY_ROUND.length
   }
 
   /** What is to be tried next; `null` where that depends on what is being tried just now, or if all is done. */
-  next(): Batch | null {
-    const batch = this.waiting.shift() ?? null
-    if (batch !== null) this.open++
+  next(): SampleBatch | null {
+    const batch = this.queue.shift() ?? null
+    if (batch !== null) this.inProgress++
     return batch
   }
 
-  take({ batch, at, facts, hits }: Tally): void {
-    this.open--
+  addResult({ batch, at, facts, hits }: SampleBatchResult): void {
+    this.inProgress--
     const { events, count } = batch
     const before = this.byEvents.get(events)
     if (before === undefined) return
@@ -89,81 +89,85 @@ export class Curve {
     const tried = before.tried + count
     const all = before.hits + hits
     this.byEvents.set(events, { ...before, at, facts, tried, hits: all, share: all / tried })
-    if (this.open === 0 && this.waiting.length === 0) this.goOn()
+    if (this.inProgress === 0 && this.queue.length === 0) this.scheduleNextPass()
   }
 
   /** The worker that was to try it has failed: another one has to. */
-  giveBack(batch: Batch): void {
-    this.open--
-    this.waiting.unshift(batch)
+  requeue(batch: SampleBatch): void {
+    this.inProgress--
+    this.queue.unshift(batch)
   }
 
   /** Has one more moment tried, in full and before the others. */
-  look(moment: Moment): void {
-    if (this.byEvents.has(moment.events) || !this.isOpen(moment)) return
-    this.add(moment)
-    this.waiting.unshift(...batchesOf(moment.events, 0, IN_FULL))
+  sampleAt(position: SamplePosition): void {
+    if (this.byEvents.has(position.events) || !this.isOpen(position)) return
+    this.add(position)
+    this.queue.unshift(...batchesOf(position.events, 0, MAX_SAMPLES_PER_POINT))
   }
 
   private get goal(): number {
-    return ROUNDS[this.round] ?? 0
+    return SAMPLES_BY_ROUND[this.round] ?? 0
   }
 
-  private goOn(): void {
-    this.whole = true
+  private scheduleNextPass(): void {
+    this.firstPassDone = true
     if (this.isDone) return
-    this.halveGaps()
-    this.askForMore(this.goal)
-    while (this.waiting.length === 0 && !this.isDone) {
+    this.bisectGaps()
+    this.enqueueUpTo(this.goal)
+    while (this.queue.length === 0 && !this.isDone) {
       this.round++
-      this.askForMore(this.goal)
+      this.enqueueUpTo(this.goal)
     }
   }
 
-  private isOpen({ events }: Moment): boolean {
+  private isOpen({ events }: SamplePosition): boolean {
     return this.happened === null || events < this.happened.events
   }
 
-  private add({ events, at }: Moment): void {
+  private add({ events, at }: SamplePosition): void {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
   /** Brings every moment up to so many futures, all of them evenly. */
-  private askForMore(goal: number): void {
+  private enqueueUpTo(goal: number): void {
     for (const { events, tried, certain } of this.byEvents.values())
-      if (!certain) this.waiting.push(...batchesOf(events, tried, goal))
-    this.waiting.sort((a, b) => a.first - b.first)
+      if (!certain) this.queue.push(...batchesOf(events, tried, goal))
+    this.queue.sort((a, b) => a.first - b.first)
   }
 
   /** Looks between the moments where the share makes its greatest steps. */
-  private halveGaps(): void {
+  private bisectGaps(): void {
     const points = this.points()
     const gaps = points.slice(1).flatMap((b, i) => {
-      const a = points[i] as Point
-      return b.events - a.events > 1 && isStep(a, b) ? [{ a, b, step: Math.abs(a.share - b.share) }] : []
+      const a = points[i] as LikelihoodPoint
+      return b.events - a.events > 1 && isSignificantStep(a, b)
+        ? [{ a, b, step: Math.abs(a.share - b.share) }]
+        : []
     })
     gaps.sort((one, other) => other.step - one.step)
-    const room = Math.max(0, MOST_POINTS - points.length)
-    for (const { a, b } of gaps.slice(0, Math.min(MOST_GAPS, room)))
+    const room = Math.max(0, MAX_POINTS - points.length)
+    for (const { a, b } of gaps.slice(0, Math.min(MAX_BISECTIONS, room)))
       this.add({ events: (a.events + b.events) >> 1, at: a.at })
   }
 }
 
-function batchesOf(events: number, from: number, to: number): Batch[] {
-  const batches: Batch[] = []
-  for (let first = from; first < to; first += BATCH)
-    batches.push({ events, first, count: Math.min(BATCH, to - first) })
+function batchesOf(events: number, from: number, to: number): SampleBatch[] {
+  const batches: SampleBatch[] = []
+  for (let first = from; first < to; first += BATCH_SIZE)
+    batches.push({ events, first, count: Math.min(BATCH_SIZE, to - first) })
   return batches
 }
 
 /** Whether two shares differ by more than chance makes them. */
-export function isStep(a: Point, b: Point): boolean {
+export function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
   const step = Math.abs(a.share - b.share)
-  return step >= STEP && step * step > SURE * SURE * (varianceOf(a) + varianceOf(b))
+  return (
+    step >= MIN_SIGNIFICANT_STEP && step * step > MIN_Z_SCORE * MIN_Z_SCORE * (varianceOf(a) + varianceOf(b))
+  )
 }
 
 /** Of the share; one more of each kind, so that few futures that agree are not taken for certainty. */
-function varianceOf({ tried, hits, certain }: Point): number {
+function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
   if (certain) return 0
   const share = (hits + 1) / (tried + 2)
   return (share * (1 - share)) / (tried + 2)

@@ -1,7 +1,7 @@
 import { draw, Purpose } from '../../core/base/random.ts'
 
 /** The draws of one scenario of a search, keyed by the search's seed and the scenario's number. */
-export class Draws {
+export class SearchRandom {
   private readonly seed: number
   private readonly run: number
   private n = 0
@@ -12,21 +12,21 @@ export class Draws {
   }
 
   /** A whole number from 0 to 2³² − 1. */
-  whole(): number {
+  uint32(): number {
     return draw(this.seed, Purpose.Search, this.run, this.n++)
   }
 
   /** A whole number from 0 to `most` − 1. */
-  below(most: number): number {
-    return this.whole() % most
+  below(limit: number): number {
+    return this.uint32() % limit
   }
 
   /** True so many times in a hundred. */
   chance(percent: number): boolean {
-    return this.whole() % 100 < percent
+    return this.uint32() % 100 < percent
   }
 
-  of<T>(choices: readonly T[]): T {
+  pick<T>(choices: readonly T[]): T {
     return choices[this.below(choices.length)] as T
   }
 }

@@ -8,7 +8,7 @@ import type { Setup } from '../../core/simulation/script.ts'
 import type { Trace } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
-import { roundTripMicros } from '../ask/future.ts'
+import { maxRoundTripMicros } from '../ask/future.ts'
 import {
   countQuorum,
   isElectionRuledOut,
@@ -17,10 +17,10 @@ import {
   type ServerStatus,
 } from '../queries/cluster.ts'
 import { lacksCommittedEntry } from '../queries/entry.ts'
-import { clusterOf } from '../queries/world.ts'
+import { summarizeCluster } from '../queries/world.ts'
 
 /** How a server fares that starts an election at some moment, while no other server does. */
-export interface Candidacy extends ElectionTrial {
+export interface ElectionForecast extends ElectionTrial {
   /** Whether it can exchange messages with a quorum now. */
   readonly reachesQuorum: boolean
   readonly lacksCommitted: boolean
@@ -47,12 +47,12 @@ interface ElectionTrial {
 }
 
 /** A first try can fail because the others have voted in that term: the next term is another chance. */
-const MOST_TIMEOUTS = 6
-const MOST_EVENTS = 5_000
+const MAX_TIMEOUTS = 6
+const MAX_EVENTS = 5_000
 
 /** Makes each server start an election, in a future of its own, and tells how each comes out (§5.2, §5.4.1). */
-export function whoCanWin(setup: Setup, from: WorldState): readonly Candidacy[] {
-  const cluster = clusterOf(from)
+export function forecastElections(setup: Setup, from: WorldState): readonly ElectionForecast[] {
+  const cluster = summarizeCluster(from)
   return cluster.servers.map((server) => ({
     ...tryCandidate(setup, from, server),
     reachesQuorum: reachesQuorum(cluster, server),
@@ -80,20 +80,20 @@ function playElection(setup: Setup, from: WorldState, id: ServerId, timesOutNow:
   const { server } = host
   const { currentTerm, lastRpcId } = server
   const hasAcknowledged = (peer: ServerId) => peer === id || (peerOf(server, peer)?.ackedRpc ?? 0) > lastRpcId
-  const ballots = new Ballots(host)
+  const ballots = new VoteObserver(host)
   world.trace = ballots
-  const horizon = from.now + MOST_TIMEOUTS * from.settings.electionTimeoutMax + 2 * roundTripMicros(from)
-  for (let events = 0; events < MOST_EVENTS && !ballots.isDecided(world); events++) {
+  const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
+  for (let events = 0; events < MAX_EVENTS && !ballots.isDecided(world); events++) {
     const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
     if (stillLeads && isQuorum(countQuorum(configuration(server), world.settings, hasAcknowledged)))
       return { ...abstention(id, 'leads'), wins: true }
-    silenceOthers(world, id)
+    disableOtherElectionTimers(world, id)
     if (world.nextAt() > horizon || !world.advance()) break
   }
   return ballots.result()
 }
 
-const abstention = (server: ServerId, instead: Candidacy['instead']): ElectionTrial => ({
+const abstention = (server: ServerId, instead: ElectionForecast['instead']): ElectionTrial => ({
   server,
   wins: false,
   instead,
@@ -104,7 +104,7 @@ const abstention = (server: ServerId, instead: Candidacy['instead']): ElectionTr
 })
 
 /** The question is whether this server can win, not whether it is the fastest. */
-function silenceOthers(world: World, id: ServerId): void {
+function disableOtherElectionTimers(world: World, id: ServerId): void {
   for (const host of world.hosts) {
     if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue
     host.server.electionDue = NEVER as Micros
@@ -113,13 +113,13 @@ function silenceOthers(world: World, id: ServerId): void {
 }
 
 /** Follows what becomes of one server's vote requests. */
-class Ballots implements Trace {
+class VoteObserver implements Trace {
   private readonly id: ServerId
   private readonly host: Host
   private waitedForDisk = false
   private term: Term | null = null
   private voters: ServerId[] = []
-  private refusals: Candidacy['refusals'][number][] = []
+  private refusals: ElectionForecast['refusals'][number][] = []
   private wins = false
   private waits = false
   /** What the last whole election came to, in case the next is not over in time. */
@@ -184,10 +184,10 @@ class Ballots implements Trace {
       !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
     if (isQuorum(countQuorum(configuration(this.host.server), settings, mayVote))) return false
     // A student who compares the logs must find the same servers, so all that are being asked have their say.
-    return ![...network.flights.all()].some(({ message }) => this.asks(message))
+    return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
   }
 
-  private asks({ kind, from }: Message): boolean {
+  private isOwnVoteRequest({ kind, from }: Message): boolean {
     return from === this.id && (kind === 'RequestVote' || kind === 'PreVote')
   }
 

@@ -1,13 +1,13 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
-import type { PropertyId, Violation } from '../../core/check/properties.ts'
+import type { SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
 import type { Impossibility } from '../../core/raft/facts.ts'
 import type { Setup } from '../../core/simulation/script.ts'
 
 /** What can go wrong: a promise that is broken, or what a server would have to do and never may. */
-export type FoundKind = PropertyId | Impossibility['kind']
+export type SearchFindingKind = SafetyPropertyId | Impossibility['kind']
 
 /** Every `FoundKind`. Written as a record so that a missing kind does not compile. */
-export const FOUND_KINDS = Object.keys({
+export const SEARCH_FINDING_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
   LogMatching: true,
@@ -28,36 +28,39 @@ export const FOUND_KINDS = Object.keys({
   ErasesCommitted: true,
   Contradiction: true,
   Linearizability: true,
-} satisfies Record<FoundKind, true>) as FoundKind[]
+} satisfies Record<SearchFindingKind, true>) as SearchFindingKind[]
 
 /** What runs are searched for. */
-export interface Wanted {
+export interface ViolationFilter {
   /** `null` for anything that is wrong and was promised. */
-  readonly kinds: ReadonlySet<FoundKind> | null
+  readonly kinds: ReadonlySet<SearchFindingKind> | null
   /**
    * Whether what is wrong counts also once a command was applied twice that no session guards (§8). Where rules are
    * broken it does not: what clients see after that is no proof against them.
    */
-  readonly afterTwice: boolean
+  readonly continueAfterDuplicate: boolean
 }
 
 /** How a run went wrong. */
-export interface Finding {
-  readonly kind: FoundKind
+export interface SearchFinding {
+  readonly kind: SearchFindingKind
   readonly at: Micros
   readonly event: number
   readonly servers: readonly ServerId[]
   /** The broken promise; `null` where a server stopped the run before it could break one. */
-  readonly violation: Violation | null
+  readonly violation: SafetyViolation | null
 }
 
 /** A run that went wrong, and how. */
-export interface Broken {
+export interface Counterexample {
   readonly setup: Setup
-  readonly finding: Finding
+  readonly finding: SearchFinding
   /** Just what was found, on the terms on which it was looked for. */
-  readonly wanted: Wanted
+  readonly filter: ViolationFilter
 }
 
 /** Anything of one kind. */
-export const only = (kind: FoundKind, afterTwice = true): Wanted => ({ kinds: new Set([kind]), afterTwice })
+export const violationFilterFor = (
+  kind: SearchFindingKind,
+  continueAfterDuplicate = true,
+): ViolationFilter => ({ kinds: new Set([kind]), continueAfterDuplicate })

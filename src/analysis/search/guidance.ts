@@ -1,22 +1,23 @@
 import { millis } from '../../core/base/ids.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import type { FoundKind } from './finding.ts'
-import type { MoveKind } from './moves.ts'
+import type { SearchFindingKind } from './finding.ts'
+import type { SearchMoveKind } from './moves.ts'
 
 /** What is worth trying to get at one part of the protocol. */
-export interface Guidance {
+export interface SearchStrategy {
   /** How often each move is made, in proportion. Every run leaves some of them out. */
-  readonly moves: Readonly<Partial<Record<MoveKind, number>>>
+  readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
   /** Moves that no run leaves out. */
-  readonly always: readonly MoveKind[]
+  readonly always: readonly SearchMoveKind[]
   readonly servers: readonly number[]
   /** Settings that may help, and that a correct cluster bears as well. Each run draws which of them it takes. */
-  readonly liberties: readonly Partial<Settings>[]
+  readonly optionalSettings: readonly Partial<Settings>[]
   /** The most events that a run has. */
   readonly events: number
 }
 
-export type Aim = 'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
+export type SearchFocus =
+  'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
 
 const NOISE: readonly Partial<Settings>[] = [
   { duplicate: 300_000 },
@@ -26,12 +27,12 @@ const NOISE: readonly Partial<Settings>[] = [
 ]
 
 /** Clients that soon try elsewhere. */
-const HASTY: Partial<Settings> = { clientTimeout: millis(40), clientBackoff: millis(10) }
+const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), clientBackoff: millis(10) }
 
 /** A network beside which timers are slow. */
-export const SWIFT: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
+export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
-export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
+export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
   votes: {
     moves: {
       TimeOut: 10,
@@ -49,7 +50,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut'],
     servers: [3, 3, 3, 5],
-    liberties: [...NOISE, { noOp: false }],
+    optionalSettings: [...NOISE, { noOp: false }],
     events: 110,
   },
   commitment: {
@@ -67,7 +68,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
-    liberties: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
+    optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
     // Figure 8 takes three leaders, one after the other: a long run finds it much sooner than many short ones.
     events: 220,
   },
@@ -86,7 +87,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
-    liberties: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
+    optionalSettings: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
     events: 100,
   },
   members: {
@@ -104,7 +105,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'ChangeMembers'],
     servers: [3, 4, 4, 4, 4, 4],
-    liberties: [{ noOp: false }, { catchUp: false }],
+    optionalSettings: [{ noOp: false }, { catchUp: false }],
     events: 200,
   },
   reads: {
@@ -125,7 +126,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'Command', 'Get'],
     servers: [3, 3, 3, 5],
-    liberties: [{ reorder: 200_000 }, HASTY, SWIFT],
+    optionalSettings: [{ reorder: 200_000 }, SHORT_CLIENT_TIMEOUTS, FAST_NETWORK_SETTINGS],
     events: 150,
   },
   retries: {
@@ -142,7 +143,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'Command', 'Get', 'Duplicate'],
     servers: [3],
-    liberties: [{ duplicate: 300_000 }, { reorder: 500_000 }, HASTY],
+    optionalSettings: [{ duplicate: 300_000 }, { reorder: 500_000 }, SHORT_CLIENT_TIMEOUTS],
     events: 100,
   },
   snapshots: {
@@ -161,7 +162,7 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
     },
     always: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
-    liberties: [
+    optionalSettings: [
       { snapshotAt: 1 },
       { snapshotAt: 2 },
       { snapshotChunk: 20 },
@@ -173,7 +174,9 @@ export const GUIDANCE: Readonly<Record<Aim, Guidance>> = {
 }
 
 /** Where each thing that can go wrong is looked for in a cluster whose rules are all kept; elsewhere, everywhere. */
-export const AIMS_OF: Readonly<Partial<Record<FoundKind, readonly Aim[]>>> = {
+export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
+  Partial<Record<SearchFindingKind, readonly SearchFocus[]>>
+> = {
   ElectionSafety: ['votes', 'members'],
   TwoLeaders: ['votes', 'members'],
   OneVote: ['votes'],
@@ -186,4 +189,4 @@ export const AIMS_OF: Readonly<Partial<Record<FoundKind, readonly Aim[]>>> = {
   Linearizability: ['reads', 'retries'],
 }
 
-export const ALL_AIMS = Object.keys(GUIDANCE) as Aim[]
+export const ALL_SEARCH_FOCUSES = Object.keys(SEARCH_STRATEGIES) as SearchFocus[]

@@ -3,7 +3,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { Happening, Trace } from '../../core/simulation/trace.ts'
 
 /** Keeps what the last event of a run told. */
-export class LastEvent implements Trace {
+export class LastEventRecorder implements Trace {
   facts: Fact[] = []
 
   event(_index: number, _at: Micros, _cause: number, _what: Happening): void {

@@ -5,14 +5,14 @@ import type { Flight } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
-import { hostLeads } from '../queries/world.ts'
-import type { Draws } from './draws.ts'
+import { isLeaderHost } from '../queries/world.ts'
+import type { SearchRandom } from './draws.ts'
 
 /**
  * What a search does to a cluster. A `Get` is a command that only reads; a `Bounce`, a crash with a restart at once; a
  * `Wait` does nothing, until timers run out.
  */
-export type MoveKind =
+export type SearchMoveKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
 
 type OneServerKind = 'TimeOut' | 'Crash' | 'Restart' | 'Pause' | 'Resume' | 'Isolate'
@@ -21,16 +21,20 @@ type ClientsKind = 'Command' | 'Get' | 'ChangeMembers' | 'ClientTimeOut' | 'Tran
 type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 
 /** The interventions that a move comes to as things are, aimed at where they hurt; none if it makes no sense now. */
-export function interventionsOf(kind: MoveKind, world: World, draws: Draws): readonly Intervention[] {
+export function interventionsForMove(
+  kind: SearchMoveKind,
+  world: World,
+  random: SearchRandom,
+): readonly Intervention[] {
   switch (kind) {
     case 'TimeOut':
-      return onOne(kind, pick(world, draws, canStand))
+      return onServer(kind, pick(world, random, canStartElection))
     case 'Crash':
-      return onOne(kind, leaderOrOther(world, draws))
+      return onServer(kind, leaderOrOther(world, random))
     case 'Restart':
-      return onOne(kind, pick(world, draws, isDown))
+      return onServer(kind, pick(world, random, isDown))
     case 'Bounce': {
-      const server = leaderOrOther(world, draws)
+      const server = leaderOrOther(world, random)
       if (server === null) return NOTHING
       return [
         { kind: 'Crash', server },
@@ -38,36 +42,38 @@ export function interventionsOf(kind: MoveKind, world: World, draws: Draws): rea
       ]
     }
     case 'RestartWithout': {
-      const server = pick(world, draws, anyHost)
-      return server === null ? NOTHING : [{ kind, server, loses: draws.chance(50) ? 'vote' : 'disk' }]
+      const server = pick(world, random, anyHost)
+      return server === null ? NOTHING : [{ kind, server, loses: random.chance(50) ? 'vote' : 'disk' }]
     }
     case 'Pause':
-      return onOne(kind, leaderOrOther(world, draws))
+      return onServer(kind, leaderOrOther(world, random))
     case 'Resume':
-      return onOne(kind, pick(world, draws, isPaused))
+      return onServer(kind, pick(world, random, isPaused))
     case 'Isolate':
-      return onOne(kind, leaderOrOther(world, draws))
+      return onServer(kind, leaderOrOther(world, random))
     case 'Partition':
     case 'Cut':
     case 'Mend':
     case 'Heal':
-      return onLinks(kind, world, draws)
+      return onLinks(kind, world, random)
     case 'Command':
     case 'Get':
     case 'ChangeMembers':
     case 'ClientTimeOut':
     case 'Transfer':
-      return onClients(kind, world, draws)
+      return onClients(kind, world, random)
     case 'Drop':
     case 'Delay':
     case 'Duplicate':
     case 'Deliver':
-      return onMessage(kind, world, draws)
+      return onMessage(kind, world, random)
     case 'SetClock': {
       // A lease lasts too long where its leader's clock is slow, or the others' fast.
-      const server = leaderOrOther(world, draws)
+      const server = leaderOrOther(world, random)
       const slow = server !== null && world.hostOf(server)?.server.role === 'leader'
-      return server === null ? NOTHING : [{ kind, server, rate: draws.of(slow ? SLOW : FAST) }]
+      return server === null
+        ? NOTHING
+        : [{ kind, server, rate: random.pick(slow ? SLOW_CLOCK_RATES : FAST_CLOCK_RATES) }]
     }
     case 'Wait':
       return NOTHING
@@ -77,24 +83,24 @@ export function interventionsOf(kind: MoveKind, world: World, draws: Draws): rea
 }
 
 const NOTHING: readonly Intervention[] = []
-const SLOW = [250, 500]
-const FAST = [2000, 4000]
+const SLOW_CLOCK_RATES = [250, 500]
+const FAST_CLOCK_RATES = [2000, 4000]
 const DELAYS: readonly Micros[] = [millis(20), millis(50), millis(100), millis(200)]
 const KEYS = ['x', 'x', 'x', 'y']
 
-const onOne = (kind: OneServerKind, server: ServerId | null): readonly Intervention[] =>
+const onServer = (kind: OneServerKind, server: ServerId | null): readonly Intervention[] =>
   server === null ? NOTHING : [{ kind, server }]
 
 const anyHost = (): boolean => true
-const runs = ({ up, paused }: Host): boolean => up && !paused
-const canStand = (host: Host): boolean => runs(host) && host.server.role !== 'leader'
+const isRunning = ({ up, paused }: Host): boolean => up && !paused
+const canStartElection = (host: Host): boolean => isRunning(host) && host.server.role !== 'leader'
 
 const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
 /** Any one of those that fit; `null` if there are none. */
-function pick({ hosts }: World, draws: Draws, fits: (host: Host) => boolean): ServerId | null {
-  const first = draws.below(hosts.length)
+function pick({ hosts }: World, random: SearchRandom, fits: (host: Host) => boolean): ServerId | null {
+  const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
     const host = hosts[(first + i) % hosts.length] as Host
     if (fits(host)) return host.id
@@ -103,26 +109,26 @@ function pick({ hosts }: World, draws: Draws, fits: (host: Host) => boolean): Se
 }
 
 /** Mostly a leader, who has most to lose. There can be several, of whom all but one do not know yet. */
-function leaderOrOther(world: World, draws: Draws): ServerId | null {
-  const leader = draws.chance(60) ? pick(world, draws, hostLeads) : null
-  return leader ?? pick(world, draws, runs)
+function leaderOrOther(world: World, random: SearchRandom): ServerId | null {
+  const leader = random.chance(60) ? pick(world, random, isLeaderHost) : null
+  return leader ?? pick(world, random, isRunning)
 }
 
-function onLinks(kind: LinksKind, world: World, draws: Draws): readonly Intervention[] {
+function onLinks(kind: LinksKind, world: World, random: SearchRandom): readonly Intervention[] {
   const { hosts, network } = world
   switch (kind) {
     case 'Heal':
       return isAnythingCut(world) ? [{ kind }] : NOTHING
     case 'Partition': {
-      const mask = maskOf(hosts.length, draws)
+      const mask = randomPartitionMask(hosts.length, random)
       const groups: ServerId[][] = [[], []]
       for (const { id } of hosts) groups[(mask >> (id - 1)) & 1]?.push(id)
       return [{ kind, groups }]
     }
     case 'Cut':
     case 'Mend': {
-      const to = leaderOrOther(world, draws) ?? 1
-      const from = 1 + ((to + draws.below(hosts.length - 1)) % hosts.length)
+      const to = leaderOrOther(world, random) ?? 1
+      const from = 1 + ((to + random.below(hosts.length - 1)) % hosts.length)
       if (network.isCut(from, to) === (kind === 'Cut')) return NOTHING
       return [{ kind, from: serverId(from), to: serverId(to) }]
     }
@@ -132,13 +138,13 @@ function onLinks(kind: LinksKind, world: World, draws: Draws): readonly Interven
 }
 
 /** Who is in the second of two groups. Where it can be, neither is of one server alone, as that would be an `Isolate`. */
-function maskOf(servers: number, draws: Draws): number {
-  const least = servers > 3 ? 2 : 1
+function randomPartitionMask(servers: number, random: SearchRandom): number {
+  const minSize = servers > 3 ? 2 : 1
   for (;;) {
-    const mask = draws.below(2 ** servers)
+    const mask = random.below(2 ** servers)
     let size = 0
     for (let bits = mask; bits > 0; bits &= bits - 1) size++
-    if (size >= least && servers - size >= least) return mask
+    if (size >= minSize && servers - size >= minSize) return mask
   }
 }
 
@@ -147,13 +153,13 @@ function isAnythingCut({ hosts, network }: World): boolean {
   return false
 }
 
-function onClients(kind: ClientsKind, world: World, draws: Draws): readonly Intervention[] {
+function onClients(kind: ClientsKind, world: World, random: SearchRandom): readonly Intervention[] {
   switch (kind) {
     case 'Command':
     case 'Get': {
-      const server = pick(world, draws, hostLeads)
+      const server = pick(world, random, isLeaderHost)
       if (server === null) return NOTHING
-      const key = draws.of(KEYS)
+      const key = random.pick(KEYS)
       // Each value is written once, so that what is read tells where it comes from.
       const value = `${world.client(MANUAL_CLIENT).lastSerial + 1}`
       const command = kind === 'Get' ? ({ kind, key } as const) : ({ kind: 'Put', key, value } as const)
@@ -161,53 +167,53 @@ function onClients(kind: ClientsKind, world: World, draws: Draws): readonly Inte
     }
     case 'ClientTimeOut': {
       const { open } = world.client(MANUAL_CLIENT)
-      const operation = open[draws.below(Math.max(1, open.length))]
+      const operation = open[random.below(Math.max(1, open.length))]
       return operation === undefined ? NOTHING : [{ kind, client: MANUAL_CLIENT, serial: operation.serial }]
     }
     case 'Transfer': {
-      const server = pick(world, draws, hostLeads)
-      const to = pick(world, draws, ({ id }) => id !== server)
+      const server = pick(world, random, isLeaderHost)
+      const to = pick(world, random, ({ id }) => id !== server)
       return server === null || to === null ? NOTHING : [{ kind, server, to }]
     }
     case 'ChangeMembers':
-      return changeOf(world, draws)
+      return randomMembershipChange(world, random)
     default:
       return unreachable(kind)
   }
 }
 
 /** One server comes or goes; where more are allowed at once, sometimes several of both. */
-function changeOf({ hosts, settings }: World, draws: Draws): readonly Intervention[] {
-  const several = settings.membership !== 'single' && draws.chance(50) ? 2 : 1
+function randomMembershipChange({ hosts, settings }: World, random: SearchRandom): readonly Intervention[] {
+  const several = settings.membership !== 'single' && random.chance(50) ? 2 : 1
   const add: ServerId[] = []
   const remove: ServerId[] = []
   for (let i = 0; i < several; i++) {
     const next = hosts.length + 1 + i
-    if (draws.chance(50) && next <= MOST_SERVERS) add.push(serverId(next))
-    const gone = serverId(1 + draws.below(hosts.length))
-    if ((add.length === 0 || several > 1) && !remove.includes(gone)) remove.push(gone)
+    if (random.chance(50) && next <= MOST_SERVERS) add.push(serverId(next))
+    const removed = serverId(1 + random.below(hosts.length))
+    if ((add.length === 0 || several > 1) && !remove.includes(removed)) remove.push(removed)
   }
   return [{ kind: 'ChangeMembers', add, remove }]
 }
 
-function onMessage(kind: MessageKind, { network }: World, draws: Draws): readonly Intervention[] {
+function onMessage(kind: MessageKind, { network }: World, random: SearchRandom): readonly Intervention[] {
   const flights = network.flights.all()
   if (flights.length === 0) return NOTHING
-  const { name: message, copies } = flightOf(flights, draws)
-  if (kind === 'Delay') return [{ kind, message, by: draws.of(DELAYS) }]
+  const { name: message, copies } = pickMessage(flights, random)
+  if (kind === 'Delay') return [{ kind, message, by: random.pick(DELAYS) }]
   if (kind === 'Duplicate' && copies > 0) return NOTHING
-  if (kind !== 'Duplicate' || draws.chance(50)) return [{ kind, message }]
+  if (kind !== 'Duplicate' || random.chance(50)) return [{ kind, message }]
   // A copy that comes late is worth more than one that comes at once.
   return [
     { kind, message },
-    { kind: 'Delay', message: { ...message, copy: 1 }, by: draws.of(DELAYS) },
+    { kind: 'Delay', message: { ...message, copy: 1 }, by: random.pick(DELAYS) },
   ]
 }
 
 /** Any; sometimes rather a client's, of which there are few. */
-function flightOf(flights: readonly Flight[], draws: Draws): Flight {
-  const first = draws.below(flights.length)
-  const requests = draws.chance(35)
+function pickMessage(flights: readonly Flight[], random: SearchRandom): Flight {
+  const first = random.below(flights.length)
+  const requests = random.chance(35)
   for (let i = 0; requests && i < flights.length; i++) {
     const flight = flights[(first + i) % flights.length] as Flight
     if (flight.message.kind === 'ClientRequest') return flight

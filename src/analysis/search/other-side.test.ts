@@ -1,67 +1,75 @@
 import { expect, test } from 'vitest'
 import { micros, serverId } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/check/client-operation.ts'
-import type { Violation } from '../../core/check/properties.ts'
+import type { SafetyViolation } from '../../core/check/properties.ts'
 import type { Impossibility } from '../../core/raft/facts.ts'
 import type { Loose } from '../../core/raft/testing/test-kit.ts'
 import type { FactRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Finding } from './finding.ts'
-import { FOUND_KINDS } from './finding.ts'
-import { otherSide } from './other-side.ts'
+import type { SearchFinding } from './finding.ts'
+import { SEARCH_FINDING_KINDS } from './finding.ts'
+import { findConflictingEvents } from './other-side.ts'
 
 /** As much of a fact as matters here. */
-type Some = { readonly kind: Fact['kind'] } & Readonly<Record<string, unknown>>
+type PartialFact = { readonly kind: Fact['kind'] } & Readonly<Record<string, unknown>>
 
 /** Facts by their events. The last, which is found to be wrong, comes after them. */
-const recordsOf = (facts: readonly Some[]): FactRecord[] =>
+const recordsOf = (facts: readonly PartialFact[]): FactRecord[] =>
   facts.map((fact, event) => ({ event, at: micros(event), cause: -1, fact: fact as unknown as Fact }))
 
-function sideOf(facts: readonly Some[], servers: readonly number[], breach: Some | object): number[] {
+function relatedEvents(
+  facts: readonly PartialFact[],
+  servers: readonly number[],
+  details: PartialFact | object,
+): number[] {
   const event = facts.length
   const common = { at: micros(event), event, servers: servers.map(serverId) }
-  const violation = { ...common, ...breach } as unknown as Violation
-  const finding: Finding = { ...common, kind: violation.kind, violation }
-  return otherSide(recordsOf([...facts, { kind: 'Applied', server: servers[0] }]), finding).sort()
+  const violation = { ...common, ...details } as unknown as SafetyViolation
+  const finding: SearchFinding = { ...common, kind: violation.kind, violation }
+  return findConflictingEvents(recordsOf([...facts, { kind: 'Applied', server: servers[0] }]), finding).sort()
 }
 
-function sideOfImpossible(facts: readonly Some[], what: Loose<Impossibility>): number[] {
+function relatedEventsOfHalt(facts: readonly PartialFact[], what: Loose<Impossibility>): number[] {
   const event = facts.length
   const records = recordsOf([...facts, { kind: 'Impossible', server: 1, what }])
   const common = { at: micros(event), event, servers: [serverId(1)] }
-  return otherSide(records, { ...common, kind: what.kind, violation: null } as Finding).sort()
+  return findConflictingEvents(records, {
+    ...common,
+    kind: what.kind,
+    violation: null,
+  } as SearchFinding).sort()
 }
 
-const led = (server: number, term: number): Some => ({ kind: 'BecameLeader', server, term })
-const stood = (server: number, term: number): Some => ({ kind: 'BecameCandidate', server, term })
-const voted = (server: number, candidate: number, term: number): Some => ({
+const led = (server: number, term: number): PartialFact => ({ kind: 'BecameLeader', server, term })
+const campaigned = (server: number, term: number): PartialFact => ({ kind: 'BecameCandidate', server, term })
+const voted = (server: number, candidate: number, term: number): PartialFact => ({
   kind: 'VoteGranted',
   server,
   candidate,
   term,
 })
-const noOp = (server: number, index: number): Some => ({ kind: 'NoOpAppended', server, index })
-const appended = (server: number, first: number, last = first): Some => ({
+const noOp = (server: number, index: number): PartialFact => ({ kind: 'NoOpAppended', server, index })
+const appended = (server: number, first: number, last = first): PartialFact => ({
   kind: 'EntriesAppended',
   server,
   first,
   last,
 })
-const learned = (server: number, first: number, last = first): Some => ({
+const learned = (server: number, first: number, last = first): PartialFact => ({
   kind: 'CommitLearned',
   server,
   first,
   last,
 })
-const members = (server: number): Some => ({ kind: 'ConfigurationAppended', server, index: 1 })
-const adopted = (server: number): Some => ({ kind: 'ConfigurationAdopted', server, index: 1 })
-const committed = (server: number, first: number, last = first): Some => ({
+const members = (server: number): PartialFact => ({ kind: 'ConfigurationAppended', server, index: 1 })
+const adopted = (server: number): PartialFact => ({ kind: 'ConfigurationAdopted', server, index: 1 })
+const committed = (server: number, first: number, last = first): PartialFact => ({
   kind: 'Committed',
   server,
   first,
   last,
 })
-const put = (server: number, index: number, value: string): Some => ({
+const put = (server: number, index: number, value: string): PartialFact => ({
   kind: 'CommandAppended',
   server,
   index,
@@ -69,37 +77,37 @@ const put = (server: number, index: number, value: string): Some => ({
   command: { kind: 'Put', key: 'x', value },
 })
 
-const moment = (event: number) => ({ place: event, event, at: micros(event) })
+const timestamp = (event: number) => ({ place: event, event, at: micros(event) })
 const write = (value: string, invoked: number, answered: number | null): ClientOperation =>
   ({
     client: 101,
     serial: invoked,
     command: { kind: 'Put', key: 'x', value },
-    invoked: moment(invoked),
-    answered: answered === null ? null : { ...moment(answered), result: { kind: 'Done' } },
+    invoked: timestamp(invoked),
+    answered: answered === null ? null : { ...timestamp(answered), result: { kind: 'Done' } },
   }) as unknown as ClientOperation
-const look = (invoked: number, answered: number): ClientOperation => ({
+const read = (invoked: number, answered: number): ClientOperation => ({
   ...write('', invoked, answered),
   command: { kind: 'Get', key: 'x' },
 })
 
 const VIOLATIONS: readonly (readonly [
   string,
-  readonly Some[],
+  readonly PartialFact[],
   readonly number[],
   object,
   readonly number[],
 ])[] = [
   [
     'the other leader, and both votes of whoever voted twice',
-    [stood(1, 2), stood(2, 2), voted(3, 1, 2), led(1, 2), voted(3, 2, 2), voted(4, 2, 2)],
+    [campaigned(1, 2), campaigned(2, 2), voted(3, 1, 2), led(1, 2), voted(3, 2, 2), voted(4, 2, 2)],
     [2, 1],
     { kind: 'ElectionSafety', term: 2 },
     [2, 3, 4],
   ],
   [
     'a candidate’s vote for itself',
-    [stood(1, 2), stood(2, 2), voted(1, 2, 2), led(1, 2)],
+    [campaigned(1, 2), campaigned(2, 2), voted(1, 2, 2), led(1, 2)],
     [2, 1],
     { kind: 'ElectionSafety', term: 2 },
     [0, 2, 3],
@@ -120,14 +128,14 @@ const VIOLATIONS: readonly (readonly [
   ],
   [
     'its own vote',
-    [stood(1, 2), voted(1, 3, 1)],
+    [campaigned(1, 2), voted(1, 3, 1)],
     [1],
     { kind: 'OneVote', term: 2, was: 1, votedFor: 2 },
     [0],
   ],
   [
     'how it came to the term',
-    [{ kind: 'TermAdopted', server: 1, term: 3 }, stood(2, 3), stood(1, 4)],
+    [{ kind: 'TermAdopted', server: 1, term: 3 }, campaigned(2, 3), campaigned(1, 4)],
     [1],
     { kind: 'TermsRise', was: 3, term: 0 },
     [0],
@@ -238,13 +246,13 @@ const VIOLATIONS: readonly (readonly [
     [1],
     {
       kind: 'Linearizability',
-      evidence: { operations: [write('b', 2, 4), look(4, 5)], source: write('a', 0, null) },
+      evidence: { operations: [write('b', 2, 4), read(4, 5)], source: write('a', 0, null) },
     },
     [1, 3, 4],
   ],
 ]
 
-const IMPOSSIBLE: readonly (readonly [readonly Some[], Loose<Impossibility>, readonly number[]])[] = [
+const IMPOSSIBLE: readonly (readonly [readonly PartialFact[], Loose<Impossibility>, readonly number[]])[] = [
   [[voted(3, 2, 1), led(2, 1), voted(3, 1, 1)], { kind: 'TwoLeaders', term: 1, other: 2 }, [0, 1, 2]],
   [[led(1, 1), noOp(1, 2), noOp(1, 3)], { kind: 'LeaderOverwrites', term: 1, index: 2 }, [0, 1]],
   [[learned(1, 1, 3), appended(1, 4)], { kind: 'CommitMovesBack', from: 3, to: 1 }, [0]],
@@ -253,42 +261,42 @@ const IMPOSSIBLE: readonly (readonly [readonly Some[], Loose<Impossibility>, rea
   [[{ kind: 'RuleBroken', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
 ]
 
-test.each(VIOLATIONS)('%s', (_, facts, servers, breach, events) => {
-  expect(sideOf(facts, servers, breach)).toEqual(events)
+test.each(VIOLATIONS)('%s', (_, facts, servers, details, events) => {
+  expect(relatedEvents(facts, servers, details)).toEqual(events)
 })
 
 test.each(IMPOSSIBLE)('of %j: %j', (facts, what, events) => {
-  expect(sideOfImpossible(facts, what)).toEqual(events)
+  expect(relatedEventsOfHalt(facts, what)).toEqual(events)
 })
 
 test('who answered is shown to have been elected, as is who took a write', () => {
-  const answered: Some = { kind: 'ReadAnswered', server: 3, client: 101 }
-  const facts = [led(2, 1), put(2, 1, 'a'), led(3, 2), answered, { kind: 'ClientSent' } as Some]
-  const evidence = { operations: [look(2, 4), write('a', 0, null)], source: null }
-  expect(sideOf(facts, [3], { kind: 'Linearizability', evidence })).toEqual([0, 1, 2, 4])
+  const answered: PartialFact = { kind: 'ReadAnswered', server: 3, client: 101 }
+  const facts = [led(2, 1), put(2, 1, 'a'), led(3, 2), answered, { kind: 'ClientSent' } as PartialFact]
+  const evidence = { operations: [read(2, 4), write('a', 0, null)], source: null }
+  expect(relatedEvents(facts, [3], { kind: 'Linearizability', evidence })).toEqual([0, 1, 2, 4])
 })
 
 test('where a snapshot’s end was not compared, how that server came to its snapshot is told', () => {
-  const facts: Some[] = [
+  const facts: PartialFact[] = [
     { kind: 'SnapshotTaken', server: 2 },
     { kind: 'SnapshotTaken', server: 1 },
     { kind: 'RuleBroken', server: 1, broken: 'ignoreSnapshotBoundary' },
     { kind: 'SnapshotTaken', server: 1 },
   ]
-  expect(sideOf(facts, [1], { kind: 'CommittedStays', index: 9 })).toEqual([1, 2])
+  expect(relatedEvents(facts, [1], { kind: 'CommittedStays', index: 9 })).toEqual([1, 2])
 })
 
 test('every kind is above', () => {
-  const kinds = [...VIOLATIONS.map(([, , , breach]) => breach), ...IMPOSSIBLE.map(([, what]) => what)]
+  const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
   const names = kinds.map((one) => (one as { kind: string }).kind)
-  expect([...new Set(names)].sort()).toEqual([...FOUND_KINDS].sort())
+  expect([...new Set(names)].sort()).toEqual([...SEARCH_FINDING_KINDS].sort())
 })
 
 test('where the rule was broken last is told as well, and nothing from after the finding', () => {
   const broken = { kind: 'RuleBroken', server: 1 } as const
   const facts = [broken, broken, committed(2, 2)]
-  expect(sideOf(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])
+  expect(relatedEvents(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])
   const early = { at: micros(1), event: 1, servers: [serverId(1)] }
-  const violation = { ...early, kind: 'CommittedStays', index: 2 } as unknown as Violation
-  expect(otherSide(recordsOf(facts), { ...early, kind: 'CommittedStays', violation })).toEqual([])
+  const violation = { ...early, kind: 'CommittedStays', index: 2 } as unknown as SafetyViolation
+  expect(findConflictingEvents(recordsOf(facts), { ...early, kind: 'CommittedStays', violation })).toEqual([])
 })

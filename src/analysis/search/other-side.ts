@@ -1,45 +1,46 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/check/client-operation.ts'
-import type { Evidence } from '../../core/check/evidence.ts'
-import type { Violation } from '../../core/check/properties.ts'
+import type { LinearizabilityEvidence } from '../../core/check/evidence.ts'
+import type { SafetyViolation } from '../../core/check/properties.ts'
 import { isCommand, isSamePayload } from '../../core/raft/commands.ts'
 import type { Impossibility } from '../../core/raft/facts.ts'
 import type { FactRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Finding } from './finding.ts'
+import type { SearchFinding } from './finding.ts'
 
-type Is = (fact: Fact) => boolean
+type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
 
 /**
  * The events by which the other side of a contradiction came to be, which no chain of causes leads to: who led already,
  * what was committed, what was written. `all` is what a history has on record, with the finding.
  */
-export function otherSide(all: Records, finding: Finding): number[] {
+export function findConflictingEvents(all: Records, finding: SearchFinding): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
-  const events = [...sidesOf(records, finding), ...ruleBroken(records)]
+  const events = [...eventsForFinding(records, finding), ...brokenRuleEvents(records)]
   return [...new Set(events)].filter((event) => event < finding.event)
 }
 
-function sidesOf(records: Records, { servers, violation }: Finding): number[] {
-  if (violation !== null) return sidesOfViolation(records, violation)
+function eventsForFinding(records: Records, { servers, violation }: SearchFinding): number[] {
+  if (violation !== null) return eventsForViolation(records, violation)
   const found = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
   const [server] = servers
   if (found?.kind !== 'Impossible' || server === undefined) return []
-  return sidesOfImpossible(records, server, found.what)
+  return eventsForHalt(records, server, found.what)
 }
 
-function sidesOfViolation(records: Records, violation: Violation): number[] {
+function eventsForViolation(records: Records, violation: SafetyViolation): number[] {
   const [server, other = server] = violation.servers
   if (server === undefined || other === undefined) return []
-  const latest = (...wanted: readonly Is[]) => wanted.flatMap((is) => last(records, is))
+  const latest = (...wanted: readonly FactPredicate[]) =>
+    wanted.flatMap((matches) => findLastEvent(records, matches))
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
         ...latest(leads(other, violation.term)),
-        ...changeOfMembers(records, server),
-        ...changeOfMembers(records, other),
+        ...membershipEvents(records, server),
+        ...membershipEvents(records, other),
         ...bothVotes(records, server, other, violation.term),
       ]
     case 'OneVote':
@@ -69,24 +70,25 @@ function sidesOfViolation(records: Records, violation: Violation): number[] {
     }
     case 'LeaderCompleteness': {
       const { index, entryTerm, found } = violation
-      const instead = found === null || found === entryTerm ? [] : appendedIn(records, index, found)
-      return [...committedIn(records, index, entryTerm), ...instead, ...changeOfMembers(records, server)]
+      const instead = found === null || found === entryTerm ? [] : appendEvents(records, index, found)
+      return [...commitEvents(records, index, entryTerm), ...instead, ...membershipEvents(records, server)]
     }
     case 'CommittedStays':
-      return committedIn(records, violation.index, violation.term)
+      return commitEvents(records, violation.index, violation.term)
     case 'StoreFollowsLog':
       return latest(commits(server, violation.index))
     case 'ExactlyOnce':
       return latest((fact) => fact.kind === 'CommandAppended' && fact.index === violation.first)
     case 'Linearizability':
-      return [...latest(leads(server)), ...operationsOf(records, violation.evidence)]
+      return [...latest(leads(server)), ...operationEvents(records, violation.evidence)]
     default:
       return unreachable(violation)
   }
 }
 
-function sidesOfImpossible(records: Records, server: ServerId, what: Impossibility): number[] {
-  const latest = (...wanted: readonly Is[]) => wanted.flatMap((is) => last(records, is))
+function eventsForHalt(records: Records, server: ServerId, what: Impossibility): number[] {
+  const latest = (...wanted: readonly FactPredicate[]) =>
+    wanted.flatMap((matches) => findLastEvent(records, matches))
   switch (what.kind) {
     case 'TwoLeaders':
       return [...latest(leads(what.other, what.term)), ...bothVotes(records, server, what.other, what.term)]
@@ -106,23 +108,23 @@ function sidesOfImpossible(records: Records, server: ServerId, what: Impossibili
 }
 
 /** The latest such event; none if there is none. */
-function last(records: Records, is: Is): number[] {
-  const record = records.findLast(({ fact }) => is(fact))
+function findLastEvent(records: Records, matches: FactPredicate): number[] {
+  const record = records.findLast(({ fact }) => matches(fact))
   return record === undefined ? [] : [record.event]
 }
 
 /** The latest time that a rule was broken; where it was for a snapshot’s end, how that server came to its snapshot. */
-function ruleBroken(records: Records): number[] {
+function brokenRuleEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
   if (record?.fact.kind !== 'RuleBroken') return []
   const { server, broken } = record.fact
   if (broken !== 'ignoreSnapshotBoundary') return [record.event]
   const before = records.filter(({ event }) => event <= record.event)
-  return [...last(before, takesSnapshot(server)), record.event]
+  return [...findLastEvent(before, takesSnapshot(server)), record.event]
 }
 
 /** How a server came to its present members, if it did: who led and put them into its log. */
-function changeOfMembers(records: Records, server: ServerId): number[] {
+function membershipEvents(records: Records, server: ServerId): number[] {
   const record = records.findLast(({ fact }) => changesMembers(server)(fact))
   if (record === undefined) return []
   const own = records.findLast(
@@ -133,33 +135,33 @@ function changeOfMembers(records: Records, server: ServerId): number[] {
 }
 
 /** How an entry came to be and was committed: by whom, and that this server led. */
-function committedIn(records: Records, index: LogIndex, term: Term): number[] {
+function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'Committed' && covers(fact, index))
-  if (record?.fact.kind !== 'Committed') return appendedIn(records, index, term)
+  if (record?.fact.kind !== 'Committed') return appendEvents(records, index, term)
   return [
-    ...appendedIn(records, index, term),
+    ...appendEvents(records, index, term),
     ...electionOf(records, record.fact.server, record.event),
     record.event,
   ]
 }
 
 /** How a leader came to append an entry of its term: its election, and that. */
-function appendedIn(records: Records, index: LogIndex, term: Term): number[] {
+function appendEvents(records: Records, index: LogIndex, term: Term): number[] {
   for (const { event, fact } of records) {
-    if (!isOwn(fact) || fact.index !== index) continue
+    if (!isLeaderAppend(fact) || fact.index !== index) continue
     const election = records.findLast((one) => one.event <= event && leads(fact.server, term)(one.fact))
     if (election !== undefined) return [election.event, event]
   }
   return []
 }
 
-const OWN = ['CommandAppended', 'NoOpAppended', 'ConfigurationAppended'] as const
-const isOwn = (fact: Fact): fact is Extract<Fact, { kind: (typeof OWN)[number] }> =>
-  OWN.some((kind) => kind === fact.kind)
+const LEADER_APPENDS = ['CommandAppended', 'NoOpAppended', 'ConfigurationAppended'] as const
+const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADER_APPENDS)[number] }> =>
+  LEADER_APPENDS.some((kind) => kind === fact.kind)
 
 /** The latest election of a server before an event. */
 const electionOf = (records: Records, server: ServerId, before: number): number[] =>
-  last(
+  findLastEvent(
     records.filter(({ event }) => event <= before),
     leads(server),
   )
@@ -168,12 +170,12 @@ const covers = (fact: { readonly first: LogIndex; readonly last: LogIndex }, ind
   fact.first <= index && index <= fact.last
 
 const leads =
-  (server: ServerId, term?: Term): Is =>
+  (server: ServerId, term?: Term): FactPredicate =>
   (fact) =>
     fact.kind === 'BecameLeader' && fact.server === server && (term === undefined || fact.term === term)
 
 const enters =
-  (server: ServerId, term: Term): Is =>
+  (server: ServerId, term: Term): FactPredicate =>
   (fact) =>
     (fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate') &&
     fact.server === server &&
@@ -181,7 +183,7 @@ const enters =
 
 /** A candidate votes for itself as it becomes one. */
 const votes =
-  (voter: ServerId, candidate: ServerId, term: Term): Is =>
+  (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
   (fact) =>
     voter === candidate
       ? fact.kind === 'BecameCandidate' && fact.server === voter && fact.term === term
@@ -191,7 +193,7 @@ const votes =
         fact.term === term
 
 const appends =
-  (server: ServerId, index: number): Is =>
+  (server: ServerId, index: number): FactPredicate =>
   (fact) => {
     switch (fact.kind) {
       case 'EntriesAppended':
@@ -208,7 +210,7 @@ const appends =
   }
 
 const commits =
-  (server: ServerId, index: number): Is =>
+  (server: ServerId, index: number): FactPredicate =>
   (fact) => {
     switch (fact.kind) {
       case 'Committed':
@@ -222,17 +224,17 @@ const commits =
   }
 
 const changesMembers =
-  (server: ServerId): Is =>
+  (server: ServerId): FactPredicate =>
   (fact) =>
     (fact.kind === 'ConfigurationAppended' || fact.kind === 'ConfigurationAdopted') && fact.server === server
 
 const takesSnapshot =
-  (server: ServerId): Is =>
+  (server: ServerId): FactPredicate =>
   (fact) =>
     (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') && fact.server === server
 
 const shortens =
-  (server: ServerId): Is =>
+  (server: ServerId): FactPredicate =>
   (fact) =>
     (fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled') && fact.server === server
 
@@ -257,20 +259,20 @@ function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term)
 }
 
 /** So many answers, and so many writes, are enough to see what an answer contradicts. */
-const MOST = 4
+const MAX_OPERATIONS = 4
 
 /** What an answer that cannot be contradicts: other answers, and how what they should have seen was written. */
-function operationsOf(records: Records, { operations, source }: Evidence): number[] {
-  const answers = operations.filter(({ answered }) => answered !== null).slice(-MOST)
-  const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MOST)
+function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
+  const answers = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
+  const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)
   return [
-    ...answers.flatMap((operation) => answeredBy(records, operation)),
-    ...writes.flatMap((write) => written(records, write)),
+    ...answers.flatMap((operation) => responseEvents(records, operation)),
+    ...writes.flatMap((write) => writeEvents(records, write)),
   ]
 }
 
 /** The client got the answer; and how the server that gave it became leader. */
-function answeredBy(records: Records, { client, answered }: ClientOperation): number[] {
+function responseEvents(records: Records, { client, answered }: ClientOperation): number[] {
   if (answered === null) return []
   const given = records.findLast(
     ({ event, fact }) => event <= answered.event && isAnswer(fact) && fact.client === client,
@@ -286,7 +288,7 @@ const isAnswer = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' |
 const isWrite = ({ command }: ClientOperation): boolean => command.kind !== 'Get'
 
 /** A leader took it into its log. */
-function written(records: Records, { client, command, invoked }: ClientOperation): number[] {
+function writeEvents(records: Records, { client, command, invoked }: ClientOperation): number[] {
   const record = records.find(
     ({ event, fact }) =>
       event >= invoked.event &&
@@ -295,6 +297,6 @@ function written(records: Records, { client, command, invoked }: ClientOperation
       isCommand(fact.command) &&
       isSamePayload(fact.command, command),
   )
-  if (record === undefined || !isOwn(record.fact)) return []
+  if (record === undefined || !isLeaderAppend(record.fact)) return []
   return [...electionOf(records, record.fact.server, record.event), record.event]
 }

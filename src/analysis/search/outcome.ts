@@ -1,83 +1,85 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { Judges, type JudgingMark } from '../../core/check/judges.ts'
-import { isPromised, type Note } from '../../core/check/properties.ts'
+import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/judges.ts'
+import { type CheckerNote, violatesGuarantee } from '../../core/check/properties.ts'
 import type { World } from '../../core/simulation/world.ts'
-import { hostLeads } from '../queries/world.ts'
+import { isLeaderHost } from '../queries/world.ts'
 
 /** How a run can go, to be asked how likely it is. */
-export type Outcome = 'violation' | 'two leaders' | 'no leader'
+export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
 
 /** How long there must be no leader before it counts, in µs. */
-const LEADERLESS = 1_000_000
+const MIN_LEADERLESS_MICROS = 1_000_000
 
 /** Looks whether a run has come to an outcome. `mark` and `backTo` go with the world's own snapshots. */
-export interface OutcomeWatch {
+export interface OutcomeDetector {
   /** To be called after every event. */
-  after(world: World): boolean
+  afterEvent(world: World): boolean
   /** Whether it comes about up to a time, if nothing happens until then. */
-  by(at: number): boolean
-  mark(): unknown
-  backTo(mark: unknown, world: World): void
+  occursBy(at: number): boolean
+  checkpoint(): unknown
+  restore(checkpoint: unknown, world: World): void
 }
 
 /** For a world in which nothing has happened yet. */
-export function watchFor(outcome: Outcome, world: World): OutcomeWatch {
+export function createOutcomeDetector(outcome: SampledOutcome, world: World): OutcomeDetector {
   switch (outcome) {
     case 'violation':
-      return new ViolationWatch(world)
+      return new ViolationDetector(world)
     case 'two leaders':
-      return new TwoLeadersWatch()
+      return new TwoLeadersDetector()
     case 'no leader':
-      return new NoLeaderWatch(world)
+      return new NoLeaderDetector(world)
     default:
       return unreachable(outcome)
   }
 }
 
 /** A promise that is broken so that harm is done, and whatever no server may ever have to do. */
-class ViolationWatch implements OutcomeWatch {
-  private readonly judges: Judges
+class ViolationDetector implements OutcomeDetector {
+  private readonly checker: RunChecker
 
   constructor(world: World) {
-    this.judges = new Judges(world)
+    this.checker = new RunChecker(world)
   }
 
-  after(world: World): boolean {
-    const violation = this.judges.after(world)
-    return violation !== null || this.judges.noted.some(isBreach) || world.halted?.fact.kind === 'Impossible'
+  afterEvent(world: World): boolean {
+    const violation = this.checker.afterEvent(world)
+    return (
+      violation !== null || this.checker.notes.some(isHarmful) || world.halted?.fact.kind === 'Impossible'
+    )
   }
 
-  by(): boolean {
+  occursBy(): boolean {
     return false
   }
 
-  mark(): JudgingMark {
-    return this.judges.mark()
+  checkpoint(): RunCheckerCheckpoint {
+    return this.checker.checkpoint()
   }
 
-  backTo(mark: unknown, world: World): void {
-    this.judges.backTo(mark as JudgingMark, world)
+  restore(checkpoint: unknown, world: World): void {
+    this.checker.restore(checkpoint as RunCheckerCheckpoint, world)
   }
 }
 
 /** Two servers lead at the same time, in whatever terms: Raft promises only that the terms differ. */
-class TwoLeadersWatch implements OutcomeWatch {
-  after(world: World): boolean {
-    return leadersIn(world) > 1
+class TwoLeadersDetector implements OutcomeDetector {
+  afterEvent(world: World): boolean {
+    return countLeaders(world) > 1
   }
 
-  by(): boolean {
+  occursBy(): boolean {
     return false
   }
 
-  mark(): null {
+  checkpoint(): null {
     return null
   }
 
-  backTo(): void {}
+  restore(): void {}
 }
 
-class NoLeaderWatch implements OutcomeWatch {
+class NoLeaderDetector implements OutcomeDetector {
   /** Since when there is no leader; Infinity while there is one. */
   private since: number
 
@@ -85,36 +87,36 @@ class NoLeaderWatch implements OutcomeWatch {
     this.since = now
   }
 
-  after(world: World): boolean {
+  afterEvent(world: World): boolean {
     const { now } = world
-    const isOver = this.by(now)
-    this.since = leadersIn(world) > 0 ? Infinity : Math.min(this.since, now)
+    const isOver = this.occursBy(now)
+    this.since = countLeaders(world) > 0 ? Infinity : Math.min(this.since, now)
     return isOver
   }
 
-  by(at: number): boolean {
-    return at - this.since >= LEADERLESS
+  occursBy(at: number): boolean {
+    return at - this.since >= MIN_LEADERLESS_MICROS
   }
 
-  mark(): number {
+  checkpoint(): number {
     return this.since
   }
 
-  backTo(mark: unknown): void {
-    this.since = mark as number
+  restore(checkpoint: unknown): void {
+    this.since = checkpoint as number
   }
 }
 
 /** A server that is down or paused does not lead. */
-function leadersIn({ hosts }: World): number {
+function countLeaders({ hosts }: World): number {
   let count = 0
-  for (const host of hosts) if (hostLeads(host)) count++
+  for (const host of hosts) if (isLeaderHost(host)) count++
   return count
 }
 
 /** A broken rule alone does not count, such as a vote given twice. What counts is its consequence. */
-const COMES_TO_NOTHING: readonly Note['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
+const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
 
 /** What was never promised cannot be broken. */
-const isBreach = (note: Note): boolean =>
-  note.kind !== 'Untold' && !COMES_TO_NOTHING.includes(note.kind) && isPromised(note)
+const isHarmful = (note: CheckerNote): boolean =>
+  note.kind !== 'Untold' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)

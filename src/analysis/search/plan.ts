@@ -1,89 +1,103 @@
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
-import type { Draws } from './draws.ts'
-import { type Aim, GUIDANCE, type Guidance } from './guidance.ts'
-import type { MoveKind } from './moves.ts'
+import type { SearchRandom } from './draws.ts'
+import { SEARCH_STRATEGIES, type SearchFocus, type SearchStrategy } from './guidance.ts'
+import type { SearchMoveKind } from './moves.ts'
 
 /** What a search is after. */
-export interface Target {
-  readonly aim: Aim
+export interface SearchTarget {
+  readonly focus: SearchFocus
   /** Settings that a run takes mostly, where they are not chosen already. */
-  readonly helps: readonly Partial<Settings>[]
+  readonly preferredSettings: readonly Partial<Settings>[]
   /** Moves outside Raft's assumptions that it may make. */
-  readonly beyond: readonly MoveKind[]
+  readonly extraFaults: readonly SearchMoveKind[]
 }
 
 /** What one run of a search does, drawn before it begins. */
-export interface Plan {
+export interface SearchRunPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
   /** What to draw the moves from, each as often as it is to come. */
-  readonly moves: readonly MoveKind[]
+  readonly moves: readonly SearchMoveKind[]
   /** The most events between two moves. */
-  readonly tempo: number
+  readonly maxGap: number
   readonly events: number
 }
 
 /** What makes up for a fault has to be there with it. */
-const UNDOES: Readonly<Partial<Record<MoveKind, MoveKind>>> = {
+const RECOVERY_BY_FAULT: Readonly<Partial<Record<SearchMoveKind, SearchMoveKind>>> = {
   Crash: 'Restart',
   Pause: 'Resume',
   Isolate: 'Heal',
   Partition: 'Heal',
   Cut: 'Mend',
 }
-const UNDOERS = new Set(Object.values(UNDOES))
+const RECOVERY_MOVES = new Set(Object.values(RECOVERY_BY_FAULT))
 /** How often moves are made without which nothing can be found. */
-const MUCH = 7
-const NO_HELP: readonly Partial<Settings>[] = []
-const TEMPOS = [3, 6, 10, 10, 16]
+const EXTRA_FAULT_WEIGHT = 7
+const NO_SETTINGS: readonly Partial<Settings>[] = []
+const MAX_GAPS = [3, 6, 10, 10, 16]
 
 /** By swarm: which faults a run uses is drawn anew each time, and how hard, so that no fault drowns another for good. */
-export function planOf(draws: Draws, settings: Settings, targets: readonly Target[]): Plan {
-  const seed = draws.whole()
-  const { aim, helps, beyond } = draws.of(targets)
-  const guidance = GUIDANCE[aim]
-  const { servers, events } = guidance
+export function planSearchRun(
+  random: SearchRandom,
+  settings: Settings,
+  targets: readonly SearchTarget[],
+): SearchRunPlan {
+  const seed = random.uint32()
+  const { focus, preferredSettings, extraFaults } = random.pick(targets)
+  const strategy = SEARCH_STRATEGIES[focus]
+  const { servers, events } = strategy
   return {
     seed,
-    servers: draws.of(servers),
-    settings: withLiberties(draws, settings, draws.chance(75) ? helps : NO_HELP, guidance),
-    moves: movesOf(draws, guidance, beyond),
-    tempo: draws.of(TEMPOS),
-    events: (events >> 1) + draws.below(events >> 1),
+    servers: random.pick(servers),
+    settings: randomizeSettings(
+      random,
+      settings,
+      random.chance(75) ? preferredSettings : NO_SETTINGS,
+      strategy,
+    ),
+    moves: chooseMoves(random, strategy, extraFaults),
+    maxGap: random.pick(MAX_GAPS),
+    events: (events >> 1) + random.below(events >> 1),
   }
 }
 
-function withLiberties(
-  draws: Draws,
+function randomizeSettings(
+  random: SearchRandom,
   settings: Settings,
-  helps: readonly Partial<Settings>[],
-  { liberties }: Guidance,
+  preferredSettings: readonly Partial<Settings>[],
+  { optionalSettings }: SearchStrategy,
 ): Settings {
   const taken = { ...settings }
-  for (const help of helps) if (!isChosen(help, settings)) Object.assign(taken, help)
-  for (const liberty of liberties) if (draws.chance(25)) Object.assign(taken, liberty)
+  for (const preferred of preferredSettings)
+    if (!isSetByUser(preferred, settings)) Object.assign(taken, preferred)
+  for (const optional of optionalSettings) if (random.chance(25)) Object.assign(taken, optional)
   return taken
 }
 
 /** The viewer's own choices stay, even if they make a find less likely. */
-const isChosen = (help: Partial<Settings>, settings: Settings): boolean =>
-  (Object.keys(help) as (keyof Settings)[]).some((key) => settings[key] !== defaultSettings[key])
+const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
+  (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== defaultSettings[key])
 
-function movesOf(draws: Draws, { moves, always }: Guidance, beyond: readonly MoveKind[]): MoveKind[] {
-  const drawn: MoveKind[] = []
-  const add = (kind: MoveKind, times: number) => {
+function chooseMoves(
+  random: SearchRandom,
+  { moves, always }: SearchStrategy,
+  extraFaults: readonly SearchMoveKind[],
+): SearchMoveKind[] {
+  const drawn: SearchMoveKind[] = []
+  const add = (kind: SearchMoveKind, times: number) => {
     for (let i = 0; i < times; i++) drawn.push(kind)
   }
   for (const kind in moves) {
-    const move = kind as MoveKind
+    const move = kind as SearchMoveKind
     const times = moves[move] ?? 0
-    if (UNDOERS.has(move)) continue
-    if (!always.includes(move) && draws.chance(45)) continue
+    if (RECOVERY_MOVES.has(move)) continue
+    if (!always.includes(move) && random.chance(45)) continue
     add(move, times)
-    const undo = UNDOES[move]
+    const undo = RECOVERY_BY_FAULT[move]
     if (undo !== undefined) add(undo, moves[undo] ?? times)
   }
-  for (const kind of beyond) add(kind, MUCH)
+  for (const kind of extraFaults) add(kind, EXTRA_FAULT_WEIGHT)
   return drawn
 }

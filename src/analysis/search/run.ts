@@ -1,23 +1,23 @@
-import { Judges } from '../../core/check/judges.ts'
-import { isPromised, type Note } from '../../core/check/properties.ts'
+import { RunChecker } from '../../core/check/judges.ts'
+import { type CheckerNote, violatesGuarantee } from '../../core/check/properties.ts'
 import type { Setup } from '../../core/simulation/script.ts'
 import type { Halt } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
-import type { Broken, Finding, Wanted } from './finding.ts'
+import type { Counterexample, SearchFinding, ViolationFilter } from './finding.ts'
 
 /** One run under the eyes of all judges, up to the first thing wrong that is wanted. */
-export class Run {
+export class CheckedSearchRun {
   readonly world: World
-  finding: Finding | null = null
+  finding: SearchFinding | null = null
   private isOver = false
-  private readonly promises: Judges
-  private readonly wanted: Wanted
+  private readonly checker: RunChecker
+  private readonly filter: ViolationFilter
 
-  constructor(setup: Setup, wanted: Wanted) {
+  constructor(setup: Setup, filter: ViolationFilter) {
     this.world = new World(setup)
-    this.wanted = wanted
-    this.promises = new Judges(this.world)
-    this.look()
+    this.filter = filter
+    this.checker = new RunChecker(this.world)
+    this.check()
   }
 
   /** Executes up to so many events. False once the run is over. */
@@ -26,7 +26,7 @@ export class Run {
     const end = world.events + events
     while (world.events < end && this.finding === null && !this.isOver) {
       if (!world.advance()) return false
-      this.look()
+      this.check()
     }
     return this.finding === null && !this.isOver
   }
@@ -38,45 +38,49 @@ export class Run {
     return true
   }
 
-  private look(): void {
-    const { world, promises } = this
-    const violation = promises.after(world)
-    if (violation !== null) this.take({ ...violation, violation })
+  private check(): void {
+    const { world, checker } = this
+    const violation = checker.afterEvent(world)
+    if (violation !== null) this.record({ ...violation, violation })
     // Where a scenario is opened its history ends here, so nothing later could be shown.
     this.isOver ||= violation !== null
-    if (world.halted !== null) this.takeHalt(world.halted)
-    if (promises.noted.length > 0) this.takeNotes(promises.noted)
+    if (world.halted !== null) this.recordHalt(world.halted)
+    if (checker.notes.length > 0) this.recordNotes(checker.notes)
   }
 
-  private take({ kind, at, event, servers, violation }: Finding): void {
-    if (this.finding !== null || this.wanted.kinds?.has(kind) === false) return
+  private record({ kind, at, event, servers, violation }: SearchFinding): void {
+    if (this.finding !== null || this.filter.kinds?.has(kind) === false) return
     this.finding = { kind, at, event, servers, violation }
   }
 
-  private takeNotes(notes: readonly Note[]): void {
-    const { kinds, afterTwice } = this.wanted
+  private recordNotes(notes: readonly CheckerNote[]): void {
+    const { kinds, continueAfterDuplicate } = this.filter
     for (const note of notes) {
       if (note.kind === 'Untold') continue
-      if (kinds !== null || isPromised(note)) this.take({ ...note, violation: note })
-      if (!isPromised(note)) this.isOver ||= !afterTwice
+      if (kinds !== null || violatesGuarantee(note)) this.record({ ...note, violation: note })
+      if (!violatesGuarantee(note)) this.isOver ||= !continueAfterDuplicate
     }
   }
 
   /** Too many messages can end any run: that is no violation. */
-  private takeHalt({ at, event, fact }: Halt): void {
+  private recordHalt({ at, event, fact }: Halt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what } = fact
-    this.take({ kind: what.kind, at, event, servers: [server], violation: null })
+    this.record({ kind: what.kind, at, event, servers: [server], violation: null })
   }
 }
 
 /** Runs a setup again, for at most so many events, to the first thing that is wanted; `null` if none comes. */
-export function rerun(setup: Setup, wanted: Wanted, most: number): Broken | null {
-  const run = new Run(setup, wanted)
-  run.advance(most)
+export function reproduceViolation(
+  setup: Setup,
+  filter: ViolationFilter,
+  maxEvents: number,
+): Counterexample | null {
+  const run = new CheckedSearchRun(setup, filter)
+  run.advance(maxEvents)
   const { finding, world } = run
   if (finding === null) return null
   // What would have come later in the script has nothing to do with it.
   const script = setup.script.slice(0, world.scriptDone)
-  return { setup: { ...setup, script }, finding, wanted }
+  return { setup: { ...setup, script }, finding, filter }
 }

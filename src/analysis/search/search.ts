@@ -1,96 +1,108 @@
 import type { Settings } from '../../core/simulation/settings.ts'
-import { BREAKAGES, type Breakage, breakagesOf, NO_SESSIONS } from './breakages.ts'
-import { Draws } from './draws.ts'
-import type { Broken, FoundKind, Wanted } from './finding.ts'
-import { FOUND_KINDS } from './finding.ts'
-import { AIMS_OF, ALL_AIMS } from './guidance.ts'
-import type { MoveKind } from './moves.ts'
-import { planOf, type Target } from './plan.ts'
-import { tryPlan } from './trial.ts'
+import { bugsEnabledBy, NO_SESSIONS_VARIANT_ID, SEARCHABLE_BUGS, type SearchableBug } from './breakages.ts'
+import { SearchRandom } from './draws.ts'
+import type { Counterexample, SearchFindingKind, ViolationFilter } from './finding.ts'
+import { SEARCH_FINDING_KINDS } from './finding.ts'
+import { ALL_SEARCH_FOCUSES, SEARCH_FOCUSES_BY_VIOLATION } from './guidance.ts'
+import type { SearchMoveKind } from './moves.ts'
+import { planSearchRun, type SearchTarget } from './plan.ts'
+import { executePlan } from './trial.ts'
 
-export interface SearchOptions {
+export interface CounterexampleSearchOptions {
   /** The cluster's, broken rules among them. A run may take other settings beside, all of them safe. */
   readonly settings: Settings
   /** What to look for; `null` for anything that the cluster promises. */
-  readonly wanted: readonly FoundKind[] | null
+  readonly wanted: readonly SearchFindingKind[] | null
   /** The same seed tries the same scenarios. */
   readonly seed: number
   /** Which of them to begin with, and how many to go on by, so that several searches can share the work. */
   readonly first?: number
   readonly stride?: number
   /** Moves outside of what Raft promises to survive. */
-  readonly beyond?: readonly MoveKind[]
+  readonly beyond?: readonly SearchMoveKind[]
 }
 
-export interface Progress {
+export interface CounterexampleSearchProgress {
   readonly scenarios: number
   readonly events: number
-  readonly found: Broken | null
+  readonly found: Counterexample | null
 }
 
 /** Tries scenarios one after the other until one breaks a promise. */
-export class Search {
-  private readonly options: SearchOptions
-  private readonly wanted: Wanted
-  private readonly targets: readonly Target[]
+export class CounterexampleSearch {
+  private readonly options: CounterexampleSearchOptions
+  private readonly filter: ViolationFilter
+  private readonly targets: readonly SearchTarget[]
   private scenarios = 0
   private events = 0
-  private found: Broken | null = null
+  private found: Counterexample | null = null
 
-  constructor(options: SearchOptions) {
+  constructor(options: CounterexampleSearchOptions) {
     this.options = options
-    this.wanted = wantedOf(options)
+    this.filter = createFilter(options)
     this.targets = targetsOf(options)
   }
 
   /** Tries so many more, fewer if one of them breaks a promise. What was tried is all that there is to it: it can stop any time. */
-  step(most: number): Progress {
+  step(maxScenarios: number): CounterexampleSearchProgress {
     const { seed, settings, first = 0, stride = 1 } = this.options
-    for (let i = 0; i < most && this.found === null; i++) {
-      const draws = new Draws(seed, first + this.scenarios * stride)
-      const plan = planOf(draws, settings, this.targets)
-      const { events, broken } = tryPlan(plan, draws, this.wanted)
+    for (let i = 0; i < maxScenarios && this.found === null; i++) {
+      const random = new SearchRandom(seed, first + this.scenarios * stride)
+      const plan = planSearchRun(random, settings, this.targets)
+      const { events, counterexample } = executePlan(plan, random, this.filter)
       this.scenarios++
       this.events += events
-      this.found = broken
+      this.found = counterexample
     }
     return this.progress()
   }
 
-  progress(): Progress {
+  progress(): CounterexampleSearchProgress {
     const { scenarios, events, found } = this
     return { scenarios, events, found }
   }
 }
 
 /** What Raft does not promise without sessions: then a command that is sent again looks like a new one (§8). */
-const TAKES_SESSIONS: readonly FoundKind[] = ['ExactlyOnce', 'Linearizability']
+const REQUIRES_SESSIONS: readonly SearchFindingKind[] = ['ExactlyOnce', 'Linearizability']
 
-function wantedOf(options: SearchOptions): Wanted {
+function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
-  if (wanted !== null) return { kinds: new Set(wanted), afterTwice: !isSpoiled(options, wanted) }
-  const promised = FOUND_KINDS.filter((kind) => !TAKES_SESSIONS.includes(kind))
-  return { kinds: settings.sessions ? null : new Set(promised), afterTwice: true }
+  if (wanted !== null)
+    return { kinds: new Set(wanted), continueAfterDuplicate: !duplicatesWouldMislead(options, wanted) }
+  const guaranteed = SEARCH_FINDING_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
+  return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
 }
 
 /** Whether a command that is applied twice would be taken for what broken rules bring about. */
-const isSpoiled = (options: SearchOptions, wanted: readonly FoundKind[]): boolean =>
-  wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && breakagesIn(options).length > 0
+const duplicatesWouldMislead = (
+  options: CounterexampleSearchOptions,
+  wanted: readonly SearchFindingKind[],
+): boolean =>
+  wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
 /** Where rules are broken, there; else where what is looked for would come from. */
-function targetsOf(options: SearchOptions): Target[] {
+function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
   const { wanted, beyond = [] } = options
-  const breakages = breakagesIn(options)
-  if (breakages.length > 0) return breakages.map(({ aim, helps }) => ({ aim, helps, beyond }))
-  const aims = wanted === null ? ALL_AIMS : wanted.flatMap((kind) => AIMS_OF[kind] ?? ALL_AIMS)
-  return [...new Set(aims)].map((aim) => ({ aim, helps: [], beyond }))
+  const bugs = suspectedBugs(options)
+  if (bugs.length > 0)
+    return bugs.map(({ focus, preferredSettings }) => ({ aim: focus, helps: preferredSettings, beyond }))
+  const focuses =
+    wanted === null
+      ? ALL_SEARCH_FOCUSES
+      : wanted.flatMap((kind) => SEARCH_FOCUSES_BY_VIOLATION[kind] ?? ALL_SEARCH_FOCUSES)
+  return [...new Set(focuses)].map((aim) => ({ aim, helps: [], beyond }))
 }
 
 /** What can be to blame for what is looked for. */
-function breakagesIn({ settings, wanted, beyond = [] }: SearchOptions): Breakage[] {
-  const counts = ({ name }: Breakage) => name !== NO_SESSIONS || wanted?.includes('ExactlyOnce') === true
-  return [...breakagesOf(settings).filter(counts), ...BREAKAGES.filter((one) => isBeyond(one, beyond))]
+function suspectedBugs({ settings, wanted, beyond = [] }: CounterexampleSearchOptions): SearchableBug[] {
+  const counts = ({ name }: SearchableBug) =>
+    name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
+  return [
+    ...bugsEnabledBy(settings).filter(counts),
+    ...SEARCHABLE_BUGS.filter((one) => isEnabledByFaults(one, beyond)),
+  ]
 }
 
-const isBeyond = (breakage: Breakage, allowed: readonly MoveKind[]): boolean =>
-  breakage.beyond.some((move) => allowed.includes(move))
+const isEnabledByFaults = (bug: SearchableBug, allowed: readonly SearchMoveKind[]): boolean =>
+  bug.extraFaults.some((move) => allowed.includes(move))

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import type { Intervention, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
-import { type Broken, only } from './finding.ts'
-import { withOtherLuck } from './other-luck.ts'
-import { rerun } from './run.ts'
-import { shrink, shrunk } from './shrink.ts'
-import { fewerServers, plainSettings } from './simpler-cluster.ts'
-import { roundTimes } from './simpler-times.ts'
-import { withoutItems, withoutPairs } from './without.ts'
+import { type Counterexample, violationFilterFor } from './finding.ts'
+import { shrinkWithOtherSeeds } from './other-luck.ts'
+import { reproduceViolation } from './run.ts'
+import { shrinkCounterexample, shrinkIncrementally } from './shrink.ts'
+import { shrinkClusterSize, shrinkSettings } from './simpler-cluster.ts'
+import { roundScriptTimes } from './simpler-times.ts'
+import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
 
 const at = (time: number, act: Intervention) => ({ at: millis(time), skip: 0, act })
 const timeOut = (server: number): Intervention => ({ kind: 'TimeOut', server: serverId(server) })
@@ -27,8 +27,8 @@ const setup: Setup = {
   ],
 }
 
-function broken(): Broken {
-  const found = rerun(setup, only('ElectionSafety'), 200)
+function counterexample(): Counterexample {
+  const found = reproduceViolation(setup, violationFilterFor('ElectionSafety'), 200)
   if (found === null) throw new Error('nothing is wrong')
   return found
 }
@@ -36,13 +36,13 @@ function broken(): Broken {
 /** Whether a pass offers nothing better than what `keeps` agrees to; returns what it comes to. */
 function run(
   pass: Generator<Setup, void, Setup | null>,
-  keeps: (setup: Setup) => boolean,
+  accepts: (setup: Setup) => boolean,
   from: Setup,
 ): Setup {
   let best = from
   let next = pass.next()
   while (next.done !== true) {
-    const accepted: Setup | null = keeps(next.value) ? next.value : null
+    const accepted: Setup | null = accepts(next.value) ? next.value : null
     best = accepted ?? best
     next = pass.next(accepted)
   }
@@ -51,16 +51,18 @@ function run(
 
 describe('shrinking', () => {
   it('ends with less, the same kind of violation, and the settings meant', () => {
-    const small = shrunk(broken(), { settings })
+    const small = shrinkCounterexample(counterexample(), { settings })
     expect(small.finding.kind).toBe('ElectionSafety')
     expect(small.setup.script.map(({ act }) => act.kind)).toEqual(['TimeOut', 'TimeOut'])
     expect(small.setup.settings).toEqual(settings)
     for (const item of small.setup.script) expect([item.at % 1000, item.skip]).toEqual([0, 0])
-    expect(rerun(small.setup, only('ElectionSafety'), 200)?.finding).toEqual(small.finding)
+    expect(reproduceViolation(small.setup, violationFilterFor('ElectionSafety'), 200)?.finding).toEqual(
+      small.finding,
+    )
   })
 
   it('takes no more runs than it may', () => {
-    const steps = shrink(broken(), { settings, most: 7 })
+    const steps = shrinkIncrementally(counterexample(), { settings, maxRuns: 7 })
     expect([...steps]).toHaveLength(7)
   })
 })
@@ -69,43 +71,47 @@ describe('a pass', () => {
   const kinds = (one: Setup) => one.script.map(({ act }) => act.kind)
 
   it('leaves out all interventions that are not needed', () => {
-    const needed = run(withoutItems(setup), (one) => kinds(one).includes('Pause'), setup)
+    const needed = run(shrinkByRemovingChunks(setup), (one) => kinds(one).includes('Pause'), setup)
     expect(kinds(needed)).toEqual(['Pause'])
   })
 
   it('leaves out two that need each other', () => {
     const together = (one: Setup) => kinds(one).includes('Pause') === kinds(one).includes('Heal')
-    const pairs = run(withoutPairs(setup), together, setup)
+    const pairs = run(shrinkByRemovingPairs(setup), together, setup)
     expect(kinds(pairs)).not.toContain('Pause')
   })
 
   it('leaves out what only makes up for an unlucky draw', () => {
-    const lucky = run(withOtherLuck(setup), (one) => one.seed === 4 && kinds(one).includes('Pause'), setup)
+    const lucky = run(
+      shrinkWithOtherSeeds(setup),
+      (one) => one.seed === 4 && kinds(one).includes('Pause'),
+      setup,
+    )
     expect([lucky.seed, kinds(lucky)]).toEqual([4, ['Pause']])
   })
 
   it('puts back the settings that do not matter', () => {
-    const one = run(plainSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
+    const one = run(shrinkSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
     expect(one.settings).toEqual({ ...settings, maxEntries: 1 })
   })
 
   it('leaves a server out, and those behind it move up', () => {
     const script = [at(1, timeOut(1)), at(2, timeOut(2)), at(3, timeOut(3))]
-    const fewer = run(fewerServers({ ...setup, script }), ({ servers }) => servers === 2, {
+    const fewer = run(shrinkClusterSize({ ...setup, script }), ({ servers }) => servers === 2, {
       ...setup,
       script,
     })
     expect(fewer.servers).toBe(2)
-    const first = fewerServers({ ...setup, script }).next().value as Setup
+    const first = shrinkClusterSize({ ...setup, script }).next().value as Setup
     expect(first.script).toEqual([at(1, timeOut(1)), at(2, timeOut(2))])
-    const passes = fewerServers({ ...setup, script })
+    const passes = shrinkClusterSize({ ...setup, script })
     passes.next()
     const second = passes.next(null).value as Setup
     expect(second.script).toEqual([at(1, timeOut(1)), at(3, timeOut(2))])
   })
 
   it('rounds times without changing the order', () => {
-    const round = run(roundTimes(setup), () => true, setup)
+    const round = run(roundScriptTimes(setup), () => true, setup)
     const times = round.script.map((item) => item.at)
     expect(times).toEqual([...times].sort((a, b) => a - b))
     for (const time of times) expect(time % 1000).toBe(0)

@@ -2,7 +2,7 @@ import type { ServerId } from '../../core/base/ids.ts'
 import type { Intervention, Setup } from '../../core/simulation/script.ts'
 
 /** Puts something in the place of an intervention that is easier to follow. */
-export function* simplerActs(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* simplifyInterventions(setup: Setup): Generator<Setup, void, Setup | null> {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
     const item = best.script[i]

@@ -3,79 +3,79 @@ import type { Intervention, MessageName, ScriptItem, Setup } from '../../core/si
 import type { Settings } from '../../core/simulation/settings.ts'
 
 /** Puts settings back to what they are meant to be: all of them, then one by one. */
-export function* plainSettings(setup: Setup, plain: Settings): Generator<Setup, void, Setup | null> {
-  const all: Setup | null = yield { ...setup, settings: plain }
+export function* shrinkSettings(setup: Setup, baseline: Settings): Generator<Setup, void, Setup | null> {
+  const all: Setup | null = yield { ...setup, settings: baseline }
   if (all !== null) return
   let best = setup
-  for (const key of Object.keys(plain) as (keyof Settings)[]) {
-    if (best.settings[key] === plain[key]) continue
-    const accepted: Setup | null = yield { ...best, settings: { ...best.settings, [key]: plain[key] } }
+  for (const key of Object.keys(baseline) as (keyof Settings)[]) {
+    if (best.settings[key] === baseline[key]) continue
+    const accepted: Setup | null = yield { ...best, settings: { ...best.settings, [key]: baseline[key] } }
     if (accepted !== null) best = accepted
   }
 }
 
 /** Leaves servers out, and with each all that is done to it; those behind it move up. */
-export function* fewerServers(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* shrinkClusterSize(setup: Setup): Generator<Setup, void, Setup | null> {
   let best = setup
-  for (let gone = best.servers; gone >= 1 && best.servers > 1; gone--) {
-    const script = best.script.flatMap((item) => withoutServer(item, gone))
+  for (let removed = best.servers; removed >= 1 && best.servers > 1; removed--) {
+    const script = best.script.flatMap((item) => withoutServer(item, removed))
     const accepted: Setup | null = yield { ...best, servers: best.servers - 1, script }
     if (accepted !== null) best = accepted
   }
 }
 
-function withoutServer(item: ScriptItem, gone: number): ScriptItem[] {
-  const act = actWithout(item.act, gone)
+function withoutServer(item: ScriptItem, removed: number): ScriptItem[] {
+  const act = renumberIntervention(item.act, removed)
   return act === null ? [] : [{ ...item, act }]
 }
 
 /** The same, where servers behind the one that is gone have moved up; `null` if it is about that one. */
-function actWithout(act: Intervention, gone: number): Intervention | null {
-  const is = (server: number) => server === gone
-  const some = (servers: readonly ServerId[]) =>
-    servers.filter((id) => !is(id)).map((id) => movedUp(id, gone))
+function renumberIntervention(act: Intervention, removed: number): Intervention | null {
+  const isRemoved = (server: number) => server === removed
+  const remaining = (servers: readonly ServerId[]) =>
+    servers.filter((id) => !isRemoved(id)).map((id) => renumber(id, removed))
   switch (act.kind) {
     case 'Partition':
-      return { ...act, groups: act.groups.map(some).filter((group) => group.length > 0) }
+      return { ...act, groups: act.groups.map(remaining).filter((group) => group.length > 0) }
     case 'ChangeMembers': {
-      const changed = { ...act, add: some(act.add), remove: some(act.remove) }
+      const changed = { ...act, add: remaining(act.add), remove: remaining(act.remove) }
       return changed.add.length + changed.remove.length === 0 ? null : changed
     }
     case 'Drop':
     case 'Delay':
     case 'Duplicate':
     case 'Deliver':
-      if (is(act.message.from) || is(act.message.to)) return null
-      return { ...act, message: nameWithout(act.message, gone) }
+      if (isRemoved(act.message.from) || isRemoved(act.message.to)) return null
+      return { ...act, message: renumberMessage(act.message, removed) }
     case 'Cut':
     case 'Mend':
     case 'SetLink':
-      if (is(act.from) || is(act.to)) return null
-      return { ...act, from: movedUp(act.from, gone), to: movedUp(act.to, gone) }
+      if (isRemoved(act.from) || isRemoved(act.to)) return null
+      return { ...act, from: renumber(act.from, removed), to: renumber(act.to, removed) }
     case 'Transfer':
-      if (is(act.server) || is(act.to)) return null
-      return { ...act, server: movedUp(act.server, gone), to: movedUp(act.to, gone) }
+      if (isRemoved(act.server) || isRemoved(act.to)) return null
+      return { ...act, server: renumber(act.server, removed), to: renumber(act.to, removed) }
     case 'Command':
       if (act.server === null) return act
-      return is(act.server) ? null : { ...act, server: movedUp(act.server, gone) }
+      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
     case 'Retry':
-      if (is(act.server) || is(act.peer)) return null
-      return { ...act, server: movedUp(act.server, gone), peer: movedUp(act.peer, gone) }
+      if (isRemoved(act.server) || isRemoved(act.peer)) return null
+      return { ...act, server: renumber(act.server, removed), peer: renumber(act.peer, removed) }
     case 'Heal':
     case 'Change':
     case 'ClientTimeOut':
       return act
     default:
-      return is(act.server) ? null : { ...act, server: movedUp(act.server, gone) }
+      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
   }
 }
 
-function movedUp<Id extends number>(id: Id, gone: number): Id {
-  return (isServer(serverId(id)) && id > gone ? id - 1 : id) as Id
+function renumber<Id extends number>(id: Id, removed: number): Id {
+  return (isServer(serverId(id)) && id > removed ? id - 1 : id) as Id
 }
 
-const nameWithout = (name: MessageName, gone: number): MessageName => ({
+const renumberMessage = (name: MessageName, removed: number): MessageName => ({
   ...name,
-  from: movedUp(name.from, gone),
-  to: movedUp(name.to, gone),
+  from: renumber(name.from, removed),
+  to: renumber(name.to, removed),
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashPlans, safePlans } from '../../core/check/testing/plans-kit.ts'
-import { type Plan, runPlan } from '../../core/check/testing/test-kit.ts'
+import { crashFuzzPlans, safeFuzzPlans } from '../../core/check/testing/plans-kit.ts'
+import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/test-kit.ts'
 import { asInLabs, byClock, byServer, without, withoutRestarts } from './testing/rewrite-kit.ts'
 import { checkTraceLines, Lines } from './testing/test-kit.ts'
 import type { WrittenLine } from './writing/run-writer.ts'
@@ -11,14 +11,14 @@ const RUNS = LONG ? 5_000 : 20
 /** Each of these runs is judged in eight forms. */
 const REWRITTEN = LONG ? RUNS : 8
 
-function traceOf(plan: Plan, whole: boolean): readonly WrittenLine[] {
+function traceOf(plan: FuzzPlan, whole: boolean): readonly WrittenLine[] {
   const writers: Lines[] = []
   const trace = (world: ConstructorParameters<typeof Lines>[0]) => {
     const writer = new Lines(world, whole)
     writers.push(writer)
     return writer
   }
-  runPlan(plan, { trace })
+  runFuzzPlan(plan, { trace })
   writers[0]?.end()
   return writers[0]?.lines ?? []
 }
@@ -50,12 +50,12 @@ const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
 }
 type Whole = readonly WrittenLine[]
 
-const PLANS = { 'whatever is done to it': safePlans, 'that crashes again and again': crashPlans }
+const PLANS = { 'whatever is done to it': safeFuzzPlans, 'that crashes again and again': crashFuzzPlans }
 
 describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, plans) => {
   test('in its trace', { timeout: 3_600_000 }, () => {
     let events = 0
-    const check = (plan: Plan) => {
+    const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, false)
       events += lines.length
       expectNone(lines)
@@ -66,7 +66,7 @@ describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, 
 
   test('in any other form of it', { timeout: 3_600_000 }, () => {
     let forms = 0
-    const check = (plan: Plan) => {
+    const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, true)
       for (const [name, form] of Object.entries(FORMS)) {
         expectNone(form(lines, plan.seed), name)
@@ -96,9 +96,9 @@ const ONCE_BLAMED = [
 
 test.each(ONCE_BLAMED)('%s: no problem', (_, name, seed, path) => {
   const isWhole = name !== 'as it is'
-  const check = (plan: Plan) => {
+  const check = (plan: FuzzPlan) => {
     const lines = traceOf(plan, isWhole)
     expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
   }
-  fc.assert(fc.property(safePlans, check), { seed, path, numRuns: 1, endOnFailure: true })
+  fc.assert(fc.property(safeFuzzPlans, check), { seed, path, numRuns: 1, endOnFailure: true })
 })

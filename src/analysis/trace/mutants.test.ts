@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { rolldown } from 'rolldown'
 import { expect, test } from 'vitest'
 import type { Micros } from '../../core/base/ids.ts'
-import { safePlans } from '../../core/check/testing/plans-kit.ts'
-import { type Plan, runPlan } from '../../core/check/testing/test-kit.ts'
+import { safeFuzzPlans } from '../../core/check/testing/plans-kit.ts'
+import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/test-kit.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { MUTANTS, type Mutant } from './testing/mutants.ts'
@@ -18,7 +18,7 @@ const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 
 /** Runs plans with one line of the core replaced. */
-async function runnerWith({ name, file, from, to }: Mutant): Promise<typeof runPlan> {
+async function runnerWith({ name, file, from, to }: Mutant): Promise<typeof runFuzzPlan> {
   const replace = (code: string, id: string) => {
     if (!id.replaceAll('\\', '/').endsWith(`/raft/${file}`)) return null
     if (code.split(from).length !== 2) throw new Error(`${file} does not have this text once: ${from}`)
@@ -47,9 +47,9 @@ interface Tally {
 }
 
 /** Tries plans until so many of them have shown the mistake. */
-function tally(name: string, run: typeof runPlan, broken: Partial<Settings>, runs: number): Tally {
+function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>, runs: number): Tally {
   const result: Tally = { name, shown: 0, named: 0, early: 0 }
-  for (const plan of fc.sample(safePlans, { numRuns: runs * 10, seed: 7 })) {
+  for (const plan of fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
     if (result.shown === runs) break
     const { first, lines } = traceOf(plan, run, broken)
     const line = checkTraceLines(lines).problems[0]?.line ?? Number.POSITIVE_INFINITY
@@ -68,8 +68,8 @@ function tally(name: string, run: typeof runPlan, broken: Partial<Settings>, run
 const LEFT_OUT: readonly string[] = ['Change', 'ChangeMembers', 'SetDisk']
 
 function traceOf(
-  plan: Plan,
-  run: typeof runPlan,
+  plan: FuzzPlan,
+  run: typeof runFuzzPlan,
   broken: Partial<Settings>,
 ): Pick<Oracle, 'first' | 'lines'> {
   const settings = { ...plan.settings, diskLatency: 0 as Micros, ...broken }
@@ -99,7 +99,7 @@ const ofSnapshots = (place: string): Partial<Settings> =>
 const BUGS = [
   ...BREAKABLE_RULES.map((name) => ({
     name,
-    measure: async (runs: number) => tally(name, runPlan, { ...ofSnapshots(name), [name]: true }, runs),
+    measure: async (runs: number) => tally(name, runFuzzPlan, { ...ofSnapshots(name), [name]: true }, runs),
   })),
   ...MUTANTS.map((mutant) => ({
     name: mutant.name,

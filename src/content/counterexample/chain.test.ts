@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { breakageNamed, settingsWith } from '../../analysis/search/breakages.ts'
-import type { FoundKind } from '../../analysis/search/finding.ts'
-import { Search } from '../../analysis/search/search.ts'
+import { findBugByName, settingsWithBugs } from '../../analysis/search/breakages.ts'
+import type { SearchFindingKind } from '../../analysis/search/finding.ts'
+import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { Watch } from '../../core/check/watch.ts'
+import { SafetyChecker } from '../../core/check/watch.ts'
 import { History } from '../../core/simulation/history.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { toPlainText } from '../narration/sentence.ts'
@@ -18,7 +18,7 @@ const history = () =>
       initial: null,
       script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
     },
-    (world) => new Watch(world),
+    (world) => new SafetyChecker(world),
   )
 
 test('a chain leads from what somebody did to an event, each the cause of the next', () => {
@@ -48,7 +48,7 @@ test('what is routine is told where there is nothing else', () => {
 
 const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
 
-test.each<[string, FoundKind, readonly RegExp[]]>([
+test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
   ['vote-twice', 'OneVote', [/became a candidate|voted for/, /votes a second time/]],
   ['forget-term', 'TermsRise', [/moved to term|became a candidate/, /has forgotten its term/]],
@@ -64,10 +64,10 @@ test.each<[string, FoundKind, readonly RegExp[]]>([
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
   ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
 ])('the steps of %s to %s tell both sides of the contradiction', (name, kind, descriptions) => {
-  const breakage = breakageNamed(name)
+  const breakage = findBugByName(name)
   if (breakage === undefined) throw new Error(`there is no ${name}`)
-  const settings = settingsWith([breakage])
-  const { found } = new Search({ settings, wanted: [kind], seed: 1 }).step(400)
+  const settings = settingsWithBugs([breakage])
+  const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
   const captions = captionCounterexample(new History(found.setup, () => NULL_CHECKER), found.finding)
   expect(captions.map(({ event }) => event)).toEqual(

@@ -1,7 +1,7 @@
-import type { Finding } from '../../analysis/search/finding.ts'
-import { otherSide } from '../../analysis/search/other-side.ts'
+import type { SearchFinding } from '../../analysis/search/finding.ts'
+import { findConflictingEvents } from '../../analysis/search/other-side.ts'
 import type { Micros } from '../../core/base/ids.ts'
-import type { Target } from '../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { History } from '../../core/simulation/history.ts'
 import { weightOf } from '../../core/simulation/notable.ts'
@@ -18,7 +18,7 @@ export interface EventCaption {
   readonly skip: number
   readonly sentences: readonly EventSentence[]
   /** What the weightiest of them speak of. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly HighlightTarget[]
   /** One of those that are enough to follow the story; the others only lead from one to the next. */
   readonly isStep: boolean
 }
@@ -40,10 +40,13 @@ export function captionCausalChain<Verdict>(history: History<Verdict>, event: nu
 }
 
 /** How a violation came about: what led to it, what it contradicts and what led there, and all that was done by hand. */
-export function captionCounterexample<Verdict>(history: History<Verdict>, finding: Finding): EventCaption[] {
+export function captionCounterexample<Verdict>(
+  history: History<Verdict>,
+  finding: SearchFinding,
+): EventCaption[] {
   history.seek(finding.event + 1)
   history.record(finding.event)
-  const anchors = [finding.event, ...otherSide(history.recording.facts, finding)]
+  const anchors = [finding.event, ...findConflictingEvents(history.recording.facts, finding)]
   const captions = new Map<number, EventCaption>()
   for (const anchor of anchors) {
     for (const caption of captionCausalChain(history, anchor)) captions.set(caption.event, caption)

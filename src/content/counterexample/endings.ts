@@ -1,6 +1,6 @@
-import type { Finding, FoundKind } from '../../analysis/search/finding.ts'
+import type { SearchFinding, SearchFindingKind } from '../../analysis/search/finding.ts'
 
-const FINDING_SUMMARIES: Readonly<Record<FoundKind, string>> = {
+const FINDING_SUMMARIES: Readonly<Record<SearchFindingKind, string>> = {
   ElectionSafety: 'two leaders in one term',
   LeaderAppendOnly: 'a leader loses its own entry',
   LogMatching: 'logs that do not match',
@@ -24,7 +24,7 @@ const FINDING_SUMMARIES: Readonly<Record<FoundKind, string>> = {
 }
 
 /** How a scenario ends, in a few words for its name. */
-export function summarizeFinding({ kind, violation }: Finding): string {
+export function summarizeFinding({ kind, violation }: SearchFinding): string {
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return 'a committed entry is lost'
   return FINDING_SUMMARIES[kind]

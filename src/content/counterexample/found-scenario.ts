@@ -1,6 +1,6 @@
-import type { Broken } from '../../analysis/search/finding.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
-import { ENGINE, type Scenario, slowdownFor } from '../../core/scenario/scenario.ts'
+import type { Counterexample } from '../../analysis/search/finding.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
+import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
 import { History } from '../../core/simulation/history.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -16,7 +16,10 @@ export interface CounterexampleScenario {
 }
 
 /** `title` says which rule is broken; empty where none is. */
-export function buildCounterexampleScenario(counterexample: Broken, title: string): CounterexampleScenario {
+export function buildCounterexampleScenario(
+  counterexample: Counterexample,
+  title: string,
+): CounterexampleScenario {
   const { setup, finding } = counterexample
   const { at, servers } = finding
   const server = servers[0]
@@ -24,23 +27,33 @@ export function buildCounterexampleScenario(counterexample: Broken, title: strin
     at,
     skip: replayToViolation(counterexample).eventsNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
-    slowdown: slowdownFor(at),
+    slowdown: slowdownForDuration(at),
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFinding(finding))
   const captions = captionCounterexample(new History(setup, () => NULL_CHECKER), finding)
   const stops = captionsToTourSteps(captions)
-  const scenario = { engine: ENGINE, name, seed, servers: size, settings, initial, script, view, stops }
+  const scenario = {
+    engine: ENGINE_VERSION,
+    name,
+    seed,
+    servers: size,
+    settings,
+    initial,
+    script,
+    view,
+    stops,
+  }
   return { scenario, captions }
 }
 
 /** The part of a link from `#` on. */
 export const encodeCounterexampleLink = (
-  counterexample: Broken,
+  counterexample: Counterexample,
   { scenario }: CounterexampleScenario,
-): Promise<string> => encodeLink(scenario, stateHash(replayToViolation(counterexample)))
+): Promise<string> => encodeScenarioLink(scenario, stateHash(replayToViolation(counterexample)))
 
-function replayToViolation({ setup, finding }: Broken): World {
+function replayToViolation({ setup, finding }: Counterexample): World {
   const world = new World(setup)
   while (world.events <= finding.event && world.advance());
   return world

@@ -1,22 +1,27 @@
 import { describe, expect, it, test } from 'vitest'
 import {
-  BREAKAGES,
-  type Breakage,
-  breakageNamed,
-  HUNTS,
-  settingsWith,
+  findBugByName,
+  SEARCH_HINTS_BY_VARIANT,
+  SEARCHABLE_BUGS,
+  type SearchableBug,
+  settingsWithBugs,
 } from '../../analysis/search/breakages.ts'
-import { type Broken, FOUND_KINDS, type FoundKind, only } from '../../analysis/search/finding.ts'
-import { LastEvent } from '../../analysis/search/last-event.ts'
-import { rerun } from '../../analysis/search/run.ts'
-import { Search } from '../../analysis/search/search.ts'
-import { shrunk } from '../../analysis/search/shrink.ts'
-import { Judges } from '../../core/check/judges.ts'
+import {
+  type Counterexample,
+  SEARCH_FINDING_KINDS,
+  type SearchFindingKind,
+  violationFilterFor,
+} from '../../analysis/search/finding.ts'
+import { LastEventRecorder } from '../../analysis/search/last-event.ts'
+import { reproduceViolation } from '../../analysis/search/run.ts'
+import { CounterexampleSearch } from '../../analysis/search/search.ts'
+import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
+import { RunChecker } from '../../core/check/judges.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
-import { decodeLink } from '../../core/scenario/link.ts'
-import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
-import { UNSAFE_WAYS } from '../../core/scenario/unsafe-ways.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { decodeScenarioLink } from '../../core/scenario/link.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
+import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/unsafe-ways.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -27,21 +32,21 @@ import {
   formatCounterexampleName,
 } from './found-scenario.ts'
 
-function getBreakage(name: string): Breakage {
-  const breakage = breakageNamed(name)
+function getBreakage(name: string): SearchableBug {
+  const breakage = findBugByName(name)
   if (breakage === undefined) throw new Error(`there is no ${name}`)
   return breakage
 }
 
-function searchFor(name: string, seed: number): { search: Search; settings: Settings } {
+function searchFor(name: string, seed: number): { search: CounterexampleSearch; settings: Settings } {
   const breakage = getBreakage(name)
-  const { shows: wanted, beyond } = breakage
-  const settings = settingsWith([breakage])
-  return { settings, search: new Search({ settings, wanted, beyond, seed }) }
+  const { symptoms: wanted, extraFaults } = breakage
+  const settings = settingsWithBugs([breakage])
+  return { settings, search: new CounterexampleSearch({ settings, wanted, beyond: extraFaults, seed }) }
 }
 
 /** Found within `most` scenarios. */
-function find(name: string, seed: number, limit: number): { found: Broken; settings: Settings } {
+function find(name: string, seed: number, limit: number): { found: Counterexample; settings: Settings } {
   const { search, settings } = searchFor(name, seed)
   const { found } = search.step(limit)
   if (found === null) throw new Error(`${name} is not found with seed ${seed} in ${limit} scenarios`)
@@ -49,12 +54,12 @@ function find(name: string, seed: number, limit: number): { found: Broken; setti
 }
 
 /** What the page's judges say of a replay: the first time that this is broken; `null` if the run is over before. */
-function replay({ setup, finding }: Broken): { kind: string; event: number } | null {
+function replay({ setup, finding }: Counterexample): { kind: string; event: number } | null {
   const world = new World(setup)
-  const checker = new Judges(world)
+  const checker = new RunChecker(world)
   while (world.events <= finding.event && world.advance()) {
-    const violation = checker.after(world)
-    for (const { kind, event } of violation === null ? checker.noted : [violation, ...checker.noted])
+    const violation = checker.afterEvent(world)
+    for (const { kind, event } of violation === null ? checker.notes : [violation, ...checker.notes])
       if (kind === finding.kind) return { kind, event }
     if (violation !== null) return null
   }
@@ -62,17 +67,17 @@ function replay({ setup, finding }: Broken): { kind: string; event: number } | n
 }
 
 /** The same setup with the rule kept: its settings, or what is done to clocks and disks. */
-function withRuleRestored({ name, beyond }: Breakage, setup: Setup): Setup {
-  const isBeyond = ({ act }: ScriptItem) => beyond.some((kind) => kind === act.kind)
-  if (beyond.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
-  const way = UNSAFE_WAYS.find(({ id }) => id === name)
-  return { ...setup, settings: { ...setup.settings, ...way?.kept } }
+function withRuleRestored({ name, extraFaults }: SearchableBug, setup: Setup): Setup {
+  const isBeyond = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
+  if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
+  const way = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
+  return { ...setup, settings: { ...setup.settings, ...way?.safeSettings } }
 }
 
 /** The rules that are told to be broken up to what was found. */
-function reportedBrokenRules({ setup, finding }: Broken): Set<string> {
+function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
   const world = new World(setup)
-  const last = new LastEvent()
+  const last = new LastEventRecorder()
   world.trace = last
   const reported = new Set<string>()
   while (world.events <= finding.event && world.advance())
@@ -81,10 +86,10 @@ function reportedBrokenRules({ setup, finding }: Broken): Set<string> {
 }
 
 /** The test has to show what is to blame, not only that something goes wrong. */
-function expectBlame(breakage: Breakage, minimized: Broken): void {
+function expectBlame(breakage: SearchableBug, minimized: Counterexample): void {
   const setup = withRuleRestored(breakage, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
-  expect(rerun(setup, minimized.wanted, minimized.finding.event + 200)).toBeNull()
+  expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
   const rules = BREAKABLE_RULES.filter((rule) => breakage.settings[rule] === true)
   const reported = reportedBrokenRules(minimized)
   for (const rule of rules) expect(reported).toContain(rule)
@@ -92,7 +97,7 @@ function expectBlame(breakage: Breakage, minimized: Broken): void {
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
 /** In each way, what it can show, in how many scenarios at most, and a seed that finds it sooner than the first. */
-const CASES: readonly (readonly [string, number, readonly FoundKind[], number?])[] = [
+const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
   ['forget-vote', 3000, ['ElectionSafety'], 8],
@@ -119,16 +124,18 @@ describe('every way to break Raft is found', { timeout: 120_000 }, () => {
   test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
-    expect(rerun(found.setup, found.wanted, found.finding.event + 2)?.finding).toEqual(found.finding)
-    const minimized = shrunk(found, { settings })
+    expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
+      found.finding,
+    )
+    const minimized = shrinkCounterexample(found, { settings })
     const { kind, event } = minimized.finding
     expect(kind).toBe(found.finding.kind)
     expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
     expect(replay(minimized)).toEqual({ kind, event })
     expectBlame(getBreakage(name), minimized)
     const opened = buildCounterexampleScenario(minimized, getBreakage(name).title)
-    expect(validate(opened.scenario)).toMatchObject({ ok: true })
-    expect(await decodeLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
+    expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
+    expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
       ok: true,
       scenario: opened.scenario,
     })
@@ -136,25 +143,31 @@ describe('every way to break Raft is found', { timeout: 120_000 }, () => {
   })
 
   it('and the table above has them all', () => {
-    const ways = UNSAFE_WAYS.map(({ id }) => id)
+    const ways = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
     expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...ways, 'faulty-disks']))
-    expect(BREAKAGES.map(({ name }) => name)).toEqual([...ways, 'faulty-disks'])
-    expect(Object.keys(HUNTS).sort()).toEqual([...ways].sort())
-    expect(CASES).toHaveLength(BREAKAGES.length)
+    expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...ways, 'faulty-disks'])
+    expect(Object.keys(SEARCH_HINTS_BY_VARIANT).sort()).toEqual([...ways].sort())
+    expect(CASES).toHaveLength(SEARCHABLE_BUGS.length)
   })
 })
 
 describe('in a cluster without sessions', { timeout: 120_000 }, () => {
   const searchIn = (settings: Partial<Settings>, seed: number) =>
-    new Search({ settings: { ...defaultSettings, ...settings }, wanted: ['Linearizability'], seed })
+    new CounterexampleSearch({
+      settings: { ...defaultSettings, ...settings },
+      wanted: ['Linearizability'],
+      seed,
+    })
 
   it('what comes of a command applied twice is found where no rule is broken, and asked for', () => {
     const { found } = searchIn({ reads: 'readIndex' }, 1).step(20_000)
     expect(found?.finding.kind).toBe('Linearizability')
     if (found === null) return
     const limit = found.finding.event + 2
-    expect(rerun(found.setup, only('Linearizability'), limit)?.finding).toEqual(found.finding)
-    expect(rerun(found.setup, only('Linearizability', false), limit)).toBeNull()
+    expect(reproduceViolation(found.setup, violationFilterFor('Linearizability'), limit)?.finding).toEqual(
+      found.finding,
+    )
+    expect(reproduceViolation(found.setup, violationFilterFor('Linearizability', false), limit)).toBeNull()
   })
 
   test.for([
@@ -166,7 +179,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     const settings = { ...defaultSettings, ...getBreakage(name).settings }
     const { found } = searchIn(settings, seed).step(20_000)
     if (found === null) throw new Error('nothing is found')
-    expectBlame(getBreakage(name), shrunk(found, { settings }))
+    expectBlame(getBreakage(name), shrinkCounterexample(found, { settings }))
   })
 })
 
@@ -179,7 +192,11 @@ describe('a correct cluster is not accused', () => {
     { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: defaultSettings.latencyMin },
     { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
   ])('%j', (settings) => {
-    const search = new Search({ settings: { ...defaultSettings, ...settings }, wanted: null, seed: 1 })
+    const search = new CounterexampleSearch({
+      settings: { ...defaultSettings, ...settings },
+      wanted: null,
+      seed: 1,
+    })
     const { scenarios, found } = search.step(tries)
     expect(found).toBeNull()
     expect(scenarios).toBe(tries)
@@ -205,31 +222,31 @@ describe('a search', { timeout: 60_000 }, () => {
   it('can be shared out: each does the scenarios that are its own', () => {
     const settings = { ...defaultSettings }
     const events = (first: number, stride: number, count: number) =>
-      new Search({ settings, wanted: null, seed: 3, first, stride }).step(count).events
+      new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).events
     expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
   })
 
   it('looks only for what is wanted', () => {
     const settings = { ...defaultSettings, forgetVote: true }
-    const kindFor = (wanted: readonly FoundKind[] | null) =>
-      new Search({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
+    const kindFor = (wanted: readonly SearchFindingKind[] | null) =>
+      new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
     expect(kindFor(null)).toBe('OneVote')
     expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
   })
 
   it('holds against a cluster without sessions only what was asked for (§8)', () => {
-    const find = (wanted: readonly FoundKind[] | null) =>
-      new Search({ settings: defaultSettings, wanted, seed: 1 }).step(600).found?.finding.kind
+    const find = (wanted: readonly SearchFindingKind[] | null) =>
+      new CounterexampleSearch({ settings: defaultSettings, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()
     expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
   })
 
   it('gives every finding a name that is not too long', () => {
-    for (const { title } of BREAKAGES) {
-      for (const kind of FOUND_KINDS) {
+    for (const { title } of SEARCHABLE_BUGS) {
+      for (const kind of SEARCH_FINDING_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
         expect(formatCounterexampleName(title, summarizeFinding(finding)).length).toBeLessThanOrEqual(
-          LONGEST_NAME,
+          MAX_SCENARIO_NAME_LENGTH,
         )
       }
     }

@@ -1,10 +1,15 @@
-import { LONGEST_STOP_TEXT, MOST_STOPS, MOST_TARGETS, type Stop } from '../../core/scenario/stops.ts'
+import {
+  MAX_HIGHLIGHT_TARGETS,
+  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEPS,
+  type TourStep,
+} from '../../core/scenario/stops.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 import type { EventCaption } from './chain.ts'
 
 /** How something came about, as stops: of the chain of causes what is enough to follow it. What happens at one time is one. */
-export function captionsToTourSteps(captions: readonly EventCaption[]): Stop[] {
-  const steps: Stop[] = []
+export function captionsToTourSteps(captions: readonly EventCaption[]): TourStep[] {
+  const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
     if (!isStep) continue
     const notable = sentences.filter(({ weight }) => weight === 'beat')
@@ -16,14 +21,14 @@ export function captionsToTourSteps(captions: readonly EventCaption[]): Stop[] {
       at,
       skip,
       text,
-      targets: [...all.values()].slice(0, MOST_TARGETS),
+      targets: [...all.values()].slice(0, MAX_HIGHLIGHT_TARGETS),
       shows: [],
       question: null,
       notes: '',
     })
   }
   // What it has led to is the last of them.
-  return steps.slice(-MOST_STOPS + 1)
+  return steps.slice(-MAX_TOUR_STEPS + 1)
 }
 
 /** In plain words, if there are any; a stop has no room for the paper's terms as well. */
@@ -38,5 +43,5 @@ const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `$
 /** As many sentences as a stop has room for. */
 function joinWithinLimit(sentences: readonly string[]): string {
   const text = sentences.join(' ')
-  return text.length <= LONGEST_STOP_TEXT ? text : joinWithinLimit(sentences.slice(0, -1))
+  return text.length <= MAX_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { whatCommits } from '../../analysis/ask/commit.ts'
-import { electionOf } from '../../analysis/ask/election.ts'
-import { Moment, type Played } from '../../analysis/ask/future.ts'
-import { canBeLost } from '../../analysis/ask/loss.ts'
-import { canProgress } from '../../analysis/ask/progress.ts'
-import { fateOf } from '../../analysis/queries/entry.ts'
+import { findCommitConditions } from '../../analysis/ask/commit.ts'
+import { simulateElection } from '../../analysis/ask/election.ts'
+import { ForkPoint, type FutureScript } from '../../analysis/ask/future.ts'
+import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
+import { analyzeProgress } from '../../analysis/ask/progress.ts'
+import { getEntryOutcome } from '../../analysis/queries/entry.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
-import { crash, at as line } from '../../core/scenario/script-builders.ts'
+import { crashServer, atMillis as line } from '../../core/scenario/script-builders.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -19,18 +19,18 @@ function scenarioOf(id: string): Setup {
   return scenario
 }
 
-function forkAt(setup: Setup, ms: number): Moment {
+function forkAt(setup: Setup, ms: number): ForkPoint {
   const world = new World(setup)
   const at = millis(ms) as Micros
   runTo(world, at, null)
-  return new Moment(setup, world.snapshot(), at)
+  return new ForkPoint(setup, world.snapshot(), at)
 }
 
 const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
 const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
 
 /** The future as the page plays it: a scenario from its start. */
-function replayFuture({ setup, state }: Moment, { script, until }: Played): World {
+function replayFuture({ setup, state }: ForkPoint, { script, until }: FutureScript): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   runTo(world, until, null)
   return world
@@ -39,21 +39,28 @@ function replayFuture({ setup, state }: Moment, { script, until }: Played): Worl
 describe('Can this entry still be lost?', () => {
   test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
     const fork = at('figure-8', 350)
-    const answer = canBeLost(fork, entry(2, 2))
+    const answer = analyzeEntryLoss(fork, entry(2, 2))
     expect(answer).toMatchObject({ fate: 'open', isPromised: true, holders: [1, 2, 3] })
     expect(answer.found).toMatchObject({ leader: 5, term: 5 })
     const future = answer.found?.future
-    expect(future !== undefined && fateOf(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
+    expect(future !== undefined && getEntryOutcome(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
   })
 
   test('once an entry of the leader’s own term is committed, both are safe', () => {
     for (const name of [entry(2, 2), entry(3, 4)])
-      expect(canBeLost(at('figure-8', 420), name)).toMatchObject({ fate: 'committed', found: null, tried: 0 })
+      expect(analyzeEntryLoss(at('figure-8', 420), name)).toMatchObject({
+        fate: 'committed',
+        found: null,
+        tried: 0,
+      })
   })
 
   test('an entry of a leader in the minority can; later it is', () => {
-    expect(canBeLost(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({ leader: 3, term: 2 })
-    expect(canBeLost(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
+    expect(analyzeEntryLoss(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({
+      leader: 3,
+      term: 2,
+    })
+    expect(analyzeEntryLoss(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
   })
 
   test('what all servers have, but not on disk, may be lost in a crash', () => {
@@ -63,66 +70,66 @@ describe('Can this entry still be lost?', () => {
     const isEverywhere = () => world.hosts.every(({ server }) => server.log.length === 1)
     while (!isEverywhere() && world.now < millis(5000) && world.advance());
     expect(isEverywhere()).toBe(true)
-    const fork = new Moment(setup, world.snapshot())
-    const answer = canBeLost(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
+    const fork = new ForkPoint(setup, world.snapshot())
+    const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
     expect(answer).toMatchObject({ fate: 'open', holders: [4], found: null })
     expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
   })
 
   test('what is committed is not promised to last where a rule is broken', () => {
-    const lost = canBeLost(at('disjoint-majorities', 1), entry(1, 1))
-    expect(lost.isPromised).toBe(false)
+    const lost = analyzeEntryLoss(at('disjoint-majorities', 1), entry(1, 1))
+    expect(lost.rulesIntact).toBe(false)
   })
 })
 
 describe('What must happen before this is committed?', () => {
   test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
     const fork = at('figure-8', 350)
-    const { found, stored } = whatCommits(fork, entry(2, 2))
+    const { found, stored } = findCommitConditions(fork, entry(2, 2))
     expect([stored.count, stored.needed]).toEqual([3, 3])
-    expect(found?.help).toEqual([{ kind: 'Command' }])
-    expect(found && fateOf(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
+    expect(found?.steps).toEqual([{ kind: 'Command' }])
+    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
   })
 
   test('without a leader, one is elected first, and then the command is sent', () => {
     const fork = at('figure-8', 0)
-    const { found } = whatCommits(fork, entry(1, 1))
-    expect(found && fateOf(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
+    const { found } = findCommitConditions(fork, entry(1, 1))
+    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
   })
 
   test('for a leader in the minority, healing the network works', () => {
-    const answer = whatCommits(at('minority-leader', 300), entry(2, 1))
+    const answer = findCommitConditions(at('minority-leader', 300), entry(2, 1))
     expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasIt: true } })
-    expect(answer.found?.help).toEqual([{ kind: 'Heal' }])
+    expect(answer.found?.steps).toEqual([{ kind: 'Heal' }])
   })
 })
 
 describe('Can the cluster still make progress?', () => {
   test('with a leader and a majority it can, by itself', () => {
-    expect(canProgress(at('first-election', 900)).found?.help).toEqual([])
+    expect(analyzeProgress(at('first-election', 900)).found?.steps).toEqual([])
   })
 
   test('with two of five servers up it cannot: one more must restart', () => {
     const base = scenarioOf('first-election')
-    const setup = { ...base, script: [1, 2, 3].map((server) => line(800, crash(server))) }
+    const setup = { ...base, script: [1, 2, 3].map((server) => line(800, crashServer(server))) }
     const fork = forkAt(setup, 1500)
-    const answer = canProgress(fork)
+    const answer = analyzeProgress(fork)
     expect(answer).toMatchObject({
       isRuledOut: true,
       obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
     })
-    expect(answer.found?.help).toEqual([{ kind: 'Restart', server: 1 }])
+    expect(answer.found?.steps).toEqual([{ kind: 'Restart', server: 1 }])
     // Any of the three would do.
-    expect(answer.found?.instead).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
+    expect(answer.found?.alternatives).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
   })
 })
 
 test('the election of a server can be watched, won or lost', () => {
   const fork = at('figure-8-overwritten', 386)
-  const won = electionOf(fork, serverId(5))
+  const won = simulateElection(fork, serverId(5))
   expect(won.wins).toBe(true)
   expect(replayFuture(fork, won.future).hosts[4]?.server.role).toBe('leader')
-  expect(electionOf(fork, serverId(4)).wins).toBe(false)
+  expect(simulateElection(fork, serverId(4)).wins).toBe(false)
 })
 
 test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
@@ -135,10 +142,11 @@ test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-serve
       )
       for (const name of lasts) {
         const fork = at(id, ms)
-        const lost = canBeLost(fork, name).found
-        if (lost !== null) expect(fateOf(replayFuture(fork, lost.future), name)).toBe('replaced')
-        const committed = whatCommits(fork, name).found
-        if (committed !== null) expect(fateOf(replayFuture(fork, committed.future), name)).toBe('committed')
+        const lost = analyzeEntryLoss(fork, name).found
+        if (lost !== null) expect(getEntryOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
+        const committed = findCommitConditions(fork, name).found
+        if (committed !== null)
+          expect(getEntryOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
       }
     }
   },

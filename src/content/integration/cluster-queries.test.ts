@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { whatCommits } from '../../analysis/ask/commit.ts'
-import { Moment } from '../../analysis/ask/future.ts'
-import { canProgress } from '../../analysis/ask/progress.ts'
+import { findCommitConditions } from '../../analysis/ask/commit.ts'
+import { ForkPoint } from '../../analysis/ask/future.ts'
+import { analyzeProgress } from '../../analysis/ask/progress.ts'
 import { clusterConfiguration } from '../../analysis/queries/cluster.ts'
-import { clusterOf } from '../../analysis/queries/world.ts'
-import { whoCanWin } from '../../analysis/search/elections.ts'
+import { summarizeCluster } from '../../analysis/queries/world.ts'
+import { forecastElections } from '../../analysis/search/elections.ts'
 import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
-import { fromFile } from '../../core/scenario/file.ts'
-import { at, crash } from '../../core/scenario/script-builders.ts'
+import { parseScenarioFile } from '../../core/scenario/file.ts'
+import { atMillis, crashServer } from '../../core/scenario/script-builders.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -21,22 +21,24 @@ import {
 import { describeCandidacy } from '../narration/futures/candidacy.ts'
 import { describeQuorumLoss } from '../narration/standstill.ts'
 
-function open(name: string, ms: number, ...more: ScriptItem[]): Moment {
-  const file = fromFile(readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'))
+function open(name: string, ms: number, ...more: ScriptItem[]): ForkPoint {
+  const file = parseScenarioFile(
+    readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'),
+  )
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
   runTo(world, millis(ms), null)
-  return new Moment(world.setup, world.snapshot(), millis(ms))
+  return new ForkPoint(world.setup, world.snapshot(), millis(ms))
 }
 
 const text = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
-const askProgress = (fork: Moment) => text(describeProgressAnswer(canProgress(fork)))
-const askCommit = (fork: Moment, index: number) =>
-  text(describeCommitAnswer(whatCommits(fork, { index: logIndex(index), term: term(1) })))
+const askProgress = (fork: ForkPoint) => text(describeProgressAnswer(analyzeProgress(fork)))
+const askCommit = (fork: ForkPoint, index: number) =>
+  text(describeCommitAnswer(findCommitConditions(fork, { index: logIndex(index), term: term(1) })))
 
 test('a deposed leader cannot win', () => {
   const { setup, state } = open('deposed-leader', 1000)
-  const candidacies = whoCanWin(setup, state)
+  const candidacies = forecastElections(setup, state)
   expect(describeElectionWinners(candidacies)).toBe('S2 and S3 can win.')
   expect(candidacies.map(describeCandidacy)[0]).toContain(
     'cannot win: it reaches no majority and lacks a committed entry',
@@ -44,7 +46,7 @@ test('a deposed leader cannot win', () => {
 })
 
 test('a deposed leader’s entry is still lost after the others have compacted its index', () => {
-  const put = at(200, {
+  const put = atMillis(200, {
     kind: 'Command',
     server: serverId(1),
     command: { kind: 'Put', key: 'x', value: '1' },
@@ -53,19 +55,24 @@ test('a deposed leader’s entry is still lost after the others have compacted i
     'deposed-leader',
     3000,
     put,
-    at(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
+    atMillis(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
   )
   expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
   expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
 })
 
 test('the members are not read from a removed server', () => {
-  const cluster = clusterOf(open('rolling-replacement', 5000).state)
+  const cluster = summarizeCluster(open('rolling-replacement', 5000).state)
   expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
   expect(describeQuorumLoss(cluster)).toBeNull()
-  const outage = [crash(3), crash(4), crash(5), { kind: 'Restart', server: serverId(1) } as const]
-  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => at(5000, act)))
-  expect(describeQuorumLoss(clusterOf(state))).toBe(
+  const outage = [
+    crashServer(3),
+    crashServer(4),
+    crashServer(5),
+    { kind: 'Restart', server: serverId(1) } as const,
+  ]
+  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => atMillis(5000, act)))
+  expect(describeQuorumLoss(summarizeCluster(state))).toBe(
     'No leader possible: none of three members is up, and two are needed.',
   )
 })
@@ -88,7 +95,7 @@ test('a wiped follower stays behind until the next election', () => {
   expect(askProgress(open('wiped-follower', 2000))).toMatch(
     /^Yes.*matchIndex still counts entries that S3 has lost/,
   )
-  expect(askProgress(open('wiped-follower', 2000, at(1000, crash(2))))).toMatch(
+  expect(askProgress(open('wiped-follower', 2000, atMillis(1000, crashServer(2))))).toMatch(
     /stalled.*matchIndex.*crash and restart S1/,
   )
 })

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { movedTo, onlyIn } from '../../analysis/compare/change.ts'
-import { differencesUntil } from '../../analysis/compare/course.ts'
-import { stretchesApart } from '../../analysis/compare/lanes.ts'
-import { leadershipWithin, ledAlikeUntil } from '../../analysis/compare/leadership.ts'
-import { type ComparedMoment, differenceOf } from '../../analysis/compare/moment.ts'
+import { rescheduleScriptItem, subtractScript } from '../../analysis/compare/change.ts'
+import { compareRunsUntil } from '../../analysis/compare/course.ts'
+import { findStatusDiffIntervals } from '../../analysis/compare/lanes.ts'
+import { findLeaderDivergenceTime, summarizeLeadership } from '../../analysis/compare/leadership.ts'
+import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/moment.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
 import { votersOf } from '../../core/raft/configuration.ts'
 import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
 import { configuration } from '../../core/raft/server.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
@@ -18,10 +18,10 @@ const crash = (server: number, ms: number): ScriptItem => ({
   skip: 0,
   act: { kind: 'Crash', server: serverId(server) },
 })
-const withScript = (...script: ScriptItem[]): Setup => ({ ...fresh, script })
+const withScript = (...script: ScriptItem[]): Setup => ({ ...DEFAULT_SCENARIO, script })
 
 /** A run at a time, as far as it is compared. */
-function stateAt(setup: Setup, ms: number): ComparedMoment {
+function stateAt(setup: Setup, ms: number): ComparedClusterState {
   const world = new World(setup)
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
@@ -47,7 +47,9 @@ function stateAt(setup: Setup, ms: number): ComparedMoment {
 
 describe('one moment of two runs', () => {
   test('is the same up to the change', () => {
-    expect(differenceOf(stateAt(fresh, 499), stateAt(withScript(crash(3, 500)), 499))).toEqual({
+    expect(
+      diffClusterStates(stateAt(DEFAULT_SCENARIO, 499), stateAt(withScript(crash(3, 500)), 499)),
+    ).toEqual({
       servers: [],
       entries: [],
       messages: [[], []],
@@ -56,9 +58,9 @@ describe('one moment of two runs', () => {
   })
 
   test('differs in the server that crashed, and in nothing that this did not cause', () => {
-    const [original, variant] = [stateAt(fresh, 500), stateAt(withScript(crash(1, 500)), 500)]
-    expect(differenceOf(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
-    expect(differenceOf(original, variant).entries).toEqual([])
+    const [original, variant] = [stateAt(DEFAULT_SCENARIO, 500), stateAt(withScript(crash(1, 500)), 500)]
+    expect(diffClusterStates(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
+    expect(diffClusterStates(original, variant).entries).toEqual([])
   })
 
   test('names the links that are cut on one side alone', () => {
@@ -68,31 +70,31 @@ describe('one moment of two runs', () => {
       act: { kind: 'Cut', from: serverId(from), to: serverId(to) },
     })
     const [original, variant] = [
-      stateAt(fresh, 500),
+      stateAt(DEFAULT_SCENARIO, 500),
       stateAt(withScript(cut(4, 2), cut(2, 4), cut(1, 3)), 500),
     ]
-    expect(differenceOf(original, variant).links).toEqual([
+    expect(diffClusterStates(original, variant).links).toEqual([
       [1, 3],
       [2, 4],
     ])
-    expect(differenceOf(variant, variant).links).toEqual([])
+    expect(diffClusterStates(variant, variant).links).toEqual([])
   })
 
   test('does not count how many messages went before one', () => {
-    const original = stateAt(fresh, 500)
+    const original = stateAt(DEFAULT_SCENARIO, 500)
     const flights = original.flights.map((flight) => ({
       ...flight,
       serial: flight.serial + 7,
       message: 'rpcId' in flight.message ? { ...flight.message, rpcId: 99 } : flight.message,
     }))
     expect(flights.some(({ message }) => 'rpcId' in message)).toBe(true)
-    expect(differenceOf(original, { ...original, flights }).messages).toEqual([[], []])
+    expect(diffClusterStates(original, { ...original, flights }).messages).toEqual([[], []])
   })
 
   test('names the messages that only one side has', () => {
     const act: Intervention = { kind: 'TimeOut', server: serverId(1) }
-    const { messages } = differenceOf(
-      stateAt(fresh, 500),
+    const { messages } = diffClusterStates(
+      stateAt(DEFAULT_SCENARIO, 500),
       stateAt(withScript({ ...crash(1, 500), act }), 500),
     )
     expect(messages[0]).toEqual([])
@@ -102,14 +104,14 @@ describe('one moment of two runs', () => {
 
 describe('the course of two runs', () => {
   test('parts at the change', () => {
-    const { times } = differencesUntil(fresh, withScript(crash(3, 500)), millis(2000))
+    const { times } = compareRunsUntil(DEFAULT_SCENARIO, withScript(crash(3, 500)), millis(2000))
     expect(times[0]).toBe(millis(500))
     expect(times.length).toBeGreaterThan(1)
   })
 
   test('never parts without one', () => {
     for (const { scenario } of SCENARIO_LIBRARY.slice(0, 6))
-      expect(differencesUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
+      expect(compareRunsUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
         { times: [], lags: [] },
       )
   })
@@ -118,8 +120,8 @@ describe('the course of two runs', () => {
     for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % 3 === 0)) {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
-      const script = movedTo([...scenario.script, item], item, at)
-      const [first = at] = differencesUntil(scenario, { ...scenario, script }, millis(1000)).times
+      const script = rescheduleScriptItem([...scenario.script, item], item, at)
+      const [first = at] = compareRunsUntil(scenario, { ...scenario, script }, millis(1000)).times
       expect(first).toBeGreaterThanOrEqual(at)
     }
   })
@@ -131,14 +133,14 @@ describe('what was changed', () => {
   test('is what one script has alone', () => {
     const added = crash(3, 200)
     const other = { script: [script[0] as ScriptItem, added, { ...(script[1] as ScriptItem), skip: 4 }] }
-    expect(onlyIn(other, { script })).toEqual([added])
-    expect(onlyIn({ script }, other)).toEqual([])
+    expect(subtractScript(other, { script })).toEqual([added])
+    expect(subtractScript({ script }, other)).toEqual([])
   })
 
   test('can be moved past other lines', () => {
     const [first, second] = script as [ScriptItem, ScriptItem]
-    expect(movedTo(script, first, millis(400))).toEqual([second, { ...first, at: millis(400) }])
-    expect(movedTo(script, second, millis(50))).toEqual([{ ...second, at: millis(50) }, first])
+    expect(rescheduleScriptItem(script, first, millis(400))).toEqual([second, { ...first, at: millis(400) }])
+    expect(rescheduleScriptItem(script, second, millis(50))).toEqual([{ ...second, at: millis(50) }, first])
   })
 })
 
@@ -164,23 +166,23 @@ test('a stretch without a leader is measured', () => {
     condition(200, 1, 'leader', 'down'),
     condition(350, 2, 'leader', 'up', 2),
   ]
-  expect(leadershipWithin(conditions, millis(200), millis(500))).toEqual({
+  expect(summarizeLeadership(conditions, millis(200), millis(500))).toEqual({
     first: { server: 1, term: 1 },
     last: { server: 2, term: 2 },
     without: 150_000,
   })
-  expect(leadershipWithin(conditions, millis(120), millis(300))).toMatchObject({
+  expect(summarizeLeadership(conditions, millis(120), millis(300))).toMatchObject({
     last: null,
     without: 100_000,
   })
-  expect(leadershipWithin(conditions, millis(400), millis(450))).toMatchObject({ without: 0 })
+  expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ without: 0 })
   const stable = conditions.slice(0, 3)
-  expect(stretchesApart(conditions, stable, millis(500))).toEqual([
+  expect(findStatusDiffIntervals(conditions, stable, millis(500))).toEqual([
     { server: 1, from: millis(200), to: millis(500) },
     { server: 2, from: millis(350), to: millis(500) },
   ])
-  expect(stretchesApart(stable, stable, millis(500))).toEqual([])
-  expect(ledAlikeUntil(conditions, stable, millis(500))).toBe(millis(200))
-  expect(ledAlikeUntil(stable, stable, millis(500))).toBe(millis(500))
-  expect(ledAlikeUntil(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
+  expect(findStatusDiffIntervals(stable, stable, millis(500))).toEqual([])
+  expect(findLeaderDivergenceTime(conditions, stable, millis(500))).toBe(millis(200))
+  expect(findLeaderDivergenceTime(stable, stable, millis(500))).toBe(millis(500))
+  expect(findLeaderDivergenceTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
 })

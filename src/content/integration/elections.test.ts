@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { whoCanWin } from '../../analysis/search/elections.ts'
+import { forecastElections } from '../../analysis/search/elections.ts'
 import { type Micros, millis } from '../../core/base/ids.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -10,7 +10,7 @@ function at(id: string, ms: number) {
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   const world = new World(scenario)
   runTo(world, millis(ms) as Micros, null)
-  return whoCanWin(scenario, world.snapshot())
+  return forecastElections(scenario, world.snapshot())
 }
 
 const winners = (all: ReturnType<typeof at>) => all.filter(({ wins }) => wins).map(({ server }) => server)

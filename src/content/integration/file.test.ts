@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { fromFile, toFile } from '../../core/scenario/file.ts'
-import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
+import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
 import { figure8dScenario } from '../library/figure-8.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
@@ -10,18 +10,18 @@ describe('a scenario file', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
     '%s is read as it was written',
     (_, scenario) => {
-      expect(fromFile(toFile(scenario))).toEqual({ ok: true, scenario })
+      expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
     },
   )
 
   it('names only the settings that were changed, and has a line for each of the script', () => {
     const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
     expect(
-      toFile({ ...scenario, stops: [], settings: { ...section5Defaults, loss: 5 } }).split('\n'),
+      serializeScenario({ ...scenario, stops: [], settings: { ...section5Defaults, loss: 5 } }).split('\n'),
     ).toEqual([
       '{',
       '  "whitewater": 1,',
-      `  "engine": ${ENGINE},`,
+      `  "engine": ${ENGINE_VERSION},`,
       '  "name": "The leader crashes",',
       `  "seed": ${scenario.seed},`,
       '  "servers": 5,',
@@ -40,7 +40,9 @@ describe('a scenario file', () => {
   })
 
   it('may leave out all that is as usual', () => {
-    const read = fromFile('{"whitewater": 1, "seed": 3, "script": [{"at": 5, "act": {"kind": "Heal"}}]}')
+    const read = parseScenarioFile(
+      '{"whitewater": 1, "seed": 3, "script": [{"at": 5, "act": {"kind": "Heal"}}]}',
+    )
     expect(read).toMatchObject({
       ok: true,
       scenario: { seed: 3, servers: 5, settings: section5Defaults, script: [{ at: 5, skip: 0 }] },
@@ -62,14 +64,14 @@ describe('a scenario file', () => {
       { kind: {} },
     )
     const anything = fc.oneof(odd, fc.jsonValue())
-    const given: unknown = JSON.parse(toFile(figure8dScenario))
+    const given: unknown = JSON.parse(serializeScenario(figure8dScenario))
     fc.assert(
       fc.property(
         fc.constantFrom(...pathsIn(given)),
         fc.option(fc.string()),
         anything,
         (path, field, value) => {
-          const read = fromFile(
+          const read = parseScenarioFile(
             JSON.stringify(withValue(given, field === null ? path : [...path, field], value)),
           )
           if (!read.ok) expect(read.sentence).toMatch(/^[^\p{C}]{10,250}\.$/u)
@@ -96,14 +98,14 @@ describe('a scenario file', () => {
     ['{"whitewater": 1}', 'seed is missing.'],
     [
       '{"whitewater": 1, "seed": 1, "engine": {"toString": 1}}',
-      `engine must be a whole number from 1 to ${ENGINE}.`,
+      `engine must be a whole number from 1 to ${ENGINE_VERSION}.`,
     ],
     ['{"whitewater": 1, "seed": 1, "settings": 5}', 'settings must be an object.'],
     ['{"whitewater": 1, "seed": 1, "script": [5]}', 'Script line 1 must be an object.'],
     ['{"whitewater": 1, "seed": 1, "script": "no"}', 'script must be a list.'],
     ['{"whitewater": 1, "seed": 1, "view": null}', 'view must be an object.'],
   ])('%s: %s', (text, sentence) => {
-    expect(fromFile(text)).toEqual({ ok: false, sentence })
+    expect(parseScenarioFile(text)).toEqual({ ok: false, sentence })
   })
 })
 

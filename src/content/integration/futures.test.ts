@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { type Course, courseOf } from '../../analysis/search/course.ts'
-import { Curve, IN_FULL, type Point } from '../../analysis/search/curve.ts'
-import { Futures } from '../../analysis/search/futures.ts'
-import type { Outcome } from '../../analysis/search/outcome.ts'
-import { turnOf } from '../../analysis/search/turn.ts'
+import { createSamplingPlan, type SamplingPlan } from '../../analysis/search/course.ts'
+import { LikelihoodCurve, type LikelihoodPoint, MAX_SAMPLES_PER_POINT } from '../../analysis/search/curve.ts'
+import { OutcomeSampler } from '../../analysis/search/futures.ts'
+import type { SampledOutcome } from '../../analysis/search/outcome.ts'
+import { findTurningPoint } from '../../analysis/search/turn.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import { at, firstLeader, setupOf } from '../../core/simulation/testing/test-kit.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
@@ -18,16 +18,17 @@ const figure8 = fromLibrary('figure-8-overwritten')
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
 interface SampledCurve {
-  readonly course: Course
-  readonly points: readonly Point[]
+  readonly course: SamplingPlan
+  readonly points: readonly LikelihoodPoint[]
   readonly tried: number
 }
 
-function sampleCurve(setup: typeof figure8, outcome: Outcome): SampledCurve {
-  const course = courseOf(setup, outcome, setup.view.at)
-  const futures = new Futures(setup, outcome, course.horizon)
-  const curve = new Curve(course)
-  for (let batch = curve.next(); batch !== null; batch = curve.next()) curve.take(futures.try(batch))
+function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCurve {
+  const course = createSamplingPlan(setup, outcome, setup.view.at)
+  const futures = new OutcomeSampler(setup, outcome, course.horizon)
+  const curve = new LikelihoodCurve(course)
+  for (let batch = curve.next(); batch !== null; batch = curve.next())
+    curve.addResult(futures.runBatch(batch))
   expect(curve.isDone).toBe(true)
   return { course, points: curve.points(), tried: curve.tried }
 }
@@ -36,50 +37,56 @@ describe('futures', { timeout: 60_000 }, () => {
   it('of a broken Figure 8 all lose the entry, from one event on', () => {
     const { course, points } = sampleCurve(figure8Broken, 'violation')
     expect(course.happened?.at).toBe(451_828)
-    const turn = turnOf(points)
+    const turn = findTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
     expect(turn?.before.share).toBeLessThan(0.95)
     expect(points[0]?.share).toBeGreaterThan(0.8)
     expect(points[0]?.share).toBeLessThan(1)
     expect(points.at(-1)).toMatchObject({ events: 110, at: 451_828, share: 1, certain: true, tried: 0 })
-    for (const { tried, certain } of points) expect(tried).toBe(certain ? 0 : IN_FULL)
+    for (const { tried, certain } of points) expect(tried).toBe(certain ? 0 : MAX_SAMPLES_PER_POINT)
   })
 
   it('of a correct cluster break nothing, at any moment', () => {
     const { course, points, tried } = sampleCurve(figure8, 'violation')
     expect(course.happened).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
-    expect(tried).toBe(12 * IN_FULL)
-    expect(turnOf(points)).toBeNull()
+    expect(tried).toBe(12 * MAX_SAMPLES_PER_POINT)
+    expect(findTurningPoint(points)).toBeNull()
   })
 
   it('that are all but certain from the start do not turn where chance makes the last difference', () => {
-    const point = (events: number, hits: number): Point => ({
+    const point = (events: number, hits: number): LikelihoodPoint => ({
       events,
       at: micros(1000 * events),
       facts: [],
-      tried: IN_FULL,
+      tried: MAX_SAMPLES_PER_POINT,
       hits,
-      share: hits / IN_FULL,
+      share: hits / MAX_SAMPLES_PER_POINT,
       certain: false,
     })
-    expect(turnOf([point(0, 291), point(10, 294), point(20, 296), point(30, 300)])).toBeNull()
-    expect(turnOf([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({ after: { events: 10 } })
+    expect(findTurningPoint([point(0, 291), point(10, 294), point(20, 296), point(30, 300)])).toBeNull()
+    expect(findTurningPoint([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({
+      after: { events: 10 },
+    })
   })
 
   it('of a stale read turn at one event, which is searched out', () => {
     const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
-    const turn = turnOf(points)
+    const turn = findTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
     expect(turn?.before.share).toBeLessThan(0.95)
     expect(points.length).toBeGreaterThan(12)
-    expect(tried).toBe((points.length - 1) * IN_FULL)
+    expect(tried).toBe((points.length - 1) * MAX_SAMPLES_PER_POINT)
   })
 
   it('have two leaders from the event before a partition on, after which nobody’s luck can help', () => {
     const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
-    expect(turnOf(points)).toMatchObject({ unavoidable: true, before: { events: 41 }, after: { events: 42 } })
+    expect(findTurningPoint(points)).toMatchObject({
+      unavoidable: true,
+      before: { events: 41 },
+      after: { events: 42 },
+    })
   })
 
   it('are without a leader for a second where a majority is down', () => {
@@ -101,11 +108,11 @@ describe('futures', { timeout: 60_000 }, () => {
   })
 
   it('are the same ones each time, however they are handed out', () => {
-    const { horizon } = courseOf(figure8Broken, 'violation', 0 as Micros)
-    const whole = new Futures(figure8Broken, 'violation', horizon)
-    const parts = new Futures(figure8Broken, 'violation', horizon)
-    const hits = (subject: Futures, events: number, first: number, count: number) =>
-      subject.try({ events, first, count }).hits
+    const { horizon } = createSamplingPlan(figure8Broken, 'violation', 0 as Micros)
+    const whole = new OutcomeSampler(figure8Broken, 'violation', horizon)
+    const parts = new OutcomeSampler(figure8Broken, 'violation', horizon)
+    const hits = (subject: OutcomeSampler, events: number, first: number, count: number) =>
+      subject.runBatch({ events, first, count }).hits
     const [later, sooner] = [hits(whole, 64, 0, 60), hits(whole, 19, 0, 60)]
     const inParts = [20, 0, 40].map((first) => [hits(parts, 19, first, 20), hits(parts, 64, first, 20)])
     expect(inParts.reduce((sum, [one = 0]) => sum + one, 0)).toBe(sooner)
@@ -115,6 +122,6 @@ describe('futures', { timeout: 60_000 }, () => {
   it('break no promise by what was never promised: a command applied twice without sessions', () => {
     const lostReply = fromLibrary('lost-reply')
     // It is applied twice in event 73; an answer that contradicts another comes in event 102.
-    expect(courseOf(lostReply, 'violation', lostReply.view.at).happened?.events).toBe(103)
+    expect(createSamplingPlan(lostReply, 'violation', lostReply.view.at).happened?.events).toBe(103)
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file.ts'
-import { decodeLecture, encodeLecture } from '../../core/scenario/lecture-link.ts'
+import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
+import { decodeLectureLink, encodeLectureLink } from '../../core/scenario/lecture-link.ts'
 import { isLectureFile } from '../../core/scenario/lecture-mark.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
@@ -20,25 +20,28 @@ const withoutNotes: Lecture = { ...lecture, parts: lecture.parts.map((part) => (
 
 describe('a link to a lecture', () => {
   it('opens as the lecture it was made from, without the speaker’s notes', async () => {
-    expect(await decodeLecture(await encodeLecture(lecture))).toEqual({ ok: true, lecture: withoutNotes })
+    expect(await decodeLectureLink(await encodeLectureLink(lecture))).toEqual({
+      ok: true,
+      lecture: withoutNotes,
+    })
   })
 
   it('stays short while it only names lessons and scenarios', async () => {
     const ids = Array.from({ length: 12 }, (_, i) => `a-lesson-with-a-name-${i}`)
     const parts = ids.map((id) => ({ kind: 'lesson', id, notes: 'x'.repeat(500) }) as const)
-    expect((await encodeLecture({ ...lecture, parts })).length).toBeLessThan(300)
+    expect((await encodeLectureLink({ ...lecture, parts })).length).toBeLessThan(300)
   })
 
   it('says so wherever it was cut short', async () => {
-    const link = await encodeLecture(lecture)
+    const link = await encodeLectureLink(lecture)
     for (let length = 1; length < link.length; length += 7)
-      expect(await decodeLecture(link.slice(0, length))).toMatchObject({
+      expect(await decodeLectureLink(link.slice(0, length))).toMatchObject({
         sentence: expect.stringContaining('cut short'),
       })
   })
 
   it.each(['w1.abc', 'l1.!!', 'l9.AAAA', '', 'hello'])('is refused with a sentence: %s', async (text) => {
-    expect(await decodeLecture(text)).toMatchObject({
+    expect(await decodeLectureLink(text)).toMatchObject({
       ok: false,
       sentence: expect.stringMatching(/^This link .*\.$/),
     })
@@ -47,9 +50,9 @@ describe('a link to a lecture', () => {
 
 describe('a lecture’s file', () => {
   it('opens as the lecture it was made from, notes and all', () => {
-    const text = toLectureFile(lecture)
+    const text = serializeLecture(lecture)
     expect(isLectureFile(text)).toBe(true)
-    expect(fromLectureFile(text)).toEqual({ ok: true, lecture })
+    expect(parseLectureFile(text)).toEqual({ ok: true, lecture })
   })
 
   it.each([
@@ -65,7 +68,7 @@ describe('a lecture’s file', () => {
     ['{"whitewaterLecture":1,"parts":[null]}', 'Part 1: It must be an object.'],
     ['{"whitewaterLecture":1,"parts":[],"name":{"toString":1}}', 'name must be a text'],
   ])('%s is refused: %s', (text, sentence) => {
-    expect(fromLectureFile(text)).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) })
+    expect(parseLectureFile(text)).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) })
   })
 
   it('is not taken for a scenario’s', () => {
@@ -75,7 +78,7 @@ describe('a lecture’s file', () => {
 
 it('a deeply nested scenario is rejected without overflowing the stack', () => {
   const nested = '['.repeat(200_000) + ']'.repeat(200_000)
-  expect(fromLectureFile(`{"whitewaterLecture":1,"parts":[{"kind":"own","scenario":${nested}}]}`).ok).toBe(
+  expect(parseLectureFile(`{"whitewaterLecture":1,"parts":[{"kind":"own","scenario":${nested}}]}`).ok).toBe(
     false,
   )
 })

@@ -8,17 +8,17 @@ import { toBase64url } from '../../core/scenario/base64url.ts'
 import { ByteWriter } from '../../core/scenario/bytes.ts'
 import { crc32 } from '../../core/scenario/crc.ts'
 import {
-  decodeLink,
-  encodeLink,
-  fitsLink,
-  LINK_BUDGET,
-  replaysDifferently,
+  decodeScenarioLink,
+  describeReplayMismatch,
+  encodeScenarioLink,
+  fitsShareUrlLimit,
+  MAX_SHARE_URL_LENGTH,
 } from '../../core/scenario/link.ts'
-import { writePayload } from '../../core/scenario/payload.ts'
-import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
-import type { SettingRow } from '../../core/scenario/setting-row.ts'
-import { LINK_KEYS, SETTINGS } from '../../core/scenario/settings-table.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { encodeScenarioBytes } from '../../core/scenario/payload.ts'
+import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
+import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
+import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
 import { type FieldMakers, interventionOf, KINDS } from '../../core/simulation/testing/test-kit.ts'
@@ -40,15 +40,15 @@ const commands = fc.oneof(
   }),
 )
 
-const settingValue = (row: SettingRow): fc.Arbitrary<unknown> =>
+const settingValue = (row: SettingDefinition): fc.Arbitrary<unknown> =>
   row.kind === 'switch'
     ? fc.boolean()
     : row.kind === 'choice'
       ? fc.constantFrom(...row.choices.map((choice) => choice.value))
       : fc.integer({ min: row.min, max: row.max })
-const settingValues = Object.fromEntries(SETTINGS.map((row) => [row.key, settingValue(row)]))
+const settingValues = Object.fromEntries(SETTING_DEFINITIONS.map((row) => [row.key, settingValue(row)]))
 const linkValues = Object.fromEntries(
-  LINK_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
+  LINK_SETTING_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
 )
 
 const addresses = (servers: number) =>
@@ -142,7 +142,7 @@ const arbitraryStep = (servers: number) =>
 const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((servers) =>
   fc
     .record({
-      engine: fc.constant(ENGINE),
+      engine: fc.constant(ENGINE_VERSION),
       name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(cleanName),
       seed: fc.integer({ min: 0, max: 0xffff_ffff }),
       servers: fc.constant(servers),
@@ -165,7 +165,7 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
       }),
     })
     .map((value) => {
-      const checked = validate(value)
+      const checked = validateScenario(value)
       if (!checked.ok) throw new Error(checked.sentence)
       return checked.scenario
     }),
@@ -178,7 +178,7 @@ describe('a link', () => {
   it('opens as the scenario it was made from', async () => {
     await fc.assert(
       fc.asyncProperty(scenarios, hashes, async (scenario, stateHash) => {
-        const opened = await decodeLink(await encodeLink(scenario, stateHash))
+        const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
         expect(opened).toEqual({ ok: true, scenario, stateHash })
       }),
       { numRuns: 300 },
@@ -188,18 +188,19 @@ describe('a link', () => {
   it.each(KINDS)('carries the intervention %s', async (kind) => {
     const acts = fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
     const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
-    const checked = validate({ ...SCENARIO_LIBRARY[0]?.scenario, script })
+    const checked = validateScenario({ ...SCENARIO_LIBRARY[0]?.scenario, script })
     if (!checked.ok) throw new Error(checked.sentence)
-    const opened = await decodeLink(await encodeLink(checked.scenario, null))
+    const opened = await decodeScenarioLink(await encodeScenarioLink(checked.scenario, null))
     expect(opened).toEqual({ ok: true, scenario: checked.scenario, stateHash: null })
   })
 
   it('opens with what a message puts around it', async () => {
     const scenario = sample[0] as Scenario
-    const link = await encodeLink(scenario, 7)
+    const link = await encodeScenarioLink(scenario, 7)
     const half = Math.floor(link.length / 2)
     const texts = [link.slice(1), `${link}).`, `${link}>`, `${link.slice(0, half)}\r\n ${link.slice(half)}`]
-    for (const text of texts) expect(await decodeLink(text)).toEqual({ ok: true, scenario, stateHash: 7 })
+    for (const text of texts)
+      expect(await decodeScenarioLink(text)).toEqual({ ok: true, scenario, stateHash: 7 })
   })
 })
 
@@ -208,9 +209,9 @@ describe('a damaged link', () => {
 
   it('is known for cut short wherever it was cut', async () => {
     for (const scenario of links) {
-      const link = await encodeLink(scenario, 0xdead_beef)
+      const link = await encodeScenarioLink(scenario, 0xdead_beef)
       for (let length = 0; length < link.length; length++) {
-        expect(await decodeLink(link.slice(0, length))).toMatchObject({ problem: 'cut short' })
+        expect(await decodeScenarioLink(link.slice(0, length))).toMatchObject({ problem: 'cut short' })
       }
     }
   })
@@ -218,12 +219,12 @@ describe('a damaged link', () => {
   it('never opens as another scenario, whichever character is wrong', async () => {
     let tried = 0
     for (const scenario of SCENARIO_LIBRARY.map((entry) => entry.scenario)) {
-      const link = await encodeLink(scenario, 1)
+      const link = await encodeScenarioLink(scenario, 1)
       for (let i = 1; i < link.length; i++) {
         // Two characters at each place, others at the next: all of them at all places would take minutes.
         for (const wrong of ['AQgw0'.charAt(i % 5), '19_-.'.charAt(i % 5)]) {
           if (wrong === link[i]) continue
-          const opened = await decodeLink(link.slice(0, i) + wrong + link.slice(i + 1))
+          const opened = await decodeScenarioLink(link.slice(0, i) + wrong + link.slice(i + 1))
           expect(opened.ok && opened.scenario).toBe(false)
           tried++
         }
@@ -233,10 +234,10 @@ describe('a damaged link', () => {
   })
 
   it('is refused where characters are missing or doubled inside', async () => {
-    const link = await encodeLink(sample[1] as Scenario, null)
+    const link = await encodeScenarioLink(sample[1] as Scenario, null)
     for (let i = 4; i < link.length - 1; i++) {
-      const missing = await decodeLink(link.slice(0, i) + link.slice(i + 1))
-      const doubled = await decodeLink(link.slice(0, i) + link[i] + link.slice(i))
+      const missing = await decodeScenarioLink(link.slice(0, i) + link.slice(i + 1))
+      const doubled = await decodeScenarioLink(link.slice(0, i) + link[i] + link.slice(i))
       expect([missing.ok, doubled.ok]).toEqual([false, false])
     }
   })
@@ -254,7 +255,7 @@ describe('a damaged link', () => {
     `#w1.${'A'.repeat(20_000)}`,
     '#w١.abc',
   ])('%s is no scenario', async (text) => {
-    expect(await decodeLink(text)).toMatchObject({
+    expect(await decodeScenarioLink(text)).toMatchObject({
       ok: false,
       sentence: expect.stringMatching(/^This link .*\.$/),
     })
@@ -262,14 +263,16 @@ describe('a damaged link', () => {
 
   it('is refused at once, however much punctuation is in it', async () => {
     const start = performance.now()
-    expect(await decodeLink(`#w1.${'!'.repeat(16_000)}a`)).toMatchObject({ problem: 'not a scenario' })
+    expect(await decodeScenarioLink(`#w1.${'!'.repeat(16_000)}a`)).toMatchObject({
+      problem: 'not a scenario',
+    })
     expect(performance.now() - start).toBeLessThan(100)
   })
 
   it('is refused, whatever it is', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string(), fc.constantFrom('', '#', '#w0.', '#w1.'), async (text, tag) => {
-        expect((await decodeLink(tag + text)).ok).toBe(false)
+        expect((await decodeScenarioLink(tag + text)).ok).toBe(false)
       }),
     )
   })
@@ -279,7 +282,7 @@ describe('a damaged link', () => {
 function forged(codec: number, body: Uint8Array): string {
   const to = new ByteWriter().varint(body.length).uint32(crc32(body, crc32(Uint8Array.of(codec))))
   for (const byte of body) to.byte(byte)
-  return `#w${codec}.${toBase64url(to.done())}`
+  return `#w${codec}.${toBase64url(to.toBytes())}`
 }
 
 describe('what was written at first', () => {
@@ -292,20 +295,20 @@ describe('what was written at first', () => {
     ['Duplicate', [17, 9, 8, 7, 31], { message: { from: 9, to: 8, n: 7, copy: 31 } }],
     ['Deliver', [18, 11, 3, 5, 0], { message: { from: 11, to: 3, n: 5, copy: 0 } }],
   ])('opens: the intervention %s', async (kind, bytes, fields) => {
-    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 7, 1, 0, ...bytes)))
+    const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 7, 1, 0, ...bytes)))
     const script = [{ at: 0, skip: 0, act: { kind, ...fields } }]
     expect(opened).toMatchObject({ ok: true, scenario: { script } })
   })
 
   it('opens with every rule kept, as links from before there were rules to break', async () => {
-    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
+    const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
     if (!opened.ok) throw new Error(opened.sentence)
     expect(opened.scenario.settings).toEqual({ ...section5Defaults, noOp: true })
     for (const rule of BREAKABLE_RULES) expect(opened.scenario.settings[rule]).toBe(false)
   })
 
   it('opens: a message that is selected', async () => {
-    const opened = await decodeLink(forged(0, Uint8Array.of(...start, 8, 0, 0, 1, 2, 1, 12, 5, 0, 0)))
+    const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 8, 0, 0, 1, 2, 1, 12, 5, 0, 0)))
     const selection = { kind: 'message', message: { from: 1, to: 12, n: 5, copy: 0 } }
     expect(opened).toMatchObject({ ok: true, scenario: { view: { selection } } })
   })
@@ -315,14 +318,14 @@ describe('a forged link with a right checksum', () => {
   it('cannot inflate to more than 64 KiB', async () => {
     const bomb = deflateRawSync(new Uint8Array(8_000_000))
     expect(bomb.length).toBeLessThan(10_000)
-    expect(await decodeLink(forged(1, bomb))).toMatchObject({ problem: 'not a scenario' })
+    expect(await decodeScenarioLink(forged(1, bomb))).toMatchObject({ problem: 'not a scenario' })
   })
 
   it.each([
     ['what is not deflated', forged(1, Uint8Array.of(255, 1, 2, 3)), 'not a scenario'],
     ['an empty payload, without a seed', forged(0, Uint8Array.of()), 'not a scenario'],
     ['a list that claims to be endless', forged(0, Uint8Array.of(7, 255, 255, 255, 127)), 'not a scenario'],
-    ['a later engine', forged(0, Uint8Array.of(1, ENGINE + 1)), 'newer version'],
+    ['a later engine', forged(0, Uint8Array.of(1, ENGINE_VERSION + 1)), 'newer version'],
     ['an unknown field', forged(0, Uint8Array.of(99)), 'newer version'],
     ['an unknown setting', forged(0, Uint8Array.of(5, 1, 99, 1)), 'newer version'],
     ['an unknown choice', forged(0, Uint8Array.of(5, 1, 15, 9)), 'newer version'],
@@ -330,11 +333,11 @@ describe('a forged link with a right checksum', () => {
     ['a server that is not there', forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7)), 'not a scenario'],
     ['a later tag', '#w2.AAAA', 'newer version'],
   ])('and %s is refused', async (_, link, problem) => {
-    expect(await decodeLink(link)).toMatchObject({ ok: false, problem })
+    expect(await decodeScenarioLink(link)).toMatchObject({ ok: false, problem })
   })
 
   it('is opened or refused with a sentence, whatever it holds', async () => {
-    const payloads = SCENARIO_LIBRARY.map(({ scenario }) => writePayload(scenario, 7))
+    const payloads = SCENARIO_LIBRARY.map(({ scenario }) => encodeScenarioBytes(scenario, 7))
     const change = fc.tuple(fc.nat(), fc.constantFrom(0, 1, 2, 99, 127, 128, 255))
     const damaged = fc
       .tuple(fc.constantFrom(...payloads), fc.array(change, { minLength: 1, maxLength: 4 }))
@@ -345,7 +348,9 @@ describe('a forged link with a right checksum', () => {
       })
     await fc.assert(
       fc.asyncProperty(fc.oneof(damaged, fc.uint8Array()), fc.boolean(), async (bytes, deflated) => {
-        const opened = await decodeLink(deflated ? forged(1, deflateRawSync(bytes)) : forged(0, bytes))
+        const opened = await decodeScenarioLink(
+          deflated ? forged(1, deflateRawSync(bytes)) : forged(0, bytes),
+        )
         if (!opened.ok) expect(opened.sentence).toMatch(/^This link [^\p{C}]{10,250}\.$/u)
       }),
       { numRuns: 500 },
@@ -354,7 +359,7 @@ describe('a forged link with a right checksum', () => {
 
   it('says what is wrong with the scenario in it', async () => {
     const link = forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7))
-    expect(await decodeLink(link)).toMatchObject({
+    expect(await decodeScenarioLink(link)).toMatchObject({
       sentence: 'This link does not hold a scenario. Script line 1: there is no S7 in a cluster of 5.',
     })
   })
@@ -364,9 +369,9 @@ describe('the size of a link', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
     '%s: at most 300, and 800 with its story',
     async (_, scenario) => {
-      const bare = await encodeLink({ ...scenario, stops: [] }, 0xdead_beef)
+      const bare = await encodeScenarioLink({ ...scenario, stops: [] }, 0xdead_beef)
       expect(bare.length).toBeLessThanOrEqual(300)
-      expect((await encodeLink(scenario, 0xdead_beef)).length).toBeLessThanOrEqual(800)
+      expect((await encodeScenarioLink(scenario, 0xdead_beef)).length).toBeLessThanOrEqual(800)
     },
   )
 
@@ -397,9 +402,9 @@ describe('the size of a link', () => {
       }
       return { at: i * 83_121 + ((i * 7919) % 1000), skip: 0, act: { kind, ...(fields[kind] ?? { server }) } }
     })
-    const checked = validate({ ...SCENARIO_LIBRARY[0]?.scenario, script })
+    const checked = validateScenario({ ...SCENARIO_LIBRARY[0]?.scenario, script })
     if (!checked.ok) throw new Error(checked.sentence)
-    const link = await encodeLink(checked.scenario, 0xdead_beef)
+    const link = await encodeScenarioLink(checked.scenario, 0xdead_beef)
     expect(link.length).toBeLessThanOrEqual(500)
   })
 
@@ -408,14 +413,17 @@ describe('the size of a link', () => {
       // How well words are deflated depends on what stands before them.
       const scenario = { ...entry.scenario, stops: [] }
       const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }
-      const link = await encodeLink(broken, 1)
-      expect(link.length - (await encodeLink(scenario, 1)).length).toBeLessThanOrEqual(6)
-      expect(await decodeLink(link)).toEqual({ ok: true, scenario: broken, stateHash: 1 })
+      const link = await encodeScenarioLink(broken, 1)
+      expect(link.length - (await encodeScenarioLink(scenario, 1)).length).toBeLessThanOrEqual(6)
+      expect(await decodeScenarioLink(link)).toEqual({ ok: true, scenario: broken, stateHash: 1 })
     }
   })
 
   it('has a budget', () => {
-    expect([fitsLink('x'.repeat(LINK_BUDGET)), fitsLink('x'.repeat(LINK_BUDGET + 1))]).toEqual([true, false])
+    expect([
+      fitsShareUrlLimit('x'.repeat(MAX_SHARE_URL_LENGTH)),
+      fitsShareUrlLimit('x'.repeat(MAX_SHARE_URL_LENGTH + 1)),
+    ]).toEqual([true, false])
   })
 })
 
@@ -469,5 +477,5 @@ test('what links leave out never changes: raise the tag instead', () => {
 })
 
 test('a link that replays differently says where', () => {
-  expect(replaysDifferently(micros(1_234_500))).toContain('1234.5 ms')
+  expect(describeReplayMismatch(micros(1_234_500))).toContain('1234.5 ms')
 })

@@ -1,7 +1,7 @@
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { steadfast } from '../../core/scenario/script-builders.ts'
+import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
 
 /** Something to bring about by hand. A check on the state of the cluster says when it is done. */
 export interface Challenge {
@@ -22,10 +22,10 @@ interface ChallengeDefinition extends Omit<Challenge, 'scenario'> {
 const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): Challenge => ({
   ...rest,
   scenario: {
-    ...fresh,
+    ...DEFAULT_SCENARIO,
     name: rest.title,
-    settings: { ...fresh.settings, ...settings },
-    view: { ...fresh.view, at: millis(0) },
+    settings: { ...DEFAULT_SCENARIO.settings, ...settings },
+    view: { ...DEFAULT_SCENARIO.view, at: millis(0) },
   },
 })
 
@@ -74,7 +74,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'The leader needs three of five servers.',
       'Cut the leader off together with one other server. Then send it a command.',
     ],
-    settings: steadfast,
+    settings: LONG_CLIENT_TIMEOUTS,
   }),
   defineChallenge({
     id: 'three-crashes',
@@ -90,7 +90,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'A leader that is cut off still writes commands into its own log.',
       'Send it four commands. After a new election, crash and restart it while it is still cut off.',
     ],
-    settings: { ...steadfast, noOp: false },
+    settings: { ...LONG_CLIENT_TIMEOUTS, noOp: false },
   }),
   defineChallenge({
     id: 'build-figure-8',
@@ -100,7 +100,7 @@ export const CHALLENGES: readonly Challenge[] = [
       'The leader of term 1 writes an entry that reaches only one other server.',
       'It must lead again, in a later term, and copy the old entry to a third server.',
     ],
-    settings: { ...steadfast, noOp: false },
+    settings: { ...LONG_CLIENT_TIMEOUTS, noOp: false },
   }),
   defineChallenge({
     id: 'read-the-past',
@@ -110,6 +110,6 @@ export const CHALLENGES: readonly Challenge[] = [
       'An old leader that is cut off does not know the newest value.',
       'Store x = 1. Cut the leader off. Store x = 2 at the new leader. Then ask the old one for x.',
     ],
-    settings: { ...steadfast, reads: 'local' },
+    settings: { ...LONG_CLIENT_TIMEOUTS, reads: 'local' },
   }),
 ]

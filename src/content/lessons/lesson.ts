@@ -1,7 +1,7 @@
 import { micros, serverId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Given, scenario } from '../../core/scenario/script-builders.ts'
-import type { Question, Shown, Stop, Target } from '../../core/scenario/stops.ts'
+import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
+import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 
 /** Lessons in the order in which they are best taken. */
@@ -53,15 +53,15 @@ export interface StepClaims {
 }
 
 interface StepOptions {
-  readonly targets?: readonly Target[]
-  readonly shows?: readonly Shown[]
-  readonly question?: Question
+  readonly targets?: readonly HighlightTarget[]
+  readonly shows?: readonly TourPanelId[]
+  readonly question?: TourQuestion
   readonly claims?: StepClaims
 }
 
 /** A stop as it is written: the moment in ms, the words, and what they point at and claim. */
 export interface LessonStep {
-  readonly step: Stop
+  readonly step: TourStep
   readonly claims: StepClaims
 }
 
@@ -79,11 +79,11 @@ export const lessonStep = (ms: number, text: string, options: StepOptions = {}):
 })
 
 export const lessonScene = (
-  definition: Omit<Given, 'name' | 'view'>,
+  definition: Omit<ScenarioOptions, 'name' | 'view'>,
   ...steps: readonly LessonStep[]
 ): LessonScene => ({
   scenario: {
-    ...scenario({
+    ...buildScenario({
       ...definition,
       name: '',
       view: { at: micros(0), skip: null, selection: null, slowdown: 20 },
@@ -98,7 +98,7 @@ export const lessonScene = (
 /** An option and what is said of it once it is chosen; the right one is marked. */
 type Option = readonly [text: string, reply: string, right?: 'right']
 
-export const multipleChoiceQuestion = (text: string, ...options: readonly Option[]): Question => {
+export const multipleChoiceQuestion = (text: string, ...options: readonly Option[]): TourQuestion => {
   const right = options.findIndex(([, , mark]) => mark === 'right')
   return {
     kind: 'choice',
@@ -108,7 +108,7 @@ export const multipleChoiceQuestion = (text: string, ...options: readonly Option
   }
 }
 
-export const pickServersQuestion = (text: string, right: readonly number[], reply = ''): Question => ({
+export const pickServersQuestion = (text: string, right: readonly number[], reply = ''): TourQuestion => ({
   kind: 'servers',
   text,
   right: right.map(serverId),
@@ -116,14 +116,14 @@ export const pickServersQuestion = (text: string, right: readonly number[], repl
 })
 
 /** The cluster itself answers who can win an election now. */
-export const electionWinnersQuestion = (text: string, reply = ''): Question => ({
+export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion => ({
   kind: 'winners',
   text,
   reply,
 })
 
 /** Two runs on one clock show what happens if this is done now, up to a time in ms. */
-export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): Question => ({
+export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({
   kind: 'what if',
   text,
   act,
@@ -132,7 +132,7 @@ export const whatIfQuestion = (text: string, act: Intervention, until: number, r
 })
 
 /** Something to do: press the button, or click the server. The script does it right after this stop. */
-export const actionPrompt = (text: string, button: string, server?: number): Question => ({
+export const actionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
   kind: 'do',
   text,
   button,

@@ -1,16 +1,16 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  at,
-  cut,
-  heal,
-  isolate,
-  put,
-  steadfast,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  clientRequest,
+  cutLink,
+  forceElectionTimeout,
+  healNetwork,
+  initialViewAt,
+  isolateServer,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
 } from '../../core/scenario/script-builders.ts'
-import { entry, message } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** D 6.2: a leader that is cut off does not notice. */
@@ -19,8 +19,13 @@ export const checkQuorumExamples = defineLibraryVariants(
   {
     seed: 4,
     settings: { clientTimeout: millis(1200), preVote: true },
-    script: [at(10, timeOut(1)), at(300, isolate(1)), at(700, tell(1, put('x', '1'))), at(2400, heal)],
-    view: view(690, 50, 1),
+    script: [
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(300, isolateServer(1)),
+      atMillis(700, clientRequest(1, putCommand('x', '1'))),
+      atMillis(2400, healNetwork),
+    ],
+    view: initialViewAt(690, 50, 1),
   },
   {
     id: 'lonely-leader',
@@ -29,7 +34,11 @@ export const checkQuorumExamples = defineLibraryVariants(
       'S1 is cut off, but still believes that it leads. It takes C1’s command and can never commit it, so C1 waits (D 6.2).',
     watchFor: 'Watch C1 wait for S1.',
     steps: [
-      [712, 'S1 takes the command into its log. No other server will ever see that entry.', entry(1, 1)],
+      [
+        712,
+        'S1 takes the command into its log. No other server will ever see that entry.',
+        highlightEntry(1, 1),
+      ],
       [1901, 'After 1200 ms, C1 gives up and asks another server.'],
       [1990, 'S3 leads by now. It answers within 90 ms.'],
       [2414, 'The network is repaired. S1 learns that it was deposed, and erases its entry. D 6.2'],
@@ -45,7 +54,7 @@ export const checkQuorumExamples = defineLibraryVariants(
       [
         712,
         'S1 has heard from no majority, and **leads no longer**. It sends C1 away at once.',
-        message(1, 11, 1),
+        highlightMessage(1, 11, 1),
       ],
       [874, 'C1 found the new leader, S3. It has its answer after 174 ms, not 1289. D 6.2'],
     ],
@@ -58,14 +67,14 @@ export const oneWayCutExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
     seed: 4,
-    settings: steadfast,
+    settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      at(10, timeOut(1)),
-      ...[2, 3, 4, 5].map((from) => at(300, cut(from, 1))),
-      at(700, tell(2, put('x', '1'))),
-      at(1800, heal),
+      atMillis(10, forceElectionTimeout(1)),
+      ...[2, 3, 4, 5].map((from) => atMillis(300, cutLink(from, 1))),
+      atMillis(700, clientRequest(2, putCommand('x', '1'))),
+      atMillis(1800, healNetwork),
     ],
-    view: view(295, 50, 1),
+    view: initialViewAt(295, 50, 1),
   },
   {
     id: 'one-way-cut',
@@ -78,11 +87,11 @@ export const oneWayCutExamples = defineLibraryVariants(
       [
         738,
         'S1 has a command in its log, and sends it. Each answer is lost, so **nothing is committed**.',
-        entry(1, 1),
-        message(1, 2, 16),
-        message(1, 3, 16),
-        message(1, 4, 16),
-        message(1, 5, 16),
+        highlightEntry(1, 1),
+        highlightMessage(1, 2, 16),
+        highlightMessage(1, 3, 16),
+        highlightMessage(1, 4, 16),
+        highlightMessage(1, 5, 16),
       ],
       [1829, 'The links are repaired, and the answers come through. C1 has waited 1128 ms. D 6.2'],
     ],
@@ -98,7 +107,7 @@ export const oneWayCutExamples = defineLibraryVariants(
       [
         738,
         'The heartbeats of S1 arrive, so no server starts an election. **Nothing is committed.**',
-        entry(1, 1),
+        highlightEntry(1, 1),
       ],
       [1830, 'Only the repair helps: C1 has its answer after 1130 ms. D 6.2'],
     ],

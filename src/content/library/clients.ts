@@ -1,17 +1,17 @@
 import { clientId } from '../../core/base/ids.ts'
 import {
-  at,
-  drop,
-  get,
-  heal,
-  isolate,
-  put,
-  setClock,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  clientRequest,
+  dropNthMessage,
+  forceElectionTimeout,
+  getCommand,
+  healNetwork,
+  initialViewAt,
+  isolateServer,
+  putCommand,
+  setClockRate,
 } from '../../core/scenario/script-builders.ts'
-import { entry, message } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { defineLibraryVariants } from './entry.ts'
 
@@ -20,18 +20,18 @@ const C1 = clientId(11)
 
 /** §8, D 6.3: S1’s nth answer to C1 is lost, and C1 sends its put once more. Meanwhile others read and write. */
 const lostReplyScript = (n: number) => [
-  at(10, timeOut(1)),
-  at(60, tell(1, put('x', '0'))),
-  at(200, tell(1, put('x', '1'))),
-  at(250, drop(1, C1, n)),
-  at(290, tell(1, get('x'))),
-  at(360, tell(1, put('x', '2'))),
-  at(700, tell(1, get('x'))),
+  atMillis(10, forceElectionTimeout(1)),
+  atMillis(60, clientRequest(1, putCommand('x', '0'))),
+  atMillis(200, clientRequest(1, putCommand('x', '1'))),
+  atMillis(250, dropNthMessage(1, C1, n)),
+  atMillis(290, clientRequest(1, getCommand('x'))),
+  atMillis(360, clientRequest(1, putCommand('x', '2'))),
+  atMillis(700, clientRequest(1, getCommand('x'))),
 ]
 
 export const clientSessionExamples = defineLibraryVariants(
   CHAPTER,
-  { seed: 12, servers: 3, view: view(240, 50, 1) },
+  { seed: 12, servers: 3, view: initialViewAt(240, 50, 1) },
   {
     id: 'lost-reply',
     title: 'Applied twice',
@@ -39,13 +39,13 @@ export const clientSessionExamples = defineLibraryVariants(
       'The answer to put x 1 is lost, so C1 sends the command again. It is applied twice, and overwrites the newer put x 2 (§8).',
     watchFor: 'Watch the value of x.',
     steps: [
-      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(2)],
-      [419, 'Meanwhile another command has set x to 2.', entry(4)],
+      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', highlightEntry(2)],
+      [419, 'Meanwhile another command has set x to 2.', highlightEntry(4)],
       [
         526,
         'C1 has sent its command again. **It is applied a second time**, and x is 1 again. §8',
-        entry(2),
-        entry(5),
+        highlightEntry(2),
+        highlightEntry(5),
       ],
     ],
     script: lostReplyScript(2),
@@ -59,13 +59,13 @@ export const clientSessionExamples = defineLibraryVariants(
       'In a session, each command has a number. The servers recognize the second put x 1, and only answer it again (§8, D 6.3).',
     watchFor: 'Watch the value of x.',
     steps: [
-      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', entry(3)],
-      [423, 'Meanwhile another command has set x to 2.', entry(5)],
+      [251, 'The command is done, and x is 1. But the answer to C1 is lost.', highlightEntry(3)],
+      [423, 'Meanwhile another command has set x to 2.', highlightEntry(5)],
       [
         530,
         'C1 has sent its command again. The servers know its number, and **do not apply it twice**. §8',
-        entry(3),
-        entry(6),
+        highlightEntry(3),
+        highlightEntry(6),
       ],
     ],
     script: lostReplyScript(3),
@@ -75,19 +75,19 @@ export const clientSessionExamples = defineLibraryVariants(
 
 /** D 6.4: S1 is cut off and does not know that S2 has taken over; clients reach them both. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
-  at(160, timeOut(1)),
-  at(230, tell(1, put('x', '1'))),
+  atMillis(160, forceElectionTimeout(1)),
+  atMillis(230, clientRequest(1, putCommand('x', '1'))),
   ...more,
-  at(400, isolate(1)),
-  at(560, timeOut(2)),
-  at(600, tell(2, put('x', '2'))),
-  at(690, tell(1, get('x'))),
-  at(1000, heal),
+  atMillis(400, isolateServer(1)),
+  atMillis(560, forceElectionTimeout(2)),
+  atMillis(600, clientRequest(2, putCommand('x', '2'))),
+  atMillis(690, clientRequest(1, getCommand('x'))),
+  atMillis(1000, healNetwork),
 ]
 
 export const staleReadExamples = defineLibraryVariants(
   CHAPTER,
-  { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: view(685, 50, 1) },
+  { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: initialViewAt(685, 50, 1) },
   {
     id: 'stale-read',
     title: 'A stale read',
@@ -98,8 +98,8 @@ export const staleReadExamples = defineLibraryVariants(
       [
         717,
         'S1 has answered that x is 1. But S2 leads, and x is 2. **The answer is out of date.** D 6.4',
-        entry(2, 1),
-        entry(4),
+        highlightEntry(2, 1),
+        highlightEntry(4),
       ],
     ],
     settings: { reads: 'local' },
@@ -113,7 +113,7 @@ export const staleReadExamples = defineLibraryVariants(
     watchFor: 'Watch whether S1 answers.',
     steps: [
       [720, 'S1 asks the others whether it still leads. No answer comes, so **it stays silent**.'],
-      [993, 'C1 has asked S2 instead: x is 2. The answer is late, but right. D 6.4', entry(4)],
+      [993, 'C1 has asked S2 instead: x is 2. The answer is late, but right. D 6.4', highlightEntry(4)],
     ],
     settings: { reads: 'readIndex' },
   },
@@ -124,8 +124,8 @@ export const staleReadExamples = defineLibraryVariants(
       'S1 may answer alone only while its lease lasts. The lease has expired, and S1 has stepped down, so S2 answers (D 6.4.1, 6.2).',
     watchFor: 'Watch whether S1 answers.',
     steps: [
-      [701, 'The lease of S1 is over, and S1 no longer leads. It sends C1 away.', message(1, 11, 2)],
-      [806, 'S2 answers: x is 2. D 6.4.1', entry(4)],
+      [701, 'The lease of S1 is over, and S1 no longer leads. It sends C1 away.', highlightMessage(1, 11, 2)],
+      [806, 'S2 answers: x is 2. D 6.4.1', highlightEntry(4)],
     ],
     settings: { reads: 'lease' },
   },
@@ -139,12 +139,12 @@ export const staleReadExamples = defineLibraryVariants(
       [
         717,
         'By its own slow clock, the lease of S1 still lasts. It answers that x is 1. **x is 2.** D 6.4.1',
-        entry(2, 1),
-        entry(4),
+        highlightEntry(2, 1),
+        highlightEntry(4),
       ],
     ],
     violatesSafety: true,
     settings: { reads: 'lease' },
-    script: deposedLeaderScript(at(395, setClock(1, 250))),
+    script: deposedLeaderScript(atMillis(395, setClockRate(1, 250))),
   },
 )

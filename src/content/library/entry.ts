@@ -1,5 +1,5 @@
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Given, scenario } from '../../core/scenario/script-builders.ts'
+import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
 import type { SettingKey } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { type TourDefinition, withTour } from './story.ts'
@@ -51,14 +51,14 @@ interface EntryInfo extends TourDefinition {
 /** How one of several otherwise equal scenarios differs. */
 interface Variant extends EntryInfo {
   readonly settings?: Partial<Settings>
-  readonly script?: Given['script']
+  readonly script?: ScenarioOptions['script']
   readonly violatesSafety?: true
 }
 
 /** Several variants of one scenario. If they differ in a rule, the first is without it. */
 export function defineLibraryVariants(
   chapter: LibraryChapter,
-  base: Omit<Given, 'name'>,
+  base: Omit<ScenarioOptions, 'name'>,
   ...all: readonly [Variant, Variant, ...Variant[]]
 ): readonly LibraryEntry[] {
   const settings = [...new Set(all.flatMap((variant) => Object.keys(variant.settings ?? {}) as SettingKey[]))]
@@ -68,14 +68,14 @@ export function defineLibraryVariants(
 
 export function defineLibraryEntry(
   chapter: LibraryChapter,
-  base: Omit<Given, 'name'>,
+  base: Omit<ScenarioOptions, 'name'>,
   variant: Variant,
 ): LibraryEntry {
   const settings = { ...base.settings, ...variant.settings }
   const script = variant.script ?? base.script ?? []
   const violatesSafety = variant.violatesSafety ?? false
   return {
-    ...toLibraryEntry(chapter, scenario({ ...base, settings, script, name: variant.title }), variant),
+    ...toLibraryEntry(chapter, buildScenario({ ...base, settings, script, name: variant.title }), variant),
     violatesSafety,
   }
 }

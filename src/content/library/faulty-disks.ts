@@ -1,34 +1,34 @@
 import {
-  at,
-  crash,
-  heal,
-  partition,
-  put,
-  restart,
-  restartWithout,
-  steadfast,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  healNetwork,
+  initialViewAt,
+  LONG_CLIENT_TIMEOUTS,
+  partitionNetwork,
+  putCommand,
+  restartServer,
+  restartWithDataLoss,
 } from '../../core/scenario/script-builders.ts'
-import { entry, message } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'
 
 /** §5.1, §5.2: S3 has given S1 its vote in term 1, and S2 starts an election in the same term. */
-const twoCandidates = (...fault: Parameters<typeof at>[1][]) => [
-  at(5, partition([1, 3], [2])),
-  at(10, timeOut(1)),
-  at(70, partition([2, 3], [1])),
-  ...fault.map((act, i) => at(75 + i, act)),
-  at(80, timeOut(2)),
-  at(200, heal),
+const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
+  atMillis(5, partitionNetwork([1, 3], [2])),
+  atMillis(10, forceElectionTimeout(1)),
+  atMillis(70, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => atMillis(75 + i, act)),
+  atMillis(80, forceElectionTimeout(2)),
+  atMillis(200, healNetwork),
 ]
 
 export const lostVoteExamples = defineLibraryVariants(
   CHAPTER,
-  { seed: 18, servers: 3, view: view(72, 50, 3) },
+  { seed: 18, servers: 3, view: initialViewAt(72, 50, 3) },
   {
     id: 'kept-vote',
     title: 'A vote that is remembered',
@@ -40,10 +40,10 @@ export const lostVoteExamples = defineLibraryVariants(
       [
         105,
         'S2 asks for a vote in the same term. S3 **remembers its vote**, and refuses. §5.2',
-        message(3, 2, 1),
+        highlightMessage(3, 2, 1),
       ],
     ],
-    script: twoCandidates(crash(3), restart(3)),
+    script: twoCandidates(crashServer(3), restartServer(3)),
   },
   {
     id: 'lost-vote',
@@ -53,27 +53,27 @@ export const lostVoteExamples = defineLibraryVariants(
     watchFor: 'Watch what S3 answers to S2.',
     steps: [
       [76, 'S3 has crashed and is back. Its disk has lost the vote for S1.'],
-      [99, 'S2 asks for a vote in the same term, and **S3 votes again**.', message(3, 2, 1)],
+      [99, 'S2 asks for a vote in the same term, and **S3 votes again**.', highlightMessage(3, 2, 1)],
       [110, 'Now term 1 has two leaders: S1 and S2. §5.2'],
     ],
-    script: twoCandidates(restartWithout(3, 'vote')),
+    script: twoCandidates(restartWithDataLoss(3, 'vote')),
     violatesSafety: true,
   },
 )
 
 /** §5.4.1: the entry is on S1 and S3, a majority. */
-const onTwoOfThree = (...fault: Parameters<typeof at>[1][]) => [
-  at(10, timeOut(1)),
-  at(80, partition([1, 3], [2])),
-  at(90, tell(1, put('x', '1'))),
-  at(200, partition([2, 3], [1])),
-  ...fault.map((act, i) => at(205 + i, act)),
-  at(900, heal),
+const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
+  atMillis(10, forceElectionTimeout(1)),
+  atMillis(80, partitionNetwork([1, 3], [2])),
+  atMillis(90, clientRequest(1, putCommand('x', '1'))),
+  atMillis(200, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => atMillis(205 + i, act)),
+  atMillis(900, healNetwork),
 ]
 
 export const lostDiskExamples = defineLibraryVariants(
   CHAPTER,
-  { seed: 19, servers: 3, settings: steadfast, view: view(202, 50, 3) },
+  { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: initialViewAt(202, 50, 3) },
   {
     id: 'kept-disk',
     title: 'A committed entry survives',
@@ -81,11 +81,16 @@ export const lostDiskExamples = defineLibraryVariants(
       'S3 crashed and came back with its log. It does not vote for S2, which lacks the committed entry (§5.4.1).',
     watchFor: 'Watch whether S2 gets the vote of S3.',
     steps: [
-      [207, 'S3 has crashed and is back. The committed entry was on its disk.', entry(1, 3)],
-      [275, 'S2 lacks that entry, so **S3 refuses its vote**.', entry(1, 3), message(3, 2, 1)],
-      [447, 'S3 wins instead, and the entry is safe. §5.4.1', entry(1, 3)],
+      [207, 'S3 has crashed and is back. The committed entry was on its disk.', highlightEntry(1, 3)],
+      [
+        275,
+        'S2 lacks that entry, so **S3 refuses its vote**.',
+        highlightEntry(1, 3),
+        highlightMessage(3, 2, 1),
+      ],
+      [447, 'S3 wins instead, and the entry is safe. §5.4.1', highlightEntry(1, 3)],
     ],
-    script: onTwoOfThree(crash(3), restart(3)),
+    script: onTwoOfThree(crashServer(3), restartServer(3)),
   },
   {
     id: 'lost-disk',
@@ -95,10 +100,10 @@ export const lostDiskExamples = defineLibraryVariants(
     watchFor: 'Watch whether S2 gets the vote of S3.',
     steps: [
       [206, 'S3 has crashed and is back, with nothing on its disk.'],
-      [274, 'S3 has an empty log now, so it votes for S2.', message(3, 2, 1)],
-      [293, 'S2 leads, and **lacks the committed entry**. §5.4.1', entry(1, 1)],
+      [274, 'S3 has an empty log now, so it votes for S2.', highlightMessage(3, 2, 1)],
+      [293, 'S2 leads, and **lacks the committed entry**. §5.4.1', highlightEntry(1, 1)],
     ],
-    script: onTwoOfThree(restartWithout(3, 'disk')),
+    script: onTwoOfThree(restartWithDataLoss(3, 'disk')),
     violatesSafety: true,
   },
 )

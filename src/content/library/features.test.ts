@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis, serverId } from '../../core/base/ids.ts'
-import type { Violation } from '../../core/check/properties.ts'
-import { Watch } from '../../core/check/watch.ts'
+import type { SafetyViolation } from '../../core/check/properties.ts'
+import { SafetyChecker } from '../../core/check/watch.ts'
 import type { Fact, FactKind } from '../../core/simulation/facts.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
@@ -12,7 +12,7 @@ type TimedFact<K extends FactKind> = Extract<Fact, { kind: K }> & { readonly at:
 
 class LibraryRun {
   readonly world: World
-  readonly violation: Violation | null
+  readonly violation: SafetyViolation | null
   private readonly all: (Fact & { readonly at: Micros })[] = []
 
   constructor(id: string, until: number) {
@@ -22,9 +22,10 @@ class LibraryRun {
     const ignore = () => {}
     const fact = (it: Fact) => this.all.push({ ...it, at: world.now })
     world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
-    const checker = new Watch(world)
-    let found: Violation | null = null
-    while (found === null && world.nextAt() <= millis(until) && world.advance()) found = checker.after(world)
+    const checker = new SafetyChecker(world)
+    let found: SafetyViolation | null = null
+    while (found === null && world.nextAt() <= millis(until) && world.advance())
+      found = checker.afterEvent(world)
     this.world = world
     this.violation = found
   }

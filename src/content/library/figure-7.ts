@@ -1,23 +1,31 @@
-import { at, disk, put, scenario, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
-import { entry } from '../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  buildScenario,
+  clientRequest,
+  forceElectionTimeout,
+  initialDiskState,
+  initialViewAt,
+  putCommand,
+} from '../../core/scenario/script-builders.ts'
+import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
 /** Figure 7: S1 is to lead term 8; S2 to S7 are its followers (a) to (f). */
-export const figure7Scenario = scenario({
+export const figure7Scenario = buildScenario({
   name: 'Figure 7: six logs are repaired',
   seed: 7,
   servers: 7,
   initial: [
-    disk(7, 5, '1114455666'),
-    disk(7, 5, '111445566'), // (a) lacks one entry
-    disk(7, 5, '1114'), // (b) lacks many
-    disk(6, 4, '11144556666'), // (c) led term 6 and has one too many
-    disk(7, 5, '111445566677'), // (d) led term 7 and has two too many
-    disk(4, 6, '1114444'), // (e) led term 4: some too many, some missing
-    disk(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
+    initialDiskState(7, 5, '1114455666'),
+    initialDiskState(7, 5, '111445566'), // (a) lacks one entry
+    initialDiskState(7, 5, '1114'), // (b) lacks many
+    initialDiskState(6, 4, '11144556666'), // (c) led term 6 and has one too many
+    initialDiskState(7, 5, '111445566677'), // (d) led term 7 and has two too many
+    initialDiskState(4, 6, '1114444'), // (e) led term 4: some too many, some missing
+    initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
   ],
-  script: [at(10, timeOut(1)), at(130, tell(1, put('x', '8')))],
-  view: view(30, 50),
+  script: [atMillis(10, forceElectionTimeout(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
+  view: initialViewAt(30, 50),
 })
 
 export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
@@ -31,14 +39,18 @@ export const logRepairExample = toLibraryEntry('Log replication', figure7Scenari
     [
       62,
       'S1 first tried the end of its log. S2, S3, S6 and S7 refuse: **their logs differ before that**.',
-      entry(10, 1),
+      highlightEntry(10, 1),
     ],
-    [91, 'S1 tries further back, a whole term at a time. For S7 it now goes back to entry 4.', entry(4, 7)],
+    [
+      91,
+      'S1 tries further back, a whole term at a time. For S7 it now goes back to entry 4.',
+      highlightEntry(4, 7),
+    ],
     [122, 'S7 and S6 have erased what differs, and have taken the entries of S1.'],
     [
       175,
       'A new entry of term 8 repairs S4 and S5 as well. It is committed, with all before it. §5.3',
-      entry(11),
+      highlightEntry(11),
     ],
   ],
 })

@@ -1,9 +1,13 @@
-import { scenario, view } from '../../core/scenario/script-builders.ts'
-import { message } from '../../core/scenario/target-builders.ts'
+import { buildScenario, initialViewAt } from '../../core/scenario/script-builders.ts'
+import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: the first timer to run out makes a candidate, and a majority of votes makes it a leader. */
-const firstElectionScenario = scenario({ name: 'The first election', seed: 12, view: view(165, 100) })
+const firstElectionScenario = buildScenario({
+  name: 'The first election',
+  seed: 12,
+  view: initialViewAt(165, 100),
+})
 
 export const firstElectionExample = toLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
@@ -14,24 +18,24 @@ export const firstElectionExample = toLibraryEntry('Leader election', firstElect
     [
       174,
       'No leader was heard, and S4’s time is up first. It votes for itself and asks the others.',
-      message(4, 1, 1),
-      message(4, 2, 1),
-      message(4, 3, 1),
-      message(4, 5, 1),
+      highlightMessage(4, 1, 1),
+      highlightMessage(4, 2, 1),
+      highlightMessage(4, 3, 1),
+      highlightMessage(4, 5, 1),
     ],
     [
       193,
       'Each server has **one vote** in a term. S4 was the first to ask, so it gets all of them.',
-      message(1, 4, 1),
-      message(2, 4, 1),
-      message(3, 4, 1),
-      message(5, 4, 1),
+      highlightMessage(1, 4, 1),
+      highlightMessage(2, 4, 1),
+      highlightMessage(3, 4, 1),
+      highlightMessage(5, 4, 1),
     ],
     [
       203,
       'S4 has three of five votes: **it leads term 1**. Two more votes are still in flight. §5.2',
-      message(1, 4, 1),
-      message(5, 4, 1),
+      highlightMessage(1, 4, 1),
+      highlightMessage(5, 4, 1),
     ],
   ],
 })

@@ -1,28 +1,28 @@
 import {
-  at,
-  crash,
-  put,
-  restart,
-  scenario,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  buildScenario,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  initialViewAt,
+  putCommand,
+  restartServer,
 } from '../../core/scenario/script-builders.ts'
-import { entry } from '../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: silence is how followers learn that their leader is gone. */
-const leaderCrashScenario = scenario({
+const leaderCrashScenario = buildScenario({
   name: 'The leader crashes',
   seed: 12,
   script: [
-    at(10, timeOut(3)),
-    at(80, tell(3, put('x', '1'))),
-    at(250, crash(3)),
-    at(700, restart(3)),
-    at(800, { kind: 'Command', server: null, command: put('x', '2') }),
+    atMillis(10, forceElectionTimeout(3)),
+    atMillis(80, clientRequest(3, putCommand('x', '1'))),
+    atMillis(250, crashServer(3)),
+    atMillis(700, restartServer(3)),
+    atMillis(800, { kind: 'Command', server: null, command: putCommand('x', '2') }),
   ],
-  view: view(245, 50),
+  view: initialViewAt(245, 50),
 })
 
 export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashScenario, {
@@ -36,6 +36,6 @@ export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashS
     [419, 'S1 has waited in vain. After 168 ms without a leader, it starts term 2.'],
     [449, 'S1 has three of five votes, and **leads term 2**.'],
     [701, 'S3 is back. Its log was on disk, and it follows the new leader.'],
-    [875, 'A new command is committed, as if nothing had happened. §5.2', entry(2)],
+    [875, 'A new command is committed, as if nothing had happened. §5.2', highlightEntry(2)],
   ],
 })

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from 'vitest'
 import { type Micros, micros } from '../../core/base/ids.ts'
-import { Judges } from '../../core/check/judges.ts'
-import type { Note } from '../../core/check/properties.ts'
+import { RunChecker } from '../../core/check/judges.ts'
+import type { CheckerNote } from '../../core/check/properties.ts'
 import { lastTerm } from '../../core/raft/log.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { SettingKey } from '../../core/scenario/setting-row.ts'
-import { validate } from '../../core/scenario/validate.ts'
-import { warnings } from '../../core/scenario/warnings.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { findSettingsWarnings } from '../../core/scenario/warnings.ts'
 import type { Fact, FactKind } from '../../core/simulation/facts.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
@@ -63,16 +63,16 @@ const leaders = (world: World): number[] =>
 /** Runs until the judge finds a promise broken. */
 function playChecked(scenario: Scenario, until: number) {
   const world = new World(scenario)
-  const checker = new Judges(world)
+  const checker = new RunChecker(world)
   const told: Fact[] = []
   const ignore = () => {}
   const fact = (it: Fact) => told.push(it)
   world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
-  const notes: Note[] = []
-  let violation = checker.atStart
+  const notes: CheckerNote[] = []
+  let violation = checker.initialViolation
   while (violation === null && world.nextAt() <= until && world.events < 20_000 && world.advance()) {
-    violation = checker.after(world)
-    notes.push(...checker.noted)
+    violation = checker.afterEvent(world)
+    notes.push(...checker.notes)
   }
   return { world, violation, notes, told }
 }
@@ -117,13 +117,15 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
   })
 
   it('can be shared, in a short link', async () => {
-    expect(validate(scenario)).toEqual({ ok: true, scenario })
-    expect((await encodeLink(scenario, 0x9e3779b1)).length).toBeLessThanOrEqual(800)
+    expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
+    expect((await encodeScenarioLink(scenario, 0x9e3779b1)).length).toBeLessThanOrEqual(800)
   })
 
   it('has sensible settings, but for the rules that it is about', () => {
     const about: readonly SettingKey[] = ['sessions', ...(entry.variantGroup?.settings ?? [])]
-    const odd = warnings(scenario.settings).filter(({ keys }) => !keys.every((key) => about.includes(key)))
+    const odd = findSettingsWarnings(scenario.settings).filter(
+      ({ keys }) => !keys.every((key) => about.includes(key)),
+    )
     expect(odd).toEqual([])
   })
 })

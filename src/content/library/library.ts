@@ -1,4 +1,4 @@
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { checkQuorumExamples, oneWayCutExamples } from './check-quorum.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import type { LibraryEntry } from './entry.ts'
@@ -40,7 +40,7 @@ export const SCENARIO_LIBRARY: readonly LibraryEntry[] = [
     chapter: 'Leader election',
     variantGroup: null,
     violatesSafety: false,
-    scenario: fresh,
+    scenario: DEFAULT_SCENARIO,
   },
   firstElectionExample,
   splitVoteExample,

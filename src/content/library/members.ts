@@ -1,20 +1,20 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  at,
-  changeMembers,
-  crash,
-  disk,
-  heal,
-  partition,
-  put,
-  restart,
-  steadfast,
-  tell,
-  timeOut,
-  tryElsewhere,
-  view,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceClientTimeout,
+  forceElectionTimeout,
+  healNetwork,
+  initialDiskState,
+  initialViewAt,
+  LONG_CLIENT_TIMEOUTS,
+  membershipChange,
+  partitionNetwork,
+  putCommand,
+  restartServer,
 } from '../../core/scenario/script-builders.ts'
-import { entry, message } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Membership changes'
@@ -25,15 +25,15 @@ export const addServerExamples = defineLibraryVariants(
   {
     seed: 3,
     servers: 3,
-    initial: [1, 2, 3].map(() => disk(1, 1, '111111111111')),
-    settings: { ...steadfast, noOp: true, maxEntries: 1 },
+    initial: [1, 2, 3].map(() => initialDiskState(1, 1, '111111111111')),
+    settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, maxEntries: 1 },
     script: [
-      at(10, timeOut(1)),
-      at(150, crash(3)),
-      at(200, changeMembers([4], [])),
-      at(260, tell(1, put('z', '1'))),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(150, crashServer(3)),
+      atMillis(200, membershipChange([4], [])),
+      atMillis(260, clientRequest(1, putCommand('z', '1'))),
     ],
-    view: view(195, 50, 4),
+    view: initialViewAt(195, 50, 4),
   },
   {
     id: 'new-server',
@@ -43,7 +43,11 @@ export const addServerExamples = defineLibraryVariants(
     watchFor: 'Watch how long C1 waits for an answer.',
     steps: [
       [215, 'S4 is a member at once, so three of four servers are needed. But S3 is down, and S4 is empty.'],
-      [294, 'C1 has sent a command. S1 and S2 have it. **Two of four are no majority.**', entry(15, 1, 2)],
+      [
+        294,
+        'C1 has sent a command. S1 and S2 have it. **Two of four are no majority.**',
+        highlightEntry(15, 1, 2),
+      ],
       [743, 'S4 has the whole log at last, and C1 its answer, after 482 ms. D 4.2.1'],
     ],
     settings: { catchUp: false },
@@ -70,12 +74,12 @@ export const removeLeaderExample = defineLibraryEntry(
     seed: 6,
     settings: { noOp: true },
     script: [
-      at(10, timeOut(1)),
-      at(60, tell(1, put('x', '0'))),
-      at(200, changeMembers([], [1])),
-      at(700, { kind: 'Command', server: null, command: put('x', '1') }),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(60, clientRequest(1, putCommand('x', '0'))),
+      atMillis(200, membershipChange([], [1])),
+      atMillis(700, { kind: 'Command', server: null, command: putCommand('x', '1') }),
     ],
-    view: view(195, 50, 1),
+    view: initialViewAt(195, 50, 1),
   },
   {
     id: 'remove-leader',
@@ -84,11 +88,11 @@ export const removeLeaderExample = defineLibraryEntry(
       'S1 commits a configuration without itself, and does not count its own copy. Then it steps down, and another server takes over (§6, D 4.2.2).',
     watchFor: 'Watch whose copies count.',
     steps: [
-      [215, 'S1 is no longer a member, but still leads until the change is committed.', entry(3, 1)],
+      [215, 'S1 is no longer a member, but still leads until the change is committed.', highlightEntry(3, 1)],
       [
         247,
         'S2, S3 and S4 have the change: three of the four that remain. **S1 steps down.**',
-        entry(3, 2, 3, 4),
+        highlightEntry(3, 2, 3, 4),
       ],
       [411, 'S4 has timed out and leads the four. D 4.2.2'],
     ],
@@ -103,12 +107,12 @@ export const jointConsensusExamples = defineLibraryVariants(
     servers: 3,
     settings: { noOp: true, preVote: true },
     script: [
-      at(10, timeOut(1)),
-      at(60, tell(1, put('x', '0'))),
-      at(200, changeMembers([4, 5], [2, 3])),
-      at(600, { kind: 'Command', server: null, command: put('x', '1') }),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(60, clientRequest(1, putCommand('x', '0'))),
+      atMillis(200, membershipChange([4, 5], [2, 3])),
+      atMillis(600, { kind: 'Command', server: null, command: putCommand('x', '1') }),
     ],
-    view: view(195, 50, 1),
+    view: initialViewAt(195, 50, 1),
   },
   {
     id: 'replace-two',
@@ -117,7 +121,7 @@ export const jointConsensusExamples = defineLibraryVariants(
       'S4 and S5 are to replace S2 and S3. Where one server changes at a time, the leader refuses (D 4.1).',
     watchFor: 'Watch what S1 answers.',
     steps: [
-      [214, 'S1 refuses: only one server may join or leave at a time.', message(1, 11, 2)],
+      [214, 'S1 refuses: only one server may join or leave at a time.', highlightMessage(1, 11, 2)],
       [659, 'Nothing has changed. S1, S2 and S3 go on as before. D 4.1'],
     ],
     settings: { membership: 'single' },
@@ -132,10 +136,14 @@ export const jointConsensusExamples = defineLibraryVariants(
       [
         273,
         'S4 and S5 have the log. From now on, S1 needs a majority of the old members **and** one of the new.',
-        entry(3, 1),
+        highlightEntry(3, 1),
       ],
-      [307, 'Both majorities have agreed. Now the new members decide alone.', entry(3)],
-      [329, 'The change is done, and at no time could two groups decide without each other. §6', entry(4)],
+      [307, 'Both majorities have agreed. Now the new members decide alone.', highlightEntry(3)],
+      [
+        329,
+        'The change is done, and at no time could two groups decide without each other. §6',
+        highlightEntry(4),
+      ],
     ],
     settings: { membership: 'joint' },
   },
@@ -147,16 +155,16 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
   {
     seed: 8,
     servers: 3,
-    settings: { ...steadfast, noOp: true, preVote: true },
+    settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true },
     script: [
-      at(10, timeOut(1)),
-      at(60, tell(1, put('x', '0'))),
-      at(200, changeMembers([4, 5], [2, 3])),
-      at(205, partition([1, 4, 5], [2, 3])),
-      at(700, tell(2, put('x', '1'))),
-      at(1200, heal),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(60, clientRequest(1, putCommand('x', '0'))),
+      atMillis(200, membershipChange([4, 5], [2, 3])),
+      atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
+      atMillis(700, clientRequest(2, putCommand('x', '1'))),
+      atMillis(1200, healNetwork),
     ],
-    view: view(200, 50, 1),
+    view: initialViewAt(200, 50, 1),
   },
   {
     id: 'disjoint-majorities',
@@ -168,13 +176,13 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
       [
         273,
         'S1 counts S1, S4 and S5 as members. S2 and S3 have not heard of it: they still count S1, S2 and S3.',
-        entry(3, 1),
+        highlightEntry(3, 1),
       ],
-      [303, 'S1 commits an entry, with two of its three members.', entry(3, 1, 4, 5)],
+      [303, 'S1 commits an entry, with two of its three members.', highlightEntry(3, 1, 4, 5)],
       [
         443,
         'S3 wins an election, with two of **its** three members. It lacks the committed entry. §6',
-        entry(3, 1, 4, 5),
+        highlightEntry(3, 1, 4, 5),
       ],
     ],
     settings: { membership: 'jump' },
@@ -187,7 +195,7 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
       'S1 cannot commit anything without the old members. They elect another leader, and S1’s change is rolled back (§6).',
     watchFor: 'Watch whether S1 can commit its change.',
     steps: [
-      [273, 'S1 needs a majority of the old members as well. It cannot reach one.', entry(3, 1)],
+      [273, 'S1 needs a majority of the old members as well. It cannot reach one.', highlightEntry(3, 1)],
       [443, 'S2 and S3 elect S3. **Now only one group can commit.**'],
       [1210, 'The network is repaired. S1 steps down, and its change is erased. §6'],
     ],
@@ -201,24 +209,24 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
   {
     seed: 9,
     servers: 4,
-    settings: { ...steadfast, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
+    settings: { ...LONG_CLIENT_TIMEOUTS, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
     script: [
-      at(10, timeOut(1)),
-      at(60, tell(1, put('x', '1'))),
-      at(200, changeMembers([5], [])), // S1 adds S5: only these two know
-      at(201, partition([1, 5], [2, 3, 4])),
-      at(320, crash(1)),
-      at(330, timeOut(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
-      at(375, partition([1, 4, 5], [2, 3])),
-      at(380, changeMembers([], [1])),
-      at(385, tryElsewhere(3)),
-      at(480, restart(1)), // S1 leads term 3 with S4 and S5, three of its five
-      at(485, timeOut(1)),
-      at(520, timeOut(1)),
-      at(700, heal),
-      at(800, tell(1, put('y', '2'))),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(60, clientRequest(1, putCommand('x', '1'))),
+      atMillis(200, membershipChange([5], [])), // S1 adds S5: only these two know
+      atMillis(201, partitionNetwork([1, 5], [2, 3, 4])),
+      atMillis(320, crashServer(1)),
+      atMillis(330, forceElectionTimeout(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
+      atMillis(375, partitionNetwork([1, 4, 5], [2, 3])),
+      atMillis(380, membershipChange([], [1])),
+      atMillis(385, forceClientTimeout(3)),
+      atMillis(480, restartServer(1)), // S1 leads term 3 with S4 and S5, three of its five
+      atMillis(485, forceElectionTimeout(1)),
+      atMillis(520, forceElectionTimeout(1)),
+      atMillis(700, healNetwork),
+      atMillis(800, clientRequest(1, putCommand('y', '2'))),
     ],
-    view: view(195, 50, 1),
+    view: initialViewAt(195, 50, 1),
   },
   {
     id: 'bug-of-2015',
@@ -227,16 +235,16 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
       'S2 changes the members before it has committed an entry of its own term. An older change returns, and a committed entry is lost (D 4.1).',
     watchFor: 'Watch whom each leader counts as members.',
     steps: [
-      [321, 'S1 added S5, and only these two know of it. Then S1 crashed.', entry(2, 1, 5)],
+      [321, 'S1 added S5, and only these two know of it. Then S1 crashed.', highlightEntry(2, 1, 5)],
       [
         430,
         'S2 leads, and removes S1. With S3 it has two of three members, and commits that.',
-        entry(2, 2, 3),
+        highlightEntry(2, 2, 3),
       ],
       [
         553,
         'S1 is back, and still counts five members. S4 and S5 vote for it. **It lacks the committed entry.** D 4.1',
-        entry(2, 2, 3),
+        highlightEntry(2, 2, 3),
       ],
     ],
     settings: { changeAfterOwnEntry: false },
@@ -254,7 +262,7 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
       [
         842,
         'The network is repaired. A new entry commits all before it, and nothing is lost. D 4.1',
-        entry(3),
+        highlightEntry(3),
       ],
     ],
     settings: { changeAfterOwnEntry: true },
@@ -268,12 +276,12 @@ export const removedServerExamples = defineLibraryVariants(
     seed: 10,
     settings: { noOp: true },
     script: [
-      at(10, timeOut(1)),
-      at(60, tell(1, put('x', '0'))),
-      at(200, changeMembers([], [5])),
-      at(2500, crash(5)),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(60, clientRequest(1, putCommand('x', '0'))),
+      atMillis(200, membershipChange([], [5])),
+      atMillis(2500, crashServer(5)),
     ],
-    view: view(395, 50, 5),
+    view: initialViewAt(395, 50, 5),
   },
   {
     id: 'removed-server',
@@ -310,10 +318,10 @@ export const removedServerExamples = defineLibraryVariants(
       [
         410,
         'S5 hears no heartbeats. It asks whether it could win.',
-        message(5, 1, 7),
-        message(5, 2, 1),
-        message(5, 3, 1),
-        message(5, 4, 1),
+        highlightMessage(5, 1, 7),
+        highlightMessage(5, 2, 1),
+        highlightMessage(5, 3, 1),
+        highlightMessage(5, 4, 1),
       ],
       [870, 'S5 keeps asking, and all say no. **It never starts a new term**, and S1 still leads. D 9.6'],
     ],

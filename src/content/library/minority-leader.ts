@@ -1,32 +1,32 @@
 import {
-  at,
-  heal,
-  partition,
-  put,
-  scenario,
-  steadfast,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  buildScenario,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  initialViewAt,
+  LONG_CLIENT_TIMEOUTS,
+  partitionNetwork,
+  putCommand,
 } from '../../core/scenario/script-builders.ts'
-import { entry } from '../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
 /** §5.2, §5.3, §5.4: a leader without a majority can take commands, but never commit them. */
-const minorityLeaderScenario = scenario({
+const minorityLeaderScenario = buildScenario({
   name: 'A leader in the minority',
   seed: 3,
-  settings: steadfast,
+  settings: LONG_CLIENT_TIMEOUTS,
   script: [
-    at(10, timeOut(1)),
-    at(60, tell(1, put('x', '1'))),
-    at(200, partition([1, 2], [3, 4, 5])),
-    at(220, tell(1, put('x', '2'))),
-    at(260, tell(1, put('y', '2'))),
-    at(520, tell(3, put('x', '3'))),
-    at(700, heal),
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(60, clientRequest(1, putCommand('x', '1'))),
+    atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
+    atMillis(220, clientRequest(1, putCommand('x', '2'))),
+    atMillis(260, clientRequest(1, putCommand('y', '2'))),
+    atMillis(520, clientRequest(3, putCommand('x', '3'))),
+    atMillis(700, healNetwork),
   ],
-  view: view(690, 50),
+  view: initialViewAt(690, 50),
 })
 
 export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
@@ -35,13 +35,13 @@ export const minorityLeaderExample = toLibraryEntry('Log replication', minorityL
   description:
     'The network splits, and S1 leads the smaller side. It cannot commit anything. Later, its extra entries are erased.',
   watchFor: 'Watch the logs of S1 and S2.',
-  targets: [entry(2, 1, 2), entry(3, 1, 2)],
+  targets: [highlightEntry(2, 1, 2), highlightEntry(3, 1, 2)],
   steps: [
     [
       701,
       'The network is repaired. S1 still believes that it leads, with two entries that S5 never saw.',
-      entry(2, 1),
-      entry(3, 1),
+      highlightEntry(2, 1),
+      highlightEntry(3, 1),
     ],
     [728, 'S5 leads a later term, so S1 steps down. The extra entries of S1 and S2 **are erased**.'],
     [760, 'Nothing is lost: the entries were never committed, and no client was told “done”. §5.3'],

@@ -1,12 +1,21 @@
 import { millis } from '../../core/base/ids.ts'
-import { at, crash, put, restart, setDisk, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
-import { entry, message } from '../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  initialViewAt,
+  putCommand,
+  restartServer,
+  setDiskLatency,
+} from '../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Performance'
 /** Six commands, two milliseconds apart. */
 const burst = (start: number) =>
-  [1, 2, 3, 4, 5, 6].map((i) => at(start + 2 * i, tell(1, put('x', String(i)))))
+  [1, 2, 3, 4, 5, 6].map((i) => atMillis(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
 
 /** D 10.2.2: many commands, one message. */
 export const batchingExamples = defineLibraryVariants(
@@ -14,8 +23,8 @@ export const batchingExamples = defineLibraryVariants(
   {
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
-    script: [at(10, timeOut(1)), ...burst(170)],
-    view: view(178, 50, 1),
+    script: [atMillis(10, forceElectionTimeout(1)), ...burst(170)],
+    view: initialViewAt(178, 50, 1),
   },
   {
     id: 'burst',
@@ -50,8 +59,8 @@ export const pipeliningExamples = defineLibraryVariants(
     seed: 15,
     servers: 3,
     settings: { maxEntries: 1 },
-    script: [at(10, timeOut(1)), ...burst(198)],
-    view: view(205, 50, 1),
+    script: [atMillis(10, forceElectionTimeout(1)), ...burst(198)],
+    view: initialViewAt(205, 50, 1),
   },
   {
     id: 'pipeline',
@@ -60,7 +69,12 @@ export const pipeliningExamples = defineLibraryVariants(
       'Each AppendEntries waits for the answer to the one before. Six entries take six round trips (D 10.2.2).',
     watchFor: 'Watch how S1 waits for each answer.',
     steps: [
-      [242, 'The first entry is committed. Only now S1 sends the next one.', entry(1), message(1, 2, 7)],
+      [
+        242,
+        'The first entry is committed. Only now S1 sends the next one.',
+        highlightEntry(1),
+        highlightMessage(1, 2, 7),
+      ],
       [414, 'The last command is answered after 204 ms. D 10.2.2'],
     ],
     settings: { pipeline: 1 },
@@ -86,8 +100,8 @@ export const parallelWriteExamples = defineLibraryVariants(
     seed: 16,
     servers: 3,
     settings: { diskLatency: millis(30) },
-    script: [at(10, timeOut(1)), at(300, tell(1, put('x', '1')))],
-    view: view(305, 50, 1),
+    script: [atMillis(10, forceElectionTimeout(1)), atMillis(300, clientRequest(1, putCommand('x', '1')))],
+    view: initialViewAt(305, 50, 1),
   },
   {
     id: 'slow-disks',
@@ -99,11 +113,11 @@ export const parallelWriteExamples = defineLibraryVariants(
       [
         350,
         'S1 has written the entry to its disk. **Only now it sends it.**',
-        entry(1, 1),
-        message(1, 2, 7),
-        message(1, 3, 7),
+        highlightEntry(1, 1),
+        highlightMessage(1, 2, 7),
+        highlightMessage(1, 3, 7),
       ],
-      [407, 'Another server has written it too, and it is committed.', entry(1)],
+      [407, 'Another server has written it too, and it is committed.', highlightEntry(1)],
       [421, 'C1 has its answer after 120 ms. D 10.2.1'],
     ],
     settings: { parallelWrite: false },
@@ -118,9 +132,9 @@ export const parallelWriteExamples = defineLibraryVariants(
       [
         320,
         'S1 has sent the entry already, while its disk still writes.',
-        entry(1, 1),
-        message(1, 2, 7),
-        message(1, 3, 7),
+        highlightEntry(1, 1),
+        highlightMessage(1, 2, 7),
+        highlightMessage(1, 3, 7),
       ],
       [391, 'C1 has its answer after 90 ms. One write to disk is hidden behind the other. D 10.2.1'],
     ],
@@ -135,13 +149,13 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     seed: 17,
     settings: { parallelWrite: true, diskLatency: millis(10) },
     script: [
-      at(10, timeOut(1)),
-      at(100, setDisk(1, 400)),
-      at(200, tell(1, put('x', '1'))),
-      at(300, crash(1)),
-      at(800, restart(1)),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(100, setDiskLatency(1, 400)),
+      atMillis(200, clientRequest(1, putCommand('x', '1'))),
+      atMillis(300, crashServer(1)),
+      atMillis(800, restartServer(1)),
     ],
-    view: view(205, 50, 1),
+    view: initialViewAt(205, 50, 1),
   },
   {
     id: 'unwritten',
@@ -153,11 +167,11 @@ export const crashBeforeWriteExample = defineLibraryEntry(
       [
         256,
         'S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**',
-        entry(1, 2, 4, 5),
+        highlightEntry(1, 2, 4, 5),
       ],
       [301, 'S1 crashes before its own disk has the entry.'],
-      [494, 'S3 leads, and the entry is in its log.', entry(1, 3)],
-      [1236, 'S1 is back, and has the entry again: S3 sent it. D 10.2.1', entry(1, 1)],
+      [494, 'S3 leads, and the entry is in its log.', highlightEntry(1, 3)],
+      [1236, 'S1 is back, and has the entry again: S3 sent it. D 10.2.1', highlightEntry(1, 1)],
     ],
   },
 )

@@ -1,5 +1,13 @@
-import { at, heal, isolate, put, tell, timeOut, view } from '../../core/scenario/script-builders.ts'
-import { message } from '../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  initialViewAt,
+  isolateServer,
+  putCommand,
+} from '../../core/scenario/script-builders.ts'
+import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** D 9.6: who was cut off has raised its term all the while. */
@@ -7,8 +15,13 @@ export const preVoteExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
     seed: 17,
-    script: [at(10, timeOut(1)), at(200, isolate(2)), at(300, tell(1, put('x', '1'))), at(980, heal)],
-    view: view(975, 50, 2),
+    script: [
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(200, isolateServer(2)),
+      atMillis(300, clientRequest(1, putCommand('x', '1'))),
+      atMillis(980, healNetwork),
+    ],
+    view: initialViewAt(975, 50, 2),
   },
   {
     id: 'disruptive-rejoin',
@@ -22,10 +35,10 @@ export const preVoteExamples = defineLibraryVariants(
       [
         1237,
         'S2 asks for votes, and gets none: its log is empty. So there is no leader at all.',
-        message(1, 2, 25),
-        message(3, 2, 3),
-        message(4, 2, 3),
-        message(5, 2, 3),
+        highlightMessage(1, 2, 25),
+        highlightMessage(3, 2, 3),
+        highlightMessage(4, 2, 3),
+        highlightMessage(5, 2, 3),
       ],
       [1289, 'At last S4 wins term 7. S2 has cost the cluster 240 ms without a leader. D 9.6'],
     ],
@@ -40,10 +53,10 @@ export const preVoteExamples = defineLibraryVariants(
       [
         1008,
         'S2 asks whether it could win. All say no: they have a leader. **The term of S2 stays 1.**',
-        message(1, 2, 22),
-        message(3, 2, 1),
-        message(4, 2, 1),
-        message(5, 2, 1),
+        highlightMessage(1, 2, 22),
+        highlightMessage(3, 2, 1),
+        highlightMessage(4, 2, 1),
+        highlightMessage(5, 2, 1),
       ],
       [1033, 'S2 hears S1 again and follows it. S1 has led all the time. D 9.6'],
     ],

@@ -1,5 +1,12 @@
-import { at, change, crash, restart, timeOut, view } from '../../core/scenario/script-builders.ts'
-import { entry } from '../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  crashServer,
+  forceElectionTimeout,
+  initialViewAt,
+  restartServer,
+  settingsChange,
+} from '../../core/scenario/script-builders.ts'
+import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** §7: S3 was down while the others went on. */
@@ -10,12 +17,12 @@ export const snapshotExamples = defineLibraryVariants(
     servers: 3,
     settings: { maxEntries: 4, clientRate: 15 },
     script: [
-      at(10, timeOut(1)),
-      at(150, crash(3)),
-      at(1000, change({ clientRate: 0 })),
-      at(1100, restart(3)),
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(150, crashServer(3)),
+      atMillis(1000, settingsChange({ clientRate: 0 })),
+      atMillis(1100, restartServer(3)),
     ],
-    view: view(1095, 50, 3),
+    view: initialViewAt(1095, 50, 3),
   },
   {
     id: 'long-absent',
@@ -24,8 +31,15 @@ export const snapshotExamples = defineLibraryVariants(
       'S3 was down for a long time. The leader still has its whole log, and sends a few entries at a time (§5.3, §7).',
     watchFor: 'Watch the log of S3 grow.',
     steps: [
-      [1101, 'S3 is back, with one entry. S1 has fifteen.', entry(1, 3)],
-      [1134, 'S1 sends four entries at a time.', entry(2, 3), entry(3, 3), entry(4, 3), entry(5, 3)],
+      [1101, 'S3 is back, with one entry. S1 has fifteen.', highlightEntry(1, 3)],
+      [
+        1134,
+        'S1 sends four entries at a time.',
+        highlightEntry(2, 3),
+        highlightEntry(3, 3),
+        highlightEntry(4, 3),
+        highlightEntry(5, 3),
+      ],
       [1228, 'After four messages, S3 has all of them. §5.3'],
     ],
   },
@@ -36,7 +50,11 @@ export const snapshotExamples = defineLibraryVariants(
       'The other servers have shortened their logs. S3 gets the leader’s snapshot, then the few entries after it (§7).',
     watchFor: 'Watch what S1 sends to S3.',
     steps: [
-      [1101, 'S3 is back, with one entry. The others no longer have the entries it needs.', entry(1, 3)],
+      [
+        1101,
+        'S3 is back, with one entry. The others no longer have the entries it needs.',
+        highlightEntry(1, 3),
+      ],
       [1143, 'S3 has installed **a snapshot of the data**, in place of the first ten entries. §7'],
     ],
     settings: { snapshotAt: 10 },
@@ -48,7 +66,11 @@ export const snapshotExamples = defineLibraryVariants(
       'The same snapshot arrives in parts of 16 bytes. S3 installs it only after the last part (§7, Figure 13).',
     watchFor: 'Watch the block fill, part by part.',
     steps: [
-      [1101, 'S3 is back, with one entry. The snapshot for it is too large for one message.', entry(1, 3)],
+      [
+        1101,
+        'S3 is back, with one entry. The snapshot for it is too large for one message.',
+        highlightEntry(1, 3),
+      ],
       [1204, 'The last part has arrived, and S3 installs the snapshot. §7'],
     ],
     settings: { snapshotAt: 10, snapshotChunk: 16 },

@@ -1,14 +1,14 @@
 import { millis } from '../../core/base/ids.ts'
-import { scenario, view } from '../../core/scenario/script-builders.ts'
-import { message } from '../../core/scenario/target-builders.ts'
+import { buildScenario, initialViewAt } from '../../core/scenario/script-builders.ts'
+import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
 /** §5.2: three of five start an election almost at once, and none gets three votes; the next timeouts decide. */
-export const splitVoteScenario = scenario({
+export const splitVoteScenario = buildScenario({
   name: 'A split vote',
   seed: 1936,
   settings: { electionTimeoutMax: millis(180) },
-  view: view(148, 100),
+  view: initialViewAt(148, 100),
 })
 
 export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScenario, {
@@ -22,8 +22,8 @@ export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScena
     [
       171,
       'S3 has voted for S2, and S1 for S5. S4 has only its own vote. **None can get three.**',
-      message(3, 2, 1),
-      message(1, 5, 1),
+      highlightMessage(3, 2, 1),
+      highlightMessage(1, 5, 1),
     ],
     [309, 'All wait again, each for a new random time. S5 is first by far, and starts term 2.'],
     [335, 'This time S5 is alone. **It leads term 2.** Random times make a second split unlikely. §5.2'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Target } from '../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { MessageName } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -39,7 +39,10 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
 const ms = (time: number): string => (time / 1000).toFixed(1)
 
 /** What a stop points at and what is not there at that moment. */
-function missingTargets({ network, hosts }: World, targets: readonly Target[]): readonly Target[] {
+function missingTargets(
+  { network, hosts }: World,
+  targets: readonly HighlightTarget[],
+): readonly HighlightTarget[] {
   const hasEntry = (id: number, index: number) => {
     const log = hosts[id - 1]?.server.log
     return log !== undefined && index > log.base && index <= log.length

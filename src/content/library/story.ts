@@ -1,7 +1,7 @@
 import { millis } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop, Target } from '../../core/scenario/stops.ts'
-import { servers } from '../../core/scenario/target-builders.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
+import { highlightServers } from '../../core/scenario/target-builders.ts'
 
 /** What a scenario of the library tells. The events and their times: `npm run sim -- ID`. */
 export interface TourDefinition {
@@ -16,7 +16,7 @@ export interface TourDefinition {
 
 /** The moment in ms, the words, and what they speak of beside the servers that they name. */
 type StepDefinition = readonly [ms: number, text: string, ...points: readonly Targets[]]
-type Targets = readonly Target[]
+type Targets = readonly HighlightTarget[]
 
 /** The scenario with its story: it begins with what it is about, and rests where something has happened. */
 export function withTour(
@@ -31,7 +31,7 @@ export function withTour(
   return { ...scenario, stops: [begin, ...later] }
 }
 
-const stepAt = (ms: number, text: string, points: readonly Targets[]): Stop => ({
+const stepAt = (ms: number, text: string, points: readonly Targets[]): TourStep => ({
   at: millis(ms),
   skip: null,
   text,
@@ -42,4 +42,4 @@ const stepAt = (ms: number, text: string, points: readonly Targets[]): Stop => (
 })
 
 const serversMentionedIn = (text: string): Targets =>
-  servers(...new Set(Array.from(text.matchAll(/\bS(\d)/g), ([, id]) => Number(id))))
+  highlightServers(...new Set(Array.from(text.matchAll(/\bS(\d)/g), ([, id]) => Number(id))))

@@ -1,18 +1,18 @@
 import {
-  at,
-  crash,
-  transfer as handOver,
-  put,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  transferLeadershipTo as handOver,
+  initialViewAt,
+  putCommand,
 } from '../../core/scenario/script-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** D 3.10: S1 has to be switched off at 400 ms. */
 export const leadershipTransferExamples = defineLibraryVariants(
   'Handing over leadership',
-  { seed: 16, view: view(295, 50, 1) },
+  { seed: 16, view: initialViewAt(295, 50, 1) },
   {
     id: 'maintenance',
     title: 'A leader is switched off',
@@ -23,7 +23,11 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [401, 'S1 is switched off. The others wait for its heartbeats.'],
       [601, 'S4 leads. For 200 ms, there was no leader. §5.2'],
     ],
-    script: [at(10, timeOut(1)), at(100, tell(1, put('x', '1'))), at(400, crash(1))],
+    script: [
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(100, clientRequest(1, putCommand('x', '1'))),
+      atMillis(400, crashServer(1)),
+    ],
   },
   {
     id: 'maintenance-transfer',
@@ -36,6 +40,11 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [352, '**S3 leads.** For 16 ms, there was no leader.'],
       [401, 'S1 is switched off, and S3 still leads. D 3.10'],
     ],
-    script: [at(10, timeOut(1)), at(100, tell(1, put('x', '1'))), at(300, handOver(1, 3)), at(400, crash(1))],
+    script: [
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(100, clientRequest(1, putCommand('x', '1'))),
+      atMillis(300, handOver(1, 3)),
+      atMillis(400, crashServer(1)),
+    ],
   },
 )

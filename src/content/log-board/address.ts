@@ -1,4 +1,4 @@
-import type { Board } from '../../analysis/log-board/board.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { type BoardParseResult, MAX_BOARD_TEXT_LENGTH, parseBoard } from './parse.ts'
 
 /**
@@ -6,7 +6,7 @@ import { type BoardParseResult, MAX_BOARD_TEXT_LENGTH, parseBoard } from './pars
  * down. After the terms there can be a server's own term and its vote, `113t4v2`, and `v0` for no vote. A log with a term
  * above 9 has a dash before each: `-9-10-11`.
  */
-export function encodeBoardForUrl(board: Board): string {
+export function encodeBoardForUrl(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }) => {
       const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest'
-import { answerBoard, type BoardAnswer, type Possible } from '../../analysis/log-board/answer.ts'
-import type { Board } from '../../analysis/log-board/board.ts'
-import { boardOf, combinations, logsUpTo } from '../../analysis/log-board/testing/test-kit.ts'
-import { whoCanWin } from '../../analysis/search/elections.ts'
-import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import {
+  analyzeLogBoard,
+  type LogBoardAnalysis,
+  type ReachableBoardAnalysis,
+} from '../../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/test-kit.ts'
+import { forecastElections } from '../../analysis/search/elections.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { runTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
@@ -16,13 +20,13 @@ import {
 import { parseBoard } from './parse.ts'
 import { buildBoardHistoryScenario, buildBoardStartScenario } from './scenarios.ts'
 
-function answerTo(text: string): BoardAnswer {
+function answerTo(text: string): LogBoardAnalysis {
   const parsed = parseBoard(text)
   if (!parsed.ok) throw new Error(parsed.sentence)
-  return answerBoard(parsed.board)
+  return analyzeLogBoard(parsed.board)
 }
 
-function possible(answer: BoardAnswer): Possible {
+function possible(answer: LogBoardAnalysis): ReachableBoardAnalysis {
   if (answer.kind !== 'possible') throw new Error(`the logs are ${answer.kind}`)
   return answer
 }
@@ -43,17 +47,19 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe',
     'maybe maybe no',
   ])
-  expect(describeLeaderHistory(answer.past)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(describeLeaderHistory(answer.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
   expect(describeRunToLogs(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
-  expect(buildBoardHistoryScenario(answer.played).script.length).toBeLessThanOrEqual(15)
-  expect(buildBoardHistoryScenario(answer.played).stops.map(({ text }) => text)).toEqual([
+  expect(buildBoardHistoryScenario(answer.replay).script.length).toBeLessThanOrEqual(15)
+  expect(buildBoardHistoryScenario(answer.replay).stops.map(({ text }) => text)).toEqual([
     '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
     '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
     '**S5 leads term 3.** It adds entry 3.',
     '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
   ])
-  const link = await decodeLink(await encodeLink(buildBoardHistoryScenario(answer.played), null))
-  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(answer.played))
+  const link = await decodeScenarioLink(
+    await encodeScenarioLink(buildBoardHistoryScenario(answer.replay), null),
+  )
+  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(answer.replay))
 })
 
 test.each([
@@ -104,21 +110,21 @@ test.each([
 })
 
 test('the cluster that begins with a board is valid, and agrees on who can win', () => {
-  const all = logsUpTo(2, 3)
+  const all = enumerateLogs(2, 3)
   let count = 0
-  for (const logs of combinations([all, all, all, ['', '12'], ['', '1']])) {
+  for (const logs of logCombinations([all, all, all, ['', '12'], ['', '1']])) {
     if (count++ % 60 > 0) continue
-    const board: Board = boardOf(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
-    const answer = answerBoard(board)
+    const board: LogBoardState = boardFromLogs(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
+    const answer = analyzeLogBoard(board)
     if (answer.kind !== 'possible') continue
-    const { played, candidates } = answer
-    const start = buildBoardStartScenario(board, played)
-    const run = buildBoardHistoryScenario(played)
-    expect(validate(start)).toEqual({ ok: true, scenario: start })
-    expect(validate(run)).toEqual({ ok: true, scenario: run })
+    const { replay, candidates } = answer
+    const start = buildBoardStartScenario(board, replay)
+    const run = buildBoardHistoryScenario(replay)
+    expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
+    expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)
     runTo(world, start.view.at, null)
-    const winners = whoCanWin(start, world.snapshot()).filter(({ wins }) => wins)
+    const winners = forecastElections(start, world.snapshot()).filter(({ wins }) => wins)
     expect(
       winners.map(({ server }) => server),
       logs.join(),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { boardOf } from '../../analysis/log-board/testing/test-kit.ts'
+import { boardFromLogs } from '../../analysis/log-board/testing/test-kit.ts'
 import { formatBoard, parseBoard } from './parse.ts'
 
 test.each([
@@ -10,7 +10,7 @@ test.each([
   '(1) (1) (2); 1 1; -',
   '1 | 1 | 2\r\n1 | 1\r\n-\r\n',
 ])('%j', (text) => {
-  expect(parseBoard(text)).toEqual({ ok: true, board: boardOf(['112', '11', '']) })
+  expect(parseBoard(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
 })
 
 test('terms, votes, and which servers are down', () => {

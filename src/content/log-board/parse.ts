@@ -1,4 +1,4 @@
-import type { Board, BoardServer } from '../../analysis/log-board/board.ts'
+import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MOST_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
 export const MAX_BOARD_LOG_ENTRIES = 30
@@ -7,7 +7,7 @@ export const MAX_BOARD_TERM = 99
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 
 export type BoardParseResult =
-  { readonly ok: true; readonly board: Board } | { readonly ok: false; readonly sentence: string }
+  { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 
 /**
  * Logs as somebody types them, one line a server: `1 1 2`, `1,1,2`, `S3: 1 1 2`, and `-` for an empty one. After the
@@ -22,7 +22,7 @@ export function parseBoard(text: string): BoardParseResult {
   if (lines.length === 0) return failure('Type the logs, one line for each server, such as 1 1 2.')
   if (lines.length > MOST_SERVERS)
     return failure(`There are ${lines.length} logs, but a cluster has at most ${MOST_SERVERS} servers.`)
-  const servers: (BoardServer | undefined)[] = lines.map(() => undefined)
+  const servers: (LogBoardServer | undefined)[] = lines.map(() => undefined)
   for (const [i, line] of lines.entries()) {
     const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/is.exec(line) ?? []
     const id = label === undefined ? i + 1 : Number(label)
@@ -39,14 +39,14 @@ export function parseBoard(text: string): BoardParseResult {
 const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence })
 
 /** One server, or what is wrong with it. */
-function parseServer(text: string, servers: number): BoardServer | string {
+function parseServer(text: string, servers: number): LogBoardServer | string {
   const words = text
     .toLowerCase()
     .split(/[\s,()[\]|·]+/)
     .filter((word) => word !== '' && !/^[-–—]$/.test(word))
   const log: Term[] = []
   let currentTerm: Term | null = null
-  let votedFor: BoardServer['votedFor'] = null
+  let votedFor: LogBoardServer['votedFor'] = null
   let up = true
   while (words.length > 0) {
     const word = words.shift() as string
@@ -88,7 +88,7 @@ function parseVote(word: string, servers: number): ServerId | 'nobody' | null {
 }
 
 /** The same text for the same board. */
-export function formatBoard(board: Board): string {
+export function formatBoard(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {
       const vote = votedFor === 'nobody' ? 'none' : `S${votedFor}`

@@ -1,21 +1,21 @@
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import { type Loss, playLoss } from '../../analysis/log-board/lose.ts'
-import type { Played } from '../../analysis/log-board/play.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/lose.ts'
+import type { BoardReplay } from '../../analysis/log-board/play.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { ENGINE, type Scenario, slowdownFor } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import { describeLeaderTerm } from '../narration/board.ts'
 
 /** Builds the scenario that leads from empty logs to a board's logs. It opens at its end and has one tour step per leader. */
-export function buildBoardHistoryScenario({ setup, end, chapters }: Played): Scenario {
-  const view = { at: end, skip: null, selection: null, slowdown: slowdownFor(end) }
-  const stops = chapters.map(
-    ({ at, reign }): Stop => ({
+export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay): Scenario {
+  const view = { at: end, skip: null, selection: null, slowdown: slowdownForDuration(end) }
+  const stops = termEnds.map(
+    ({ at, leaderTerm }): TourStep => ({
       at,
       skip: null,
-      text: describeLeaderTerm(reign),
-      targets: [reign.leader, ...reign.takers.map(({ server }) => server)].map((server) => ({
+      text: describeLeaderTerm(leaderTerm),
+      targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
         server,
       })),
@@ -24,21 +24,26 @@ export function buildBoardHistoryScenario({ setup, end, chapters }: Played): Sce
       notes: '',
     }),
   )
-  return { ...setup, engine: ENGINE, name: 'How these logs came about', view, stops }
+  return { ...setup, engine: ENGINE_VERSION, name: 'How these logs came about', view, stops }
 }
 
 /** Builds a scenario that starts with a board's logs. Servers marked as down crash at time 0. */
-export function buildBoardStartScenario(board: Board, { disks }: Played): Scenario {
+export function buildBoardStartScenario(board: LogBoardState, { disks }: BoardReplay): Scenario {
   const script = board.flatMap(({ up }, s) =>
     up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
   )
-  return { ...fresh, name: 'From these logs on', servers: board.length, initial: disks, script }
+  return { ...DEFAULT_SCENARIO, name: 'From these logs on', servers: board.length, initial: disks, script }
 }
 
 /** Builds a scenario that begins with the disks of `start` and overwrites the entry at `cell` on every server. */
-export function buildEntryLossScenario(board: Board, start: Scenario, loss: Loss, cell: Cell): Scenario {
-  const { setup, end } = playLoss(board, start.initial, loss)
-  const view = { at: micros(0), skip: null, selection: null, slowdown: slowdownFor(end) }
+export function buildEntryLossScenario(
+  board: LogBoardState,
+  start: Scenario,
+  loss: EntryLossPlan,
+  cell: LogBoardCell,
+): Scenario {
+  const { setup, end } = simulateEntryLoss(board, start.initial, loss)
+  const view = { at: micros(0), skip: null, selection: null, slowdown: slowdownForDuration(end) }
   const name = `How entry ${cell.index} of term ${board[cell.server - 1]?.log[cell.index - 1]} is lost`
-  return { ...setup, engine: ENGINE, name, view, stops: [] }
+  return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }
 }

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { answerBoard } from '../../analysis/log-board/answer.ts'
-import { disagreementsWithVotes } from '../../analysis/log-board/testing/everywhere-kit.ts'
-import { boardOf, mistakesAbout } from '../../analysis/log-board/testing/wander-kit.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import { compareWithMessageModel } from '../../analysis/log-board/testing/everywhere-kit.ts'
+import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/wander-kit.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl } from './address.ts'
 
 const answerTo = (encoded: string) => {
   const read = decodeBoardFromUrl(encoded)
   if (!read.ok) throw new Error(read.sentence)
-  return answerBoard(read.board).kind
+  return analyzeLogBoard(read.board).kind
 }
 
 test('wherever clusters wander, their logs, terms and votes can occur', () => {
-  expect(mistakesAbout(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
+  expect(compareWithRandomWalks(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
 })
 
 test.for([
@@ -21,13 +21,13 @@ test.for([
 ] as const)(
   'with all terms and votes, the search agrees with one that tries everything: %i servers, %i entries, %i terms',
   ([servers, entries, terms]) => {
-    expect(disagreementsWithVotes(servers, entries, terms)).toEqual([])
+    expect(compareWithMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
 test('an entry that a majority has may have come to it in a later term, and so be not committed', () => {
   const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
-  const answer = answerBoard(read.ok ? read.board : [])
+  const answer = analyzeLogBoard(read.ok ? read.board : [])
   expect(answer.kind === 'possible' && answer.fates[1]).toEqual(['yes', 'maybe'])
 })
 
@@ -38,7 +38,7 @@ test.for([
   [23, '0t3v2.0t4v0.0t4v3.0t3v2.0t4v5', 'S2 heard of term 4 in reply to its own request'],
   [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
 ] as const)('seed %i, %s, can occur: %s', ([seed, encoded]) => {
-  expect(encodeBoardForUrl(boardOf(seed))).toBe(encoded)
+  expect(encodeBoardForUrl(randomReachableBoard(seed))).toBe(encoded)
   expect(answerTo(encoded)).toBe('possible')
 })
 
@@ -68,7 +68,7 @@ test.for([
 
 test('two cells show why a vote cannot be: the voter, and who needed its vote', () => {
   const read = decodeBoardFromUrl('2.0t2v2.0t2v3')
-  const answer = answerBoard(read.ok ? read.board : [])
+  const answer = analyzeLogBoard(read.ok ? read.board : [])
   expect(answer.kind === 'impossible' && answer.why.cells).toEqual([
     { server: 3, index: 0 },
     { server: 1, index: 1 },
@@ -76,5 +76,5 @@ test('two cells show why a vote cannot be: the voter, and who needed its vote', 
 })
 
 test('an entry can have been committed before a server had it that has it now (seed 120327)', () => {
-  expect(mistakesAbout([120327])).toEqual([])
+  expect(compareWithRandomWalks([120327])).toEqual([])
 })

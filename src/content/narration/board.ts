@@ -1,9 +1,9 @@
-import type { BoardAnswer, Possible } from '../../analysis/log-board/answer.ts'
-import type { Fate } from '../../analysis/log-board/committed.ts'
-import type { Candidate } from '../../analysis/log-board/electable.ts'
-import type { Impossibility } from '../../analysis/log-board/impossible.ts'
-import type { Loss } from '../../analysis/log-board/lose.ts'
-import type { Past, Reign } from '../../analysis/log-board/reign.ts'
+import type { LogBoardAnalysis, ReachableBoardAnalysis } from '../../analysis/log-board/answer.ts'
+import type { CommitStatus } from '../../analysis/log-board/committed.ts'
+import type { BoardElectionResult } from '../../analysis/log-board/electable.ts'
+import type { UnreachableBoardReason } from '../../analysis/log-board/impossible.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
+import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/reign.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { logIndex, nameOf } from '../../core/base/ids.ts'
 import type { Rule } from '../../core/raft/facts.ts'
@@ -26,7 +26,7 @@ export interface RuleExplanation {
 }
 
 /** Why no correct cluster can come to these logs. */
-export function explainUnreachableLogs(why: Impossibility): RuleExplanation {
+export function explainUnreachableLogs(why: UnreachableBoardReason): RuleExplanation {
   const [one, other] = why.cells
   switch (why.kind) {
     case 'TermsFall': {
@@ -71,7 +71,7 @@ function explainWrongVote({
   term,
   votedFor,
   hasEntries,
-}: Impossibility & { kind: 'WrongVote' }): RuleExplanation {
+}: UnreachableBoardReason & { kind: 'WrongVote' }): RuleExplanation {
   const name = nameOf(server)
   if (votedFor === 'nobody')
     return {
@@ -93,7 +93,7 @@ function explainNoMajority({
   from,
   newer,
   absent,
-}: Impossibility & { kind: 'NoMajority' }): string {
+}: UnreachableBoardReason & { kind: 'NoMajority' }): string {
   const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
   const servers = newer.map(({ server }) => server)
   const refused = `${log}, and ${formatNodeList(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
@@ -105,7 +105,7 @@ function explainNoMajority({
 }
 
 /** `S1 led terms 2 and 4. S5 led term 3.` */
-export function describeLeaderHistory(past: Past): string {
+export function describeLeaderHistory(past: BoardHistory): string {
   if (past.length === 0) return 'Every cluster starts with empty logs.'
   const leaders = [...new Set(past.map(({ leader }) => leader))]
   return leaders
@@ -117,11 +117,11 @@ export function describeLeaderHistory(past: Past): string {
 }
 
 /** What one leader did. */
-export function describeLeaderTerm({ leader, term, from, to, takers }: Reign): string {
+export function describeLeaderTerm({ leader, term, from, to, recipients }: LeaderTerm): string {
   const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
-  const lengths = [...new Set(takers.map(({ length }) => length))].sort((a, b) => b - a)
+  const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
-    const servers = takers
+    const servers = recipients
       .filter((taker) => taker.length === length)
       .map(({ server }) => server)
       .sort((a, b) => a - b)
@@ -132,7 +132,10 @@ export function describeLeaderTerm({ leader, term, from, to, takers }: Reign): s
 }
 
 /** How a server would fare in an election: `wins with S2 and S3` */
-export function describeBoardCandidate({ up, wins, voters, newer }: Candidate, servers: number): string {
+export function describeBoardCandidate(
+  { up, wins, voters, newer }: BoardElectionResult,
+  servers: number,
+): string {
   if (!up) return 'is down, so it cannot ask for votes'
   if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatNodeList(voters)}`
   if ((voters.length + newer.length + 1) * 2 <= servers)
@@ -142,10 +145,10 @@ export function describeBoardCandidate({ up, wins, voters, newer }: Candidate, s
 
 /** Whether an entry is safe: `No. Three of five servers have it, but S5 can win with S2 and S3 and erase it.` */
 export function describeEntrySafety(
-  fate: Fate | null,
+  fate: CommitStatus | null,
   holders: number,
   servers: number,
-  loss: Loss | null,
+  loss: EntryLossPlan | null,
 ): string {
   if (fate === 'yes') return 'Yes. It is committed, so every later leader has it.'
   if (loss === null) return 'Every server that can win now has it.'
@@ -166,17 +169,17 @@ const describeTooFewUp = (up: number, servers: number): string =>
   `only ${spellOutNumber(up)} of ${spellOutNumber(servers)} servers ${pluralForm(up, 'is', 'are')} up`
 
 /** How a correct cluster comes to some logs. A step is what changes a log, or who leads. */
-export function describeRunToLogs({ past }: Possible): string {
-  if (past.length === 0) return describeLeaderHistory(past)
-  const written = past.reduce((sum, { from, to }) => sum + to - from, 0)
-  const steps = past.length + written
-  const elections = `${past.length} ${pluralForm(past.length, 'election')}`
+export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
+  if (history.length === 0) return describeLeaderHistory(history)
+  const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
+  const steps = history.length + written
+  const elections = `${history.length} ${pluralForm(history.length, 'election')}`
   const entries = written === 0 ? '' : ` and ${written} new ${pluralForm(written, 'entry', 'entries')}`
-  return `${describeLeaderHistory(past)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
+  return `${describeLeaderHistory(history)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
 }
 
 /** Whether a correct cluster can come to some logs, and how, or why not. */
-export function describeLogReachability(answer: BoardAnswer): string {
+export function describeLogReachability(answer: LogBoardAnalysis): string {
   switch (answer.kind) {
     case 'possible':
       return `A correct cluster can get here. ${describeRunToLogs(answer)}`

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { commandWords } from '../../core/raft/format-command.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { parseClientCommand } from './parse-command.ts'
 
 describe('what somebody types', () => {
@@ -65,6 +65,6 @@ it.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍�
     const parsed = parseClientCommand(text)
     if (!parsed.ok) throw new Error(parsed.sentence)
     const script = [{ at: 0, skip: 0, act: { kind: 'Command', server: null, command: parsed.command } }]
-    expect(validate({ ...fresh, script })).toMatchObject({ ok: true })
+    expect(validateScenario({ ...DEFAULT_SCENARIO, script })).toMatchObject({ ok: true })
   },
 )

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { clusterOf } from '../../analysis/queries/world.ts'
+import { summarizeCluster } from '../../analysis/queries/world.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeQuorumLoss } from './standstill.ts'
@@ -13,7 +13,7 @@ function cluster(states: string, countMinority = false) {
     host.paused = states[i] === 'p'
     if (states[i] === 'l') host.server.role = 'leader'
   }
-  return clusterOf(world)
+  return summarizeCluster(world)
 }
 
 test.for([

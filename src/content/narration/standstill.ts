@@ -1,8 +1,8 @@
 import {
-  type Cluster,
+  type ClusterSummary,
+  findQuorumShortage,
   isLeaderRuledOut,
   type QuorumCount,
-  quorumShortage,
 } from '../../analysis/queries/cluster.ts'
 import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
 
@@ -10,8 +10,8 @@ import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
  * The status line for a cluster in which too few members are running; otherwise `null`. It says "No leader possible"
  * only if that is proven: a leader can outlast its majority, and a vote can outlast its voter.
  */
-export function describeQuorumLoss(cluster: Cluster): string | null {
-  const shortage = quorumShortage(cluster)
+export function describeQuorumLoss(cluster: ClusterSummary): string | null {
+  const shortage = findQuorumShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
     return 'No leader possible: every server is down.'

@@ -1,5 +1,5 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/base/ids.ts'
-import type { Target } from '../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 
 /** The fields of facts that name a server. */
@@ -9,7 +9,7 @@ const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower', 'fr
 const MAX_HIGHLIGHTED_ENTRIES = 12
 
 /** What the sentence about a fact speaks of, so that the page can point at it. */
-export function findHighlightTargets(fact: Fact): readonly Target[] {
+export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
   const servers = new Set(
     SERVER_FIELDS.map((field) => fields[field]).filter(
@@ -18,9 +18,9 @@ export function findHighlightTargets(fact: Fact): readonly Target[] {
   )
   const on = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
   const entries = entriesIn(fields).flatMap((index) =>
-    on.map((server): Target => ({ kind: 'entry', server, index })),
+    on.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
   )
-  return [...[...servers].map((server): Target => ({ kind: 'server', server })), ...entries]
+  return [...[...servers].map((server): HighlightTarget => ({ kind: 'server', server })), ...entries]
 }
 
 function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {

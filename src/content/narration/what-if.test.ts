@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Difference } from '../../analysis/compare/moment.ts'
+import type { ClusterStateDiff } from '../../analysis/compare/moment.ts'
 import { millis, serverId, term } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import {
@@ -16,7 +16,7 @@ const stable: ComparedRunOutcome = {
   hasDiverged: true,
   first: { server: S1, term: 1 },
   last: { server: S1, term: 1 },
-  without: 0,
+  leaderlessMicros: 0,
   leaderLossCause: null,
   isOldLeaderUnaware: false,
   committed: [2, 2],
@@ -55,11 +55,11 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S1 goes on leading. Only one entry is committed.', { committed: [1, 2] }],
   [
     'S2 brings term 5, so S1 steps down. The cluster has had no leader for 190 ms.',
-    { last: null, leaderLossCause: newer, without: 190_000 },
+    { last: null, leaderLossCause: newer, leaderlessMicros: 190_000 },
   ],
   [
     'S1 crashes, and S2 leads in term 2. The cluster had no leader for 182 ms.',
-    { last: { server: S2, term: 2 }, leaderLossCause: crashed, without: 182_400 },
+    { last: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
   ],
   [
     'S2 leads in term 2, and S1 does not know it.',
@@ -68,7 +68,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S2 wins term 5, so S1 steps down.', { last: { server: S2, term: 5 }, leaderLossCause: newer }],
   [
     'S1 leads again, in term 6. The cluster had no leader for 20 ms.',
-    { last: { server: S1, term: 6 }, without: 20_000 },
+    { last: { server: S1, term: 6 }, leaderlessMicros: 20_000 },
   ],
   ['Only one entry is committed. No server leads now.', { first: null, last: null, committed: [1, 2] }],
   ['Election Safety is violated. S1 goes on leading.', { violations: ['Election Safety'] }],
@@ -81,7 +81,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
 })
 
 test('where nothing else is to be told, it says in what the two differ', () => {
-  const same: Difference = { servers: [], entries: [], messages: [[], []], links: [] }
+  const same: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
   expect(describeMinorDifference(same)).toBe('Now both sides are the same.')
   expect(describeMinorDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
     'Only details differ, such as votes.',

@@ -1,5 +1,5 @@
-import type { Leadership } from '../../analysis/compare/leadership.ts'
-import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
+import type { LeadershipSummary } from '../../analysis/compare/leadership.ts'
+import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/moment.ts'
 import { type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
@@ -9,7 +9,7 @@ import { capitalize, describeDuration, pluralForm, spellOutNumber } from './sent
 import { describeSettingsChange } from './settings.ts'
 
 /** What became of one of two runs since they parted. */
-export interface ComparedRunOutcome extends Leadership {
+export interface ComparedRunOutcome extends LeadershipSummary {
   /** Whether the two differ by now. */
   readonly hasDiverged: boolean
   /** Why the first leader no longer leads, where that is on record. */
@@ -45,7 +45,7 @@ export interface ServerValueDifference {
 
 /** One or two short sentences; the first says the most. */
 export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
-  const { hasDiverged, violations, first, last, without, lag } = outcome
+  const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return ['No difference yet.', '']
   const lead = describeLeadership(outcome)
   const [violated] = violations
@@ -63,8 +63,8 @@ export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [strin
   // That there is no leader on either side is no news.
   if (first === null && last === null) return other === '' ? [lead, ''] : [other, lead]
   // A shorter time would not be noticed.
-  if (without < 1000) return [lead, other]
-  const time = `no leader for ${Math.round(without / 1000)} ms.`
+  if (leaderlessMicros < 1000) return [lead, other]
+  const time = `no leader for ${Math.round(leaderlessMicros / 1000)} ms.`
   return [lead, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
 }
 
@@ -95,7 +95,7 @@ function describeEntryCount(here: number, there: number): string {
 }
 
 /** What differs where all that `outcomeWords` tells is alike. */
-export function describeMinorDifference({ servers, entries, messages, links }: Difference): string {
+export function describeMinorDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
   if (entries.length > 0) return 'The logs differ.'
   const aspects = new Set<string>(servers.flatMap((one) => one.in))
   if (links.length > 0) aspects.add('links')
@@ -105,7 +105,7 @@ export function describeMinorDifference({ servers, entries, messages, links }: D
 }
 
 /** The most telling first. */
-const DETAILS: readonly (readonly [Aspect | 'links' | 'messages', string])[] = [
+const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'messages', string])[] = [
   ['links', 'cut links'],
   ['members', 'the members'],
   ['snapshot', 'snapshots'],
@@ -161,7 +161,7 @@ function describeLeaderLoss(server: Parameters<typeof nameOf>[0], why: Fact | nu
   }
 }
 
-const ASPECT_LABELS: Readonly<Record<Aspect, string>> = {
+const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
   presence: 'only one of the two has this server',
   state: 'whether it is up',
   role: 'role',
@@ -178,7 +178,7 @@ const ASPECT_LABELS: Readonly<Record<Aspect, string>> = {
 }
 
 /** `Differs: term, vote` */
-export const describeServerDifferences = (aspects: readonly Aspect[]): string =>
+export const describeServerDifferences = (aspects: readonly ServerDiffField[]): string =>
   `Differs: ${aspects.map((one) => ASPECT_LABELS[one]).join(', ')}`
 
 /** How one scenario differs from another. */

@@ -3,37 +3,37 @@ import type { Loose } from '../raft/testing/test-kit.ts'
 import type { Settings } from '../simulation/settings.ts'
 import { at, firstLeader, put, setupOf } from '../simulation/testing/test-kit.ts'
 import { World } from '../simulation/world.ts'
-import type { Violation } from './properties.ts'
-import { Watch } from './watch.ts'
+import type { SafetyViolation } from './properties.ts'
+import { SafetyChecker } from './watch.ts'
 
 /** All that is found broken, in its order, with what ends the run as the last. */
-function allFound(
+function allViolations(
   settings: Partial<Loose<Settings>>,
   script: readonly ReturnType<typeof at>[],
   until: number,
-): Violation[] {
+): SafetyViolation[] {
   const world = new World(setupOf({ settings, script }))
-  const watch = new Watch(world)
-  const found: Violation[] = []
+  const checker = new SafetyChecker(world)
+  const found: SafetyViolation[] = []
   while (world.nextAt() <= until * 1000 && world.advance()) {
-    const violation = watch.after(world)
-    found.push(...watch.noted)
+    const violation = checker.afterEvent(world)
+    found.push(...checker.notes)
     if (violation !== null) return [...found, violation]
   }
   return found
 }
 
 /** The first promise that is broken within so many milliseconds, too few copies aside; `null` if all hold. */
-function judged(
+function firstViolation(
   settings: Partial<Loose<Settings>>,
   script: readonly ReturnType<typeof at>[],
   until = 1000,
-): Violation | null {
+): SafetyViolation | null {
   const world = new World(setupOf({ settings, script }))
-  const watch = new Watch(world)
+  const checker = new SafetyChecker(world)
   while (world.nextAt() <= until * 1000 && world.advance()) {
-    const violation = watch.after(world)
-    const noted = watch.noted.find(({ kind }) => kind !== 'CommittedStays')
+    const violation = checker.afterEvent(world)
+    const noted = checker.notes.find(({ kind }) => kind !== 'CommittedStays')
     if (violation !== null || noted !== undefined) return violation ?? noted ?? null
   }
   return null
@@ -44,24 +44,24 @@ const restart = (server: number) => [at(100, { kind: 'Crash', server }), at(110,
 describe('what a server forgets on a restart is the server’s doing, not a fault of its disk', () => {
   it('its vote (Figure 2)', () => {
     const script = [...firstLeader, ...restart(2)]
-    expect(judged({ forgetVote: true }, script)).toMatchObject({
+    expect(firstViolation({ forgetVote: true }, script)).toMatchObject({
       kind: 'OneVote',
       servers: [2],
       votedFor: null,
     })
-    expect(judged({ forgetVote: false }, script)).toBeNull()
+    expect(firstViolation({ forgetVote: false }, script)).toBeNull()
   })
 
   it('its term (§5.1)', () => {
     const script = [...firstLeader, at(60, put('a')), ...restart(3)]
-    expect(judged({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
-    expect(judged({ forgetTerm: false }, script)).toBeNull()
+    expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
+    expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
 
   it('but nothing at its first start, whatever its disk holds', () => {
     const settings = { forgetTerm: true, forgetVote: true }
     const world = new World(setupOf({ settings, logs: ['11', '11', '1'] }))
-    expect(new Watch(world).atStart).toBeNull()
+    expect(new SafetyChecker(world).initialViolation).toBeNull()
     expect(world.hosts.map(({ server }) => server.currentTerm)).toEqual([1, 1, 1])
   })
 })
@@ -80,16 +80,16 @@ describe('a rule that is broken in mid-run counts from then on', () => {
       at(300, { kind: 'Change', settings: broken }),
     ]
     script.push(at(310, put('b')), ...stand)
-    const found = judged({}, script)
+    const found = firstViolation({}, script)
     expect(found?.kind).toBe(kind)
     expect(found?.at).toBeGreaterThanOrEqual(300_000)
-    expect(judged({}, script.slice(0, 3))).toBeNull()
+    expect(firstViolation({}, script.slice(0, 3))).toBeNull()
   })
 })
 
 const timeOut = (ms: number, server: number) => at(ms, { kind: 'TimeOut', server })
 const isolate = (ms: number, server: number) => at(ms, { kind: 'Isolate', server })
-const mend = (ms: number, a: number, b: number) => [
+const restoreLink = (ms: number, a: number, b: number) => [
   at(ms, { kind: 'Mend', from: a, to: b }),
   at(ms, { kind: 'Mend', from: b, to: a }),
 ]
@@ -103,16 +103,18 @@ describe('what is applied before it is committed', () => {
 
   it('binds no later leader, as nobody took it for committed (§5.4)', () => {
     const script = [...deposed, at(210, put('b', 2))]
-    const found = allFound({ applyUncommitted: true }, script, 600)
+    const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
     expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
   })
 
   it('need not be on a majority of disks, until it is committed', () => {
-    expect(allFound({ applyUncommitted: true }, deposed, 600).map(({ kind }) => kind)).toEqual(['IndexOrder'])
+    expect(allViolations({ applyUncommitted: true }, deposed, 600).map(({ kind }) => kind)).toEqual([
+      'IndexOrder',
+    ])
     const lost = [timeOut(10, 1), at(60, put('a')), ...loseDisk(300, 2), ...loseDisk(300, 3)]
     lost.splice(2, 0, isolate(200, 2), isolate(200, 3))
-    expect(allFound({ applyUncommitted: true }, lost, 320)).toMatchObject([
+    expect(allViolations({ applyUncommitted: true }, lost, 320)).toMatchObject([
       { kind: 'IndexOrder' },
       { kind: 'CommittedStays', index: 1, servers: [3] },
     ])
@@ -129,7 +131,7 @@ describe('a term that is entered again', () => {
       at(65, { kind: 'Restart', server: 2 }),
       timeOut(80, 3),
     ]
-    expect(allFound({ forgetTerm: true }, script, 150)).toMatchObject([
+    expect(allViolations({ forgetTerm: true }, script, 150)).toMatchObject([
       { kind: 'TermsRise', servers: [2], was: 1, term: 0 },
       { kind: 'OneVote', servers: [2], term: 1, was: 1, votedFor: 3 },
       { kind: 'ElectionSafety', servers: [3, 1], term: 1 },
@@ -138,7 +140,7 @@ describe('a term that is entered again', () => {
     const faulty = script.map((item) =>
       item.act.kind === 'Restart' ? at(65, { kind: 'RestartWithout', server: 2, loses: 'vote' }) : item,
     )
-    expect(allFound({}, faulty, 150).map(({ kind }) => kind)).toEqual(['ElectionSafety'])
+    expect(allViolations({}, faulty, 150).map(({ kind }) => kind)).toEqual(['ElectionSafety'])
   })
 
   it('finds its leader elected again, with another log (§5.4)', () => {
@@ -149,13 +151,13 @@ describe('a term that is entered again', () => {
       timeOut(150, 1),
       at(195, { kind: 'Crash', server: 2 }),
       ...loseDisk(195, 1),
-      ...mend(201, 3, 1),
+      ...restoreLink(201, 3, 1),
       at(202, { kind: 'Crash', server: 3 }),
       at(203, { kind: 'Restart', server: 3 }),
       timeOut(204, 1),
       timeOut(205, 1),
     ]
-    expect(allFound({}, script, 300).at(-1)).toMatchObject({
+    expect(allViolations({}, script, 300).at(-1)).toMatchObject({
       kind: 'LeaderCompleteness',
       servers: [1, 2],
       term: 2,
@@ -169,7 +171,7 @@ describe('a term that is entered again', () => {
 describe('a committed entry on too few disks', () => {
   const minority = at(400, { kind: 'Change', settings: { countMinority: true } })
   const few = (script: readonly ReturnType<typeof at>[]) =>
-    allFound({}, script, 700).filter(({ kind }) => kind === 'CommittedStays')
+    allViolations({}, script, 700).filter(({ kind }) => kind === 'CommittedStays')
 
   it('is not excused by a disk that had lost something else before', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]

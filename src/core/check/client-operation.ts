@@ -3,10 +3,10 @@ import type { ClientId, Micros } from '../base/ids.ts'
 import type { Command, Result } from '../raft/commands.ts'
 
 /** What a key can hold; `null` where it is not there. */
-export type Value = string | null
+export type RegisterValue = string | null
 
 /** When a client did or saw something. No two have the same `place` in the order of them all. */
-export interface Moment {
+export interface OperationTimestamp {
   readonly place: number
   readonly event: number
   readonly at: Micros
@@ -18,30 +18,30 @@ export interface ClientOperation {
   readonly client: ClientId | null
   readonly serial: number
   readonly command: Command
-  readonly invoked: Moment
-  readonly answered: (Moment & { readonly result: Result }) | null
+  readonly invoked: OperationTimestamp
+  readonly answered: (OperationTimestamp & { readonly result: Result }) | null
 }
 
 /** Stands for a value that a key never holds: for answers that no state can explain. */
-export const IMPOSSIBLE = Symbol('impossible')
+export const IMPOSSIBLE_REGISTER_VALUE = Symbol('impossible')
 
 /** What an operation asks of its key's state and makes of it; `undefined` for anything, and for no change. */
-export interface Effect {
-  readonly needs: Value | undefined | typeof IMPOSSIBLE
-  readonly sets: Value | undefined
+export interface RegisterEffect {
+  readonly needs: RegisterValue | undefined | typeof IMPOSSIBLE_REGISTER_VALUE
+  readonly sets: RegisterValue | undefined
 }
 
 /** With its answer if there is one; otherwise what it does should it take effect. */
-export function effectOf(command: Command, result: Result | null): Effect {
+export function getRegisterEffect(command: Command, result: Result | null): RegisterEffect {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':
-      return { needs: changes ? undefined : IMPOSSIBLE, sets: command.value }
+      return { needs: changes ? undefined : IMPOSSIBLE_REGISTER_VALUE, sets: command.value }
     case 'Delete':
-      return { needs: changes ? undefined : IMPOSSIBLE, sets: null }
+      return { needs: changes ? undefined : IMPOSSIBLE_REGISTER_VALUE, sets: null }
     case 'Get':
       if (result === null) return { needs: undefined, sets: undefined }
-      return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE, sets: undefined }
+      return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE_REGISTER_VALUE, sets: undefined }
     case 'CompareAndSet': {
       // One that sets the value it expects changes nothing: it only reads.
       if (changes) {
@@ -49,7 +49,7 @@ export function effectOf(command: Command, result: Result | null): Effect {
         return { needs: command.expected, sets: same ? undefined : command.value }
       }
       const mismatch = result.kind === 'Mismatch' && result.value !== command.expected
-      return { needs: mismatch ? result.value : IMPOSSIBLE, sets: undefined }
+      return { needs: mismatch ? result.value : IMPOSSIBLE_REGISTER_VALUE, sets: undefined }
     }
     default:
       return unreachable(command)

@@ -2,20 +2,25 @@ import { describe, expect, it } from 'vitest'
 import type { Setup } from '../simulation/script.ts'
 import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
-import { CHECKPOINTS, CORPUS, corpusHashes, hashesOf } from './testing/corpus.ts'
+import {
+  computeCheckpointHashes,
+  computeCorpusHashes,
+  DETERMINISM_CORPUS,
+  HASH_CHECKPOINTS,
+} from './testing/corpus.ts'
 import { EXPECTED_HASHES } from './testing/expected-hashes.ts'
-import { Watch } from './watch.ts'
+import { SafetyChecker } from './watch.ts'
 
-const corpus = Object.entries(CORPUS)
-const END = CHECKPOINTS.at(-1) as number
+const corpus = Object.entries(DETERMINISM_CORPUS)
+const END = HASH_CHECKPOINTS.at(-1) as number
 /** How often the runs here are hashed, and keyframes taken. */
-const EVERY = 500
+const HASH_INTERVAL = 500
 
 /** The state's hash after each EVERY events. */
 function hashesAlong(world: World, end = END): Map<number, number> {
   const hashes = new Map<number, number>()
   while (world.events < end && world.advance())
-    if (world.events % EVERY === 0) hashes.set(world.events, stateHash(world))
+    if (world.events % HASH_INTERVAL === 0) hashes.set(world.events, stateHash(world))
   return hashes
 }
 
@@ -31,19 +36,19 @@ function straightHashes(setup: Setup): Map<number, number> {
 describe('a setup', () => {
   it('has the history that it always had', () => {
     // Where this fails on purpose, ENGINE in scenario.ts rises and the table is written anew.
-    expect(corpusHashes()).toEqual(EXPECTED_HASHES)
+    expect(computeCorpusHashes()).toEqual(EXPECTED_HASHES)
   })
 
   it.each(corpus)('has one history: %s', (name, setup) => {
     const first = straightHashes(setup)
-    expect(first.size).toBe(END / EVERY)
+    expect(first.size).toBe(END / HASH_INTERVAL)
     expect(hashesAlong(new World(setup))).toEqual(first)
     expect(first.get(END)).toBe(EXPECTED_HASHES[name]?.at(-1))
   })
 
   it.each(corpus)('gives the same history through JSON: %s', (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as Setup
-    expect(hashesOf(copy)).toEqual(EXPECTED_HASHES[name])
+    expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_HASHES[name])
   })
 
   it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {
@@ -51,28 +56,30 @@ describe('a setup', () => {
     const world = new World(setup)
     const keyframes = [world.snapshot()]
     while (world.events < END && world.advance())
-      if (world.events % EVERY === 0) keyframes.push(world.snapshot())
+      if (world.events % HASH_INTERVAL === 0) keyframes.push(world.snapshot())
     for (const keyframe of keyframes.reverse()) {
       world.restore(keyframe)
       if (keyframe.events > 0) expect(stateHash(world)).toBe(straight.get(keyframe.events))
       // Whatever a keyframe lacked would show long before the end.
-      const again = hashesAlong(world, Math.min(END, keyframe.events + 2 * EVERY))
+      const again = hashesAlong(world, Math.min(END, keyframe.events + 2 * HASH_INTERVAL))
       expect(again).toEqual(new Map([...again.keys()].map((events) => [events, straight.get(events)])))
     }
   })
 
   it.each(corpus)('keeps all that Raft promises: %s', (_, setup) => {
     const world = new World(setup)
-    const watch = new Watch(world)
-    expect(watch.atStart).toBeNull()
+    const checker = new SafetyChecker(world)
+    expect(checker.initialViolation).toBeNull()
     let violation = null
-    while (violation === null && world.events < END && world.advance()) violation = watch.after(world)
+    while (violation === null && world.events < END && world.advance()) violation = checker.afterEvent(world)
     expect(violation).toBeNull()
     expect(world.halted).toBeNull()
   })
 })
 
 it('histories of different seeds differ', () => {
-  const hashes = [1, 2, 3, 4].map((seed) => hashesOf({ ...(CORPUS['quiet'] as Setup), seed }).at(-1))
+  const hashes = [1, 2, 3, 4].map((seed) =>
+    computeCheckpointHashes({ ...(DETERMINISM_CORPUS['quiet'] as Setup), seed }).at(-1),
+  )
   expect(new Set(hashes).size).toBe(4)
 })

@@ -1,16 +1,21 @@
-import { type ClientOperation, effectOf, IMPOSSIBLE, type Value } from './client-operation.ts'
-import { KeyStates } from './key-states.ts'
-import { linearize, type Start, type Step } from './wing-gong.ts'
+import {
+  type ClientOperation,
+  getRegisterEffect,
+  IMPOSSIBLE_REGISTER_VALUE,
+  type RegisterValue,
+} from './client-operation.ts'
+import { KeyLinearizations } from './key-states.ts'
+import { findLinearization, type InitialRegisterValue, type RegisterOperation } from './wing-gong.ts'
 
 /** Why what clients saw of a key cannot be, in as few operations as were found to do. */
-export interface Evidence {
+export interface LinearizabilityEvidence {
   readonly key: string
   /** Its answer is the first that nothing can explain: a get, or a compare-and-set. */
   readonly operation: ClientOperation
   /** What that answer says the key held. */
-  readonly found: Value
+  readonly found: RegisterValue
   /** All that the key can have held while it waited; empty if that was not worked out. */
-  readonly possible: readonly Value[]
+  readonly possible: readonly RegisterValue[]
   /** The latest write of what was found that was asked for before the answer; `null` if there was none. */
   readonly source: ClientOperation | null
   /**
@@ -19,12 +24,12 @@ export interface Evidence {
    */
   readonly operations: readonly ClientOperation[]
   /** What may be assumed of the key at the place where `operations` begin. */
-  readonly before: { readonly place: number; readonly values: readonly Value[] | 'any' }
+  readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
 }
 
 /** What one search may cost, and all of them together. */
-const MOST_STEPS = 20_000
-const MOST_STEPS_IN_ALL = 100_000
+const MAX_STEPS = 20_000
+const MAX_TOTAL_STEPS = 100_000
 
 /**
  * Makes evidence of one key's operations, the last of whose answers, that of `last`, cannot be explained.
@@ -34,24 +39,29 @@ const MOST_STEPS_IN_ALL = 100_000
  * needed becomes one that may have taken effect at any time or never, so whatever contradicts itself among the rest
  * contradicts itself in the whole.
  */
-export function evidenceOf(
+export function buildLinearizabilityEvidence(
   operations: readonly ClientOperation[],
   last: ClientOperation,
-  possible: readonly Value[],
-): Evidence {
+  possible: readonly RegisterValue[],
+): LinearizabilityEvidence {
   const { key } = last.command
-  const known = upTo(operations, last)
-  const { needs } = effectOf(last.command, last.answered?.result ?? null)
-  const found = needs === IMPOSSIBLE || needs === undefined ? null : needs
+  const known = truncateOperationHistory(operations, last)
+  const { needs } = getRegisterEffect(last.command, last.answered?.result ?? null)
+  const found = needs === IMPOSSIBLE_REGISTER_VALUE || needs === undefined ? null : needs
   const writes = known.filter(({ command }) => command.kind !== 'Get')
-  const source = writes.findLast((write) => write !== last && effectOf(write.command, null).sets === found)
-  const { core, place, values } = new Shrink(known, last).run()
+  const source = writes.findLast(
+    (write) => write !== last && getRegisterEffect(write.command, null).sets === found,
+  )
+  const { core, place, values } = new EvidenceShrinker(known, last).run()
   const before = { place, values }
   return { key, operation: last, found, possible, source: source ?? null, operations: core, before }
 }
 
 /** What was asked and known when `last` was answered, in order of invocation. */
-export function upTo(operations: readonly ClientOperation[], last: ClientOperation): ClientOperation[] {
+export function truncateOperationHistory(
+  operations: readonly ClientOperation[],
+  last: ClientOperation,
+): ClientOperation[] {
   const end = last.answered?.place ?? Infinity
   return operations
     .filter(({ invoked }) => invoked.place < end)
@@ -62,65 +72,70 @@ export function upTo(operations: readonly ClientOperation[], last: ClientOperati
 interface Contradiction {
   readonly core: readonly ClientOperation[]
   readonly place: number
-  readonly values: readonly Value[] | 'any'
+  readonly values: readonly RegisterValue[] | 'any'
 }
 
 /**
  * Whether some operations contradict themselves, if the key may hold `values` at `place`, and all others of the
  * history that may have taken effect after it may have done so or not.
  */
-export class Contradictions {
-  private readonly firm: ReadonlyMap<ClientOperation, Step>
-  private readonly free: readonly {
+export class ContradictionTester {
+  private readonly required: ReadonlyMap<ClientOperation, RegisterOperation>
+  private readonly optional: readonly {
     readonly operation: ClientOperation
-    readonly step: Step
+    readonly step: RegisterOperation
     readonly until: number
   }[]
 
   constructor(operations: readonly ClientOperation[]) {
-    this.firm = new Map(operations.map((operation) => [operation, stepOf(operation)]))
-    this.free = [...this.firm].flatMap(([operation, step]) => {
+    this.required = new Map(operations.map((operation) => [operation, stepOf(operation)]))
+    this.optional = [...this.required].flatMap(([operation, step]) => {
       if (step.sets === undefined) return []
       return [{ operation, step: { ...step, answered: Infinity }, until: step.answered }]
     })
   }
 
   isWrite(operation: ClientOperation): boolean {
-    return this.firm.get(operation)?.sets !== undefined
+    return this.required.get(operation)?.sets !== undefined
   }
 
   has(
     { core, place, values }: Contradiction,
-    most = MOST_STEPS,
+    maxSteps = MAX_STEPS,
   ): { readonly is: boolean; readonly steps: number } {
     const held = new Set(core)
-    const firm = core.map((one) => this.firm.get(one) as Step)
-    const end = firm.reduce((latest, { answered }) => Math.max(latest, answered), 0)
-    const writes = this.free.filter(
+    const required = core.map((one) => this.required.get(one) as RegisterOperation)
+    const end = required.reduce((latest, { answered }) => Math.max(latest, answered), 0)
+    const writes = this.optional.filter(
       ({ operation, step, until }) => until > place && step.invoked < end && !held.has(operation),
     )
     const steps = [
-      ...firm,
-      ...usefulOf(
-        firm,
+      ...required,
+      ...relevantWrites(
+        required,
         writes.map(({ step }) => step),
       ),
     ]
-    const named = new Set<Start>(steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])))
-    const result = linearize(steps, values === 'any' ? [...named.add(undefined)] : values, most)
+    const named = new Set<InitialRegisterValue>(
+      steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])),
+    )
+    const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
     return { is: result.kind === 'no', steps: result.steps }
   }
 }
 
-function stepOf({ command, invoked, answered }: ClientOperation): Step {
-  const effect = effectOf(command, answered?.result ?? null)
+function stepOf({ command, invoked, answered }: ClientOperation): RegisterOperation {
+  const effect = getRegisterEffect(command, answered?.result ?? null)
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
 /** What may as well not happen is of use only if it writes what another needs. */
-function usefulOf(firm: readonly Step[], writes: readonly Step[]): Step[] {
-  const needed = new Set(firm.map(({ needs }) => needs))
-  let useful: Step[] = []
+function relevantWrites(
+  required: readonly RegisterOperation[],
+  writes: readonly RegisterOperation[],
+): RegisterOperation[] {
+  const needed = new Set(required.map(({ needs }) => needs))
+  let useful: RegisterOperation[] = []
   for (;;) {
     const more = writes.filter(({ sets }) => needed.has(sets))
     if (more.length === useful.length) return useful
@@ -129,24 +144,24 @@ function usefulOf(firm: readonly Step[], writes: readonly Step[]): Step[] {
   }
 }
 
-class Shrink {
+class EvidenceShrinker {
   private readonly known: readonly ClientOperation[]
   private readonly last: ClientOperation
-  private readonly contradictions: Contradictions
-  private left = MOST_STEPS_IN_ALL
+  private readonly contradictions: ContradictionTester
+  private stepsLeft = MAX_TOTAL_STEPS
 
   constructor(known: readonly ClientOperation[], last: ClientOperation) {
     this.known = known
-    this.contradictions = new Contradictions(known)
+    this.contradictions = new ContradictionTester(known)
     this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ClientOperation
   }
 
   /** The latest beginning that will do, without gets if it can be; then nothing in between that is not needed. */
   run(): Contradiction {
     const from = this.unwritten() ??
-      this.begin('any', 'writes') ??
-      this.begin('any', 'all') ??
-      this.begin('known', 'all') ?? { core: this.answeredSince(0, 'all'), place: 0, values: [null] }
+      this.findSuffix('any', 'writes') ??
+      this.findSuffix('any', 'all') ??
+      this.findSuffix('known', 'all') ?? { core: this.answeredSince(0, 'all'), place: 0, values: [null] }
     const { place, values } = from
     let { core } = from
     for (let size = 1 << 9; size >= 1; size >>= 1) {
@@ -168,7 +183,7 @@ class Shrink {
     return this.holds(from) ? from : null
   }
 
-  private begin(values: 'any' | 'known', what: 'writes' | 'all'): Contradiction | null {
+  private findSuffix(values: 'any' | 'known', what: 'writes' | 'all'): Contradiction | null {
     const { known, last } = this
     const end = known.indexOf(last)
     for (let size = 1; ; size *= 2) {
@@ -190,15 +205,15 @@ class Shrink {
   }
 
   private holds(contradiction: Contradiction): boolean {
-    if (this.left <= 0) return false
-    const { is, steps } = this.contradictions.has(contradiction, Math.min(this.left, MOST_STEPS))
+    if (this.stepsLeft <= 0) return false
+    const { is, steps } = this.contradictions.has(contradiction, Math.min(this.stepsLeft, MAX_STEPS))
     // To look at all there is costs something, too, however soon the search is over.
-    this.left -= steps + this.known.length / 10
+    this.stepsLeft -= steps + this.known.length / 10
     return is
   }
 
-  private valuesAt(place: number): readonly Value[] | null {
-    return replay(this.known, false, place).states.values()
+  private valuesAt(place: number): readonly RegisterValue[] | null {
+    return replayKeyOperations(this.known, false, place).states.values()
   }
 }
 
@@ -206,26 +221,26 @@ class Shrink {
  * What can be said after all that happened before a place; and the answer after which it was first wrong. With
  * foresight, answers that are still to come help to leave out what will turn out not to have been.
  */
-export function replay(
+export function replayKeyOperations(
   operations: readonly ClientOperation[],
-  foresight: boolean,
+  lookahead: boolean,
   place = Infinity,
-): { readonly states: KeyStates; readonly wrong: ClientOperation | null } {
-  const moments = operations.flatMap(({ invoked, answered }, id) =>
-    [invoked, ...(answered === null ? [] : [answered])].map((moment) => ({ place: moment.place, id })),
+): { readonly states: KeyLinearizations; readonly wrong: ClientOperation | null } {
+  const points = operations.flatMap(({ invoked, answered }, id) =>
+    [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
   )
-  moments.sort((a, b) => a.place - b.place)
-  let states = KeyStates.start
-  for (const moment of moments) {
-    if (moment.place >= place) break
-    const operation = operations[moment.id] as ClientOperation
+  points.sort((a, b) => a.place - b.place)
+  let states = KeyLinearizations.start
+  for (const point of points) {
+    if (point.place >= place) break
+    const operation = operations[point.id] as ClientOperation
     const { command, invoked, answered } = operation
-    if (moment.place === invoked.place) {
-      const result = foresight && answered !== null ? answered.result : null
-      states = states.invoke(moment.id, command, invoked.place, result)
+    if (point.place === invoked.place) {
+      const result = lookahead && answered !== null ? answered.result : null
+      states = states.invoke(point.id, command, invoked.place, result)
       // That no answer comes can as well be known from the start.
-      if (answered === null) states = states.abandon(moment.id)
-    } else if (answered !== null) states = states.answer(moment.id, answered.result, answered.place)
+      if (answered === null) states = states.abandon(point.id)
+    } else if (answered !== null) states = states.answer(point.id, answered.result, answered.place)
     if (states.verdict.kind === 'no') return { states, wrong: operation }
   }
   return { states, wrong: null }

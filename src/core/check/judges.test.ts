@@ -5,8 +5,8 @@ import type { Host } from '../simulation/host.ts'
 import type { InitialServer, Intervention, ScriptItem, Setup } from '../simulation/script.ts'
 import { type Settings, section5Defaults } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
-import { Judges } from './judges.ts'
-import type { Note, Violation } from './properties.ts'
+import { RunChecker } from './judges.ts'
+import type { CheckerNote, SafetyViolation } from './properties.ts'
 
 const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
 const put = (value: string): Command => ({ kind: 'Put', key: 'x', value })
@@ -27,14 +27,17 @@ const setupOf = (
 ): Setup => ({ seed: 7, servers, settings: { ...section5Defaults, ...settings }, initial, script })
 
 /** All that is said of a run, with whether it has ended. */
-function judged(setup: Setup, until = millis(2000)): { notes: Note[]; end: Violation | null; world: World } {
+function checkRun(
+  setup: Setup,
+  until = millis(2000),
+): { notes: CheckerNote[]; end: SafetyViolation | null; world: World } {
   const world = new World(setup)
-  const judges = new Judges(world)
-  const notes: Note[] = []
-  let end: Violation | null = null
+  const checker = new RunChecker(world)
+  const notes: CheckerNote[] = []
+  let end: SafetyViolation | null = null
   while (end === null && world.nextAt() <= until && world.advance()) {
-    end = judges.after(world)
-    notes.push(...judges.noted)
+    end = checker.afterEvent(world)
+    notes.push(...checker.notes)
   }
   return { notes, end, world }
 }
@@ -52,7 +55,7 @@ const lostAnswer = (nth: number, ms = 150) => [
 
 describe('exactly-once application (§8)', () => {
   test('without sessions a command that is sent again is applied again', () => {
-    const { notes, end } = judged(setupOf(lostAnswer(1)))
+    const { notes, end } = checkRun(setupOf(lostAnswer(1)))
     expect(end).toBeNull()
     expect(notes).toMatchObject([
       {
@@ -72,40 +75,42 @@ describe('exactly-once application (§8)', () => {
     const script = [...lostAnswer(1), at(200, { kind: 'Change', settings: later })].sort(
       (a, b) => a.at - b.at,
     )
-    expect(judged(setupOf(script)).notes).toMatchObject([{ kind: 'ExactlyOnce', promised: false, first: 1 }])
+    expect(checkRun(setupOf(script)).notes).toMatchObject([
+      { kind: 'ExactlyOnce', promised: false, first: 1 },
+    ])
   })
 
   test('a server that does again what its session says was done breaks a promise', () => {
     const world = new World(setupOf(lostAnswer(2, 205), { sessions: true }))
-    const judges = new Judges(world)
-    const notes: Note[] = []
-    let end: Violation | null = null
+    const checker = new RunChecker(world)
+    const notes: CheckerNote[] = []
+    let end: SafetyViolation | null = null
     while (end === null && world.nextAt() <= millis(2000) && world.advance()) {
       const { server } = world.hosts[0] as Host
       const last = server.log.buffer[server.lastApplied - 1]
       // S1 takes the second put 1, which comes after put 2, for a new one.
       if (server.lastApplied === 4 && last?.request?.serial === 1) server.store.set('x', '1')
-      end = judges.after(world)
-      notes.push(...judges.noted)
+      end = checker.afterEvent(world)
+      notes.push(...checker.notes)
     }
     expect(end).toMatchObject({ kind: 'StoreFollowsLog', key: 'x', expected: '2', found: '1' })
     expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: true, first: 2, index: 4 }])
   })
 
   test('with sessions it is applied once', () => {
-    const { notes, world } = judged(setupOf(lostAnswer(2, 205), { sessions: true }))
+    const { notes, world } = checkRun(setupOf(lostAnswer(2, 205), { sessions: true }))
     expect(notes).toEqual([])
     const log = world.hosts[0]?.server.log
     expect(log?.buffer.slice(0, log.length).map(({ request }) => request?.serial)).toEqual([2, 1, 3, 1])
   })
 
   test('without sessions nothing is wrong while nothing is sent twice', () => {
-    expect(judged(setupOf([at(10, timeOut(1))], { clientRate: 20 })).notes).toEqual([])
+    expect(checkRun(setupOf([at(10, timeOut(1))], { clientRate: 20 })).notes).toEqual([])
   })
 
   test('a get that is sent twice changes nothing', () => {
     const [first, , drop] = lostAnswer(1)
-    expect(judged(setupOf([first!, at(100, tell(1, get)), drop!])).notes).toEqual([])
+    expect(checkRun(setupOf([first!, at(100, tell(1, get)), drop!])).notes).toEqual([])
   })
 })
 
@@ -121,7 +126,7 @@ const deposed = [
 
 describe('linearizability of what clients see', () => {
   test('a stale read is reported when it is answered, with what contradicts it', () => {
-    const { notes } = judged(setupOf(deposed, { reads: 'local', noOp: true }))
+    const { notes } = checkRun(setupOf(deposed, { reads: 'local', noOp: true }))
     expect(notes).toHaveLength(1)
     const [note] = notes
     expect(note).toMatchObject({ kind: 'Linearizability', servers: [1] })
@@ -134,7 +139,7 @@ describe('linearizability of what clients see', () => {
   })
 
   test('a read by ReadIndex is not stale', () => {
-    expect(judged(setupOf(deposed, { reads: 'readIndex', noOp: true })).notes).toEqual([])
+    expect(checkRun(setupOf(deposed, { reads: 'readIndex', noOp: true })).notes).toEqual([])
   })
 
   test('what is in the logs at the start can be read, or not', () => {
@@ -144,7 +149,7 @@ describe('linearizability of what clients see', () => {
       log: [{ term: term(1), command: put(value) }],
     })
     const script = [at(10, timeOut(1)), at(100, tell(1, get))]
-    const run = judged(setupOf(script, { noOp: true }, 3, [disk('7'), disk('7'), disk('7')]))
+    const run = checkRun(setupOf(script, { noOp: true }, 3, [disk('7'), disk('7'), disk('7')]))
     expect(run.notes).toEqual([])
     expect(run.world.clients[0]?.done[0]?.result).toEqual({ kind: 'Found', value: '7' })
   })
@@ -158,10 +163,13 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
   ]
 
   test('a disk that loses it is outside the assumptions, and reported', () => {
-    const { notes } = judged(setupOf([...settled, at(290, isolate(2)), ...lose(3, 300)], {}, 3), millis(320))
+    const { notes } = checkRun(
+      setupOf([...settled, at(290, isolate(2)), ...lose(3, 300)], {}, 3),
+      millis(320),
+    )
     expect(notes).toEqual([])
     const script = [...settled, at(290, isolate(2)), at(295, isolate(3)), ...lose(2, 300), ...lose(3, 310)]
-    const { notes: both } = judged(setupOf(script), millis(330))
+    const { notes: both } = checkRun(setupOf(script), millis(330))
     expect(both).toMatchObject([
       { kind: 'CommittedStays', index: 1, voters: [1, 2, 3], holders: [1], outside: true, servers: [3] },
     ])
@@ -170,7 +178,7 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
   test('two of five count as enough, and the entry is on two disks', () => {
     const away = [3, 4, 5].map((id) => at(90, isolate(id)))
     const script = [at(10, timeOut(1)), ...away, at(100, tell(1, put('1')))]
-    const { notes } = judged(setupOf(script, { countMinority: true }, 5))
+    const { notes } = checkRun(setupOf(script, { countMinority: true }, 5))
     expect(notes[0]).toMatchObject({ kind: 'CommittedStays', index: 1, outside: false, servers: [1] })
     const [note] = notes
     if (note?.kind === 'CommittedStays') expect(note.holders).toHaveLength(2)
@@ -183,7 +191,7 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
       at(600, { kind: 'ChangeMembers', add: [serverId(5)], remove: [] }),
       at(900, { kind: 'ChangeMembers', add: [], remove: [serverId(1)] }),
     ]
-    const { notes, world } = judged(
+    const { notes, world } = checkRun(
       setupOf(script, { membership, noOp: true, sessions: true, clientRate: 20 }),
     )
     expect(notes).toEqual([])
@@ -194,7 +202,7 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
 
   test('disks that take their time are asked what they have, not what is to be written', () => {
     const settings = { diskLatency: 5000 as Micros, parallelWrite: true, clientRate: 20 }
-    expect(judged(setupOf(settled, settings)).notes).toEqual([])
+    expect(checkRun(setupOf(settled, settings)).notes).toEqual([])
   })
 })
 
@@ -204,24 +212,24 @@ describe('the judges', () => {
 
   test('can be taken back, and then say the same again', () => {
     const world = new World(setupOf(script, settings, 5))
-    const judges = new Judges(world)
-    const moments = [{ mark: judges.mark(), snapshot: world.snapshot(), from: 0 }]
-    const all: Note[] = []
+    const checker = new RunChecker(world)
+    const checkpoints = [{ mark: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
+    const all: CheckerNote[] = []
     while (world.events < 2000 && world.advance()) {
-      expect(judges.after(world)).toBeNull()
-      all.push(...judges.noted)
+      expect(checker.afterEvent(world)).toBeNull()
+      all.push(...checker.notes)
       if (world.events % 100 === 0)
-        moments.push({ mark: judges.mark(), snapshot: world.snapshot(), from: all.length })
+        checkpoints.push({ mark: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     expect(all.length).toBeGreaterThan(0)
-    for (const { mark, snapshot, from } of moments.reverse()) {
+    for (const { mark, snapshot, from } of checkpoints.reverse()) {
       world.restore(snapshot)
-      judges.backTo(mark, world)
-      expect(judges.mark()).toEqual(mark)
-      const again: Note[] = []
+      checker.restore(mark, world)
+      expect(checker.checkpoint()).toEqual(mark)
+      const again: CheckerNote[] = []
       while (world.events < 2000 && world.advance()) {
-        expect(judges.after(world)).toBeNull()
-        again.push(...judges.noted)
+        expect(checker.afterEvent(world)).toBeNull()
+        again.push(...checker.notes)
       }
       expect(again).toEqual(all.slice(from))
     }
@@ -229,14 +237,14 @@ describe('the judges', () => {
 
   test('can be taken back amid broken rules and failing disks, too', () => {
     const found = new Set<string>()
-    for (let seed = 1; seed <= 6; seed++) for (const kind of takenBack(seed)) found.add(kind)
+    for (let seed = 1; seed <= 6; seed++) for (const kind of checkWithRestores(seed)) found.add(kind)
     for (const kind of ['OneVote', 'CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'])
       expect(found).toContain(kind)
   })
 })
 
 /** What is found in such a run, the same again from each moment that it is taken back to. */
-function takenBack(seed: number): Set<string> {
+function checkWithRestores(seed: number): Set<string> {
   const script: ScriptItem[] = []
   for (let i = 0; i < 60; i++) {
     const server = serverId(((i * seed) % 5) + 1)
@@ -253,25 +261,25 @@ function takenBack(seed: number): Set<string> {
     5,
   )
   const world = new World({ ...setup, seed })
-  const judges = new Judges(world)
-  const moments = [{ mark: judges.mark(), snapshot: world.snapshot(), from: 0 }]
+  const checker = new RunChecker(world)
+  const checkpoints = [{ mark: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
   const found = (isFirst: boolean): string[] => {
     const all: string[] = []
     while (world.events < 4000 && world.advance()) {
-      const violation = judges.after(world)
-      for (const one of violation === null ? judges.noted : [violation, ...judges.noted])
+      const violation = checker.afterEvent(world)
+      for (const one of violation === null ? checker.notes : [violation, ...checker.notes])
         all.push(JSON.stringify(one))
       if (isFirst && world.events % 100 === 0)
-        moments.push({ mark: judges.mark(), snapshot: world.snapshot(), from: all.length })
+        checkpoints.push({ mark: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     return all
   }
   const all = found(true)
-  for (const { mark, snapshot, from } of moments.reverse()) {
+  for (const { mark, snapshot, from } of checkpoints.reverse()) {
     world.restore(snapshot)
-    judges.backTo(mark, world)
-    expect(judges.mark()).toEqual(mark)
+    checker.restore(mark, world)
+    expect(checker.checkpoint()).toEqual(mark)
     expect(found(false)).toEqual(all.slice(from))
   }
-  return new Set(all.map((one) => (JSON.parse(one) as Note).kind))
+  return new Set(all.map((one) => (JSON.parse(one) as CheckerNote).kind))
 }

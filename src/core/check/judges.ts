@@ -1,48 +1,48 @@
 import type { World } from '../simulation/world.ts'
-import { ClientWatch } from './client-watch.ts'
-import type { JudgeMark } from './linearizability-judge.ts'
-import type { Note, Violation } from './properties.ts'
-import { type Mark, Watch } from './watch.ts'
+import { ClientChecker } from './client-watch.ts'
+import type { LinearizabilityCheckpoint } from './linearizability-judge.ts'
+import type { CheckerNote, SafetyViolation } from './properties.ts'
+import { SafetyChecker, type SafetyCheckpoint } from './watch.ts'
 
 /** A moment of a judged run, to come back to. */
-export interface JudgingMark {
-  readonly servers: Mark
-  readonly clients: JudgeMark
+export interface RunCheckerCheckpoint {
+  readonly servers: SafetyCheckpoint
+  readonly clients: LinearizabilityCheckpoint
 }
 
 /** All that is promised, judged after every event: by the servers' states, and by what clients see. */
-export class Judges {
+export class RunChecker {
   /** What was wrong before anything happened. */
-  readonly atStart: Violation | null
+  readonly initialViolation: SafetyViolation | null
   /** What else there is to say of the last event: the run goes on after it. */
-  noted: readonly Note[] = []
-  private readonly servers: Watch
-  private readonly clients: ClientWatch
+  notes: readonly CheckerNote[] = []
+  private readonly servers: SafetyChecker
+  private readonly clients: ClientChecker
 
   constructor(world: World) {
-    this.servers = new Watch(world)
-    this.clients = new ClientWatch(world)
-    this.atStart = this.servers.atStart
+    this.servers = new SafetyChecker(world)
+    this.clients = new ClientChecker(world)
+    this.initialViolation = this.servers.initialViolation
   }
 
   /** The first property found broken by the event of those without which nothing after it would mean anything. */
-  after(world: World): Violation | null {
-    const violation = this.servers.after(world)
-    const { noted } = this.servers
-    const seen = this.clients.after(world)
-    this.noted = seen.length === 0 ? noted : [...noted, ...seen]
+  afterEvent(world: World): SafetyViolation | null {
+    const violation = this.servers.afterEvent(world)
+    const { notes } = this.servers
+    const seen = this.clients.afterEvent(world)
+    this.notes = seen.length === 0 ? notes : [...notes, ...seen]
     return violation
   }
 
   /** To be taken together with a snapshot of the world. */
-  mark(): JudgingMark {
-    return { servers: this.servers.mark(), clients: this.clients.mark() }
+  checkpoint(): RunCheckerCheckpoint {
+    return { servers: this.servers.checkpoint(), clients: this.clients.checkpoint() }
   }
 
   /** Forgets all that was seen since the mark; `world` is back at that moment already. */
-  backTo({ servers, clients }: JudgingMark, world: World): void {
-    this.noted = []
-    this.servers.backTo(servers, world)
-    this.clients.backTo(clients, world)
+  restore({ servers, clients }: RunCheckerCheckpoint, world: World): void {
+    this.notes = []
+    this.servers.restore(servers, world)
+    this.clients.restore(clients, world)
   }
 }

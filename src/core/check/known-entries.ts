@@ -10,17 +10,17 @@ export interface KnownEntry {
   readonly server: ServerId
 }
 
-interface Known extends KnownEntry {
-  readonly earlier: Known | null
+interface EntryNode extends KnownEntry {
+  readonly earlier: EntryNode | null
 }
 
 /**
  * Every entry ever seen, by index and term. If each (index, term) always has the same command after an entry of the
  * same term, then by induction two logs that share one entry share all before it: that is Log Matching.
  */
-export class KnownEntries {
+export class LogEntryHistory {
   /** At place i the latest of index i, which leads on to the others. */
-  private readonly byIndex: (Known | null)[] = [null]
+  private readonly byIndex: (EntryNode | null)[] = [null]
   /** The indexes in the order in which entries were added. */
   private readonly added: number[] = []
 
@@ -37,12 +37,12 @@ export class KnownEntries {
     this.added.push(index)
   }
 
-  mark(): number {
+  checkpoint(): number {
     return this.added.length
   }
 
-  backTo(mark: number): void {
-    while (this.added.length > mark) {
+  restore(checkpoint: number): void {
+    while (this.added.length > checkpoint) {
       const index = this.added.pop() as number
       this.byIndex[index] = this.byIndex[index]?.earlier ?? null
     }

@@ -1,34 +1,34 @@
 import { assert } from '../base/assert.ts'
 import type { ClientId, Micros } from '../base/ids.ts'
 import type { Command, Result } from '../raft/commands.ts'
-import type { ClientOperation, Moment } from './client-operation.ts'
-import { type Evidence, evidenceOf } from './evidence.ts'
-import { KeyStates } from './key-states.ts'
+import type { ClientOperation, OperationTimestamp } from './client-operation.ts'
+import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
+import { KeyLinearizations } from './key-states.ts'
 
 /** A moment of a history, to come back to. */
-export interface JudgeMark {
+export interface LinearizabilityCheckpoint {
   readonly places: number
   readonly operations: number
   readonly answers: number
-  readonly open: readonly Open[]
-  readonly keys: ReadonlyMap<string, KeyStates>
-  readonly evidence: Evidence | null
+  readonly open: readonly OpenOperation[]
+  readonly keys: ReadonlyMap<string, KeyLinearizations>
+  readonly evidence: LinearizabilityEvidence | null
 }
 
 type LinearizabilityVerdict =
   | { readonly kind: 'yes' }
-  | { readonly kind: 'no'; readonly evidence: Evidence }
+  | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
   /** For these keys it is undecided; for the others it holds. */
   | { readonly kind: 'unknown'; readonly keys: readonly string[] }
 
 /** An operation that is neither answered nor abandoned. */
-interface Open {
+interface OpenOperation {
   readonly client: ClientId | null
   readonly serial: number
   readonly id: number
 }
 
-interface Asked extends Omit<ClientOperation, 'answered'> {
+interface MutableOperation extends Omit<ClientOperation, 'answered'> {
   answered: ClientOperation['answered']
 }
 
@@ -36,49 +36,55 @@ interface Asked extends Omit<ClientOperation, 'answered'> {
  * Judges linearizability as clients see things happen. Each step looks at its own key alone, and there only at what
  * can still be told apart, so that it costs the same however long the history is.
  */
-export class LinearizabilityJudge {
+export class LinearizabilityChecker {
   private places = 0
   /** In the order in which they were sent. */
-  private readonly operations: Asked[] = []
+  private readonly operations: MutableOperation[] = []
   /** Those that were answered, in that order. */
   private readonly answers: number[] = []
-  private open: Open[] = []
+  private open: OpenOperation[] = []
   /** Where a mark has it, it is not changed, but replaced. */
-  private keys = new Map<string, KeyStates>()
-  private isMarked = false
-  private evidence: Evidence | null = null
+  private keys = new Map<string, KeyLinearizations>()
+  private areKeysShared = false
+  private evidence: LinearizabilityEvidence | null = null
 
   /** A client sends a command, for the first time. `null` for one that the run began with in its logs. */
   invoke(client: ClientId | null, serial: number, command: Command, event: number, at: Micros): void {
     const id = this.operations.length
-    const invoked = this.moment(event, at)
+    const invoked = this.nextTimestamp(event, at)
     this.open.push({ client, serial, id })
     this.operations.push({ client, serial, command, invoked, answered: null })
     this.set(command.key, this.statesOf(command.key).invoke(id, command, invoked.place))
   }
 
   /** A client takes an answer. What is wrong about it, if nothing before was wrong; else `null`. */
-  answer(client: ClientId, serial: number, result: Result, event: number, at: Micros): Evidence | null {
+  answer(
+    client: ClientId,
+    serial: number,
+    result: Result,
+    event: number,
+    at: Micros,
+  ): LinearizabilityEvidence | null {
     const id = this.close(client, serial)
-    const operation = this.operations[id] as Asked
+    const operation = this.operations[id] as MutableOperation
     const { key } = operation.command
-    const moment = this.moment(event, at)
-    operation.answered = { place: moment.place, event, at, result }
+    const timestamp = this.nextTimestamp(event, at)
+    operation.answered = { place: timestamp.place, event, at, result }
     this.answers.push(id)
     const before = this.statesOf(key)
-    const after = before.answer(id, result, moment.place)
+    const after = before.answer(id, result, timestamp.place)
     this.set(key, after)
     if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
     const ofKey = this.operations.filter(({ command }) => command.key === key).map((one) => ({ ...one }))
-    const last = ofKey.find(({ answered }) => answered?.place === moment.place) as ClientOperation
-    this.evidence = evidenceOf(ofKey, last, after.verdict.possible)
+    const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ClientOperation
+    this.evidence = buildLinearizabilityEvidence(ofKey, last, after.verdict.possible)
     return this.evidence
   }
 
   /** A client gives up, or has lost its session: it will take no answer any more. */
   abandon(client: ClientId | null, serial: number): void {
     const id = this.close(client, serial)
-    const { key } = (this.operations[id] as Asked).command
+    const { key } = (this.operations[id] as MutableOperation).command
     this.set(key, this.statesOf(key).abandon(id))
   }
 
@@ -89,12 +95,12 @@ export class LinearizabilityJudge {
   }
 
   /** Whether anything can still be said of a key. */
-  canTell(key: string): boolean {
+  isDecidable(key: string): boolean {
     return this.statesOf(key).verdict.kind !== 'unknown'
   }
 
-  mark(): JudgeMark {
-    this.isMarked = true
+  checkpoint(): LinearizabilityCheckpoint {
+    this.areKeysShared = true
     return {
       places: this.places,
       operations: this.operations.length,
@@ -106,29 +112,29 @@ export class LinearizabilityJudge {
   }
 
   /** Forgets all that was seen since the mark. */
-  backTo({ places, operations, answers, open, keys, evidence }: JudgeMark): void {
+  restore({ places, operations, answers, open, keys, evidence }: LinearizabilityCheckpoint): void {
     assert(places <= this.places, 'the mark was made earlier')
-    for (const id of this.answers.splice(answers)) (this.operations[id] as Asked).answered = null
+    for (const id of this.answers.splice(answers)) (this.operations[id] as MutableOperation).answered = null
     this.operations.length = operations
     this.places = places
     this.open = open.slice()
     this.keys = new Map(keys)
-    this.isMarked = false
+    this.areKeysShared = false
     this.evidence = evidence
   }
 
-  private set(key: string, states: KeyStates): void {
-    if (this.isMarked) this.keys = new Map(this.keys)
-    this.isMarked = false
+  private set(key: string, states: KeyLinearizations): void {
+    if (this.areKeysShared) this.keys = new Map(this.keys)
+    this.areKeysShared = false
     this.keys.set(key, states)
   }
 
-  private moment(event: number, at: Micros): Moment {
+  private nextTimestamp(event: number, at: Micros): OperationTimestamp {
     return { place: this.places++, event, at }
   }
 
-  private statesOf(key: string): KeyStates {
-    return this.keys.get(key) ?? KeyStates.start
+  private statesOf(key: string): KeyLinearizations {
+    return this.keys.get(key) ?? KeyLinearizations.start
   }
 
   private close(client: ClientId | null, serial: number): number {

@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../base/ids.ts'
 import type { Command, Result } from '../raft/commands.ts'
-import { type ClientOperation, effectOf } from './client-operation.ts'
-import { Contradictions, type Evidence, upTo } from './evidence.ts'
-import { LinearizabilityJudge } from './linearizability-judge.ts'
-import { judgeLinearizability } from './testing/linearizability.ts'
-import { linearize } from './wing-gong.ts'
+import { type ClientOperation, getRegisterEffect } from './client-operation.ts'
+import { ContradictionTester, type LinearizabilityEvidence, truncateOperationHistory } from './evidence.ts'
+import { LinearizabilityChecker } from './linearizability-judge.ts'
+import { checkLinearizabilityOffline } from './testing/linearizability.ts'
+import { findLinearization } from './wing-gong.ts'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 50_000 : 2500
 
@@ -56,11 +56,11 @@ function parse([verb, a = '', b = '', c]: string[]): [Command, Result] {
 /** Shows the judge a history in the order of its places. */
 function play(
   operations: readonly ClientOperation[],
-  judge = new LinearizabilityJudge(),
+  checker = new LinearizabilityChecker(),
   lost: (operation: ClientOperation) => boolean = () => false,
-): LinearizabilityJudge {
-  for (const step of stepsOf(operations, lost)) step(judge)
-  return judge
+): LinearizabilityChecker {
+  for (const step of stepsOf(operations, lost)) step(checker)
+  return checker
 }
 
 function stepsOf(operations: readonly ClientOperation[], lost: (operation: ClientOperation) => boolean) {
@@ -70,28 +70,28 @@ function stepsOf(operations: readonly ClientOperation[], lost: (operation: Clien
     const { place } = invoked
     const begin = {
       place,
-      step: (judge: LinearizabilityJudge) => judge.invoke(client, serial, command, place, at(0).at),
+      step: (checker: LinearizabilityChecker) => checker.invoke(client, serial, command, place, at(0).at),
     }
     if (answered !== null) {
       const { result } = answered
-      const take = (judge: LinearizabilityJudge) =>
-        judge.answer(client!, serial, result, answered.place, at(0).at)
+      const take = (checker: LinearizabilityChecker) =>
+        checker.answer(client!, serial, result, answered.place, at(0).at)
       return [begin, { place: answered.place, step: take }]
     }
     // Given up some time after it was asked.
     const over = place + ((end - place) >> 1) + 0.5
     return lost(operation)
-      ? [begin, { place: over, step: (judge: LinearizabilityJudge) => judge.abandon(client, serial) }]
+      ? [begin, { place: over, step: (checker: LinearizabilityChecker) => checker.abandon(client, serial) }]
       : [begin]
   })
   return steps.sort((a, b) => a.place - b.place).map(({ step }) => step)
 }
 
 function verdicts(operations: readonly ClientOperation[]): string[] {
-  const whole = judgeLinearizability(operations).kind
+  const offline = checkLinearizabilityOffline(operations).kind
   const online = play(operations).verdict().kind
-  const lost = play(operations, new LinearizabilityJudge(), () => true).verdict().kind
-  return [whole, online, lost]
+  const lost = play(operations, new LinearizabilityChecker(), () => true).verdict().kind
+  return [offline, online, lost]
 }
 
 const YES = ['yes', 'yes', 'yes']
@@ -168,26 +168,26 @@ describe('what was never answered', () => {
   })
 
   it('what the logs held at the start may take effect', () => {
-    const judge = new LinearizabilityJudge()
-    judge.invoke(null, 1, put('7'), 0, micros(0))
-    judge.abandon(null, 1)
-    judge.invoke(clientId(11), 1, get(), 1, micros(1))
-    expect(judge.answer(clientId(11), 1, found('7'), 2, micros(2))).toBeNull()
-    expect(judge.verdict()).toEqual({ kind: 'yes' })
+    const checker = new LinearizabilityChecker()
+    checker.invoke(null, 1, put('7'), 0, micros(0))
+    checker.abandon(null, 1)
+    checker.invoke(clientId(11), 1, get(), 1, micros(1))
+    expect(checker.answer(clientId(11), 1, found('7'), 2, micros(2))).toBeNull()
+    expect(checker.verdict()).toEqual({ kind: 'yes' })
   })
 })
 
 describe('evidence', () => {
-  const evidenceOf = (operations: readonly ClientOperation[]): Evidence => {
-    const whole = judgeLinearizability(operations)
+  const evidenceOf = (operations: readonly ClientOperation[]): LinearizabilityEvidence => {
+    const offline = checkLinearizabilityOffline(operations)
     const online = play(operations).verdict()
-    if (whole.kind !== 'no' || online.kind !== 'no') throw new Error('it is linearizable')
-    expect(namesIn(online.evidence)).toEqual(namesIn(whole.evidence))
-    return whole.evidence
+    if (offline.kind !== 'no' || online.kind !== 'no') throw new Error('it is linearizable')
+    expect(namesIn(online.evidence)).toEqual(namesIn(offline.evidence))
+    return offline.evidence
   }
   const named = ({ client, command, answered }: ClientOperation) =>
     [client, command.kind, 'value' in command ? command.value : '', answered?.result.kind].join(' ')
-  const namesIn = ({ operation, found, possible, source, operations }: Evidence) => ({
+  const namesIn = ({ operation, found, possible, source, operations }: LinearizabilityEvidence) => ({
     operation: named(operation),
     found,
     possible,
@@ -244,25 +244,25 @@ describe('the bounds', () => {
     const clients = Array.from({ length: 9 }, (_, i) => `${i}-100 put ${i}`)
     const operations = history(...clients, '200-201 get 3, 202-203 get 4')
     const steps = operations.map(({ command, invoked, answered }) => ({
-      ...effectOf(command, answered?.result ?? null),
+      ...getRegisterEffect(command, answered?.result ?? null),
       invoked: invoked.place,
       answered: answered?.place ?? Infinity,
     }))
-    expect(linearize(steps, [null], 500).kind).toBe('unknown')
-    expect(linearize(steps, [null], 1_000_000).kind).toBe('no')
-    expect(judgeLinearizability(operations, 500).kind).toBe('no')
+    expect(findLinearization(steps, [null], 500).kind).toBe('unknown')
+    expect(findLinearization(steps, [null], 1_000_000).kind).toBe('no')
+    expect(checkLinearizabilityOffline(operations, 500).kind).toBe('no')
   })
 
   it('are kept online, key by key, until the judge goes back', () => {
     const chain = Array.from({ length: 14 }, (_, i) =>
       op(11 + i, i, 90 + i, cas(`${i % 3}`, `${(i + 1) % 3}`), done),
     )
-    const judge = new LinearizabilityJudge()
-    const before = judge.mark()
-    play([...chain, op(40, 20, 30, put('0'), done), op(41, 21, 31, get(), found('2'))], judge)
-    expect(judge.verdict()).toEqual({ kind: 'unknown', keys: ['x'] })
-    judge.backTo(before)
-    expect(judge.verdict()).toEqual({ kind: 'yes' })
+    const checker = new LinearizabilityChecker()
+    const before = checker.checkpoint()
+    play([...chain, op(40, 20, 30, put('0'), done), op(41, 21, 31, get(), found('2'))], checker)
+    expect(checker.verdict()).toEqual({ kind: 'unknown', keys: ['x'] })
+    checker.restore(before)
+    expect(checker.verdict()).toEqual({ kind: 'yes' })
   })
 
   it('what is too much as it happens can be plain in hindsight', () => {
@@ -273,7 +273,7 @@ describe('the bounds', () => {
     const wrong = op(99, 100, 101, get(), found('9'))
     const operations = [...losers, op(80, 20.5, 300, get(), found(null)), ...writes, wrong]
     expect(play(operations).verdict().kind).toBe('unknown')
-    expect(judgeLinearizability(operations)).toMatchObject({
+    expect(checkLinearizabilityOffline(operations)).toMatchObject({
       kind: 'no',
       evidence: { operation: { client: 99 }, operations: [{ client: 99 }], possible: [] },
     })
@@ -351,7 +351,7 @@ const draft: fc.Arbitrary<Draft> = fc.record({
 })
 
 /** What clients see of one store if each draft takes effect once, with lies in between. */
-function settle(drafts: readonly Draft[]): ClientOperation[] {
+function toHistory(drafts: readonly Draft[]): ClientOperation[] {
   let store: Readonly<Record<string, string>> = {}
   const moments = drafts.flatMap(({ times }, i) => times.map((when, phase) => ({ i, phase, when })))
   moments.sort((a, b) => a.when - b.when || a.i - b.i || a.phase - b.phase)
@@ -374,7 +374,7 @@ function settle(drafts: readonly Draft[]): ClientOperation[] {
   })
 }
 
-const drafts = (most: number) => fc.array(draft, { minLength: 1, maxLength: most })
+const drafts = (maxLength: number) => fc.array(draft, { minLength: 1, maxLength: maxLength })
 const forAll = <T>(arbitrary: fc.Arbitrary<T>, check: (value: T) => void, runs = RUNS) =>
   fc.assert(fc.property(arbitrary, check), { numRuns: runs, seed: 4 })
 
@@ -385,10 +385,10 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
   it('search and judge agree with trying every order', () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
-      const operations = settle(all)
+      const operations = toHistory(all)
       const expected = bruteForce(operations) ? 'yes' : 'no'
       if (expected === 'no') wrong++
-      expect(judgeLinearizability(operations).kind).toBe(expected)
+      expect(checkLinearizabilityOffline(operations).kind).toBe(expected)
       expect(play(operations, undefined, lostIn(all)).verdict().kind).toBe(expected)
     })
     expect(wrong).toBeGreaterThan(RUNS / 10)
@@ -397,9 +397,9 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
 
   it('an order that is given is one', () => {
     forAll(drafts(8), (all) => {
-      const judged = judgeLinearizability(settle(all))
-      if (judged.kind !== 'yes') return
-      for (const order of judged.orders.values()) {
+      const result = checkLinearizabilityOffline(toHistory(all))
+      if (result.kind !== 'yes') return
+      for (const order of result.orders.values()) {
         let store = {}
         for (const [i, { command, answered, invoked }] of order.entries()) {
           const after = apply(store, command)
@@ -415,16 +415,16 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
   it('evidence contradicts itself, needs all that it names, and says truly what was possible', () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
-      const operations = settle(all)
-      const judged = judgeLinearizability(operations)
+      const operations = toHistory(all)
+      const result = checkLinearizabilityOffline(operations)
       const online = play(operations, undefined, lostIn(all)).verdict()
-      if (judged.kind !== 'no' || online.kind !== 'no') return
+      if (result.kind !== 'no' || online.kind !== 'no') return
       wrong++
-      const { evidence } = judged
+      const { evidence } = result
       const { operation } = online.evidence
       expect(operation.client).toBe(evidence.operation.client)
       const ofKey = operations.filter(({ command }) => command.key === evidence.key)
-      const known = upTo(ofKey, evidence.operation)
+      const known = truncateOperationHistory(ofKey, evidence.operation)
       // The shortest beginning: without this answer all is well.
       const unanswered = known.map((one) =>
         one.client === operation.client ? { ...one, answered: null } : one,
@@ -438,7 +438,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
         const fewer = own.filter((one) => one !== left)
         const contradiction = { core: fewer, place: before.place, values: before.values }
         if (left.client !== operation.client)
-          expect(new Contradictions(known).has(contradiction).is).toBe(false)
+          expect(new ContradictionTester(known).has(contradiction).is).toBe(false)
       }
       expectPossible(unanswered, evidence)
       expect(new Set(online.evidence.possible)).toEqual(new Set(evidence.possible))
@@ -447,7 +447,10 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
   })
 
   /** In its place, it can have found just these. */
-  function expectPossible(unanswered: readonly ClientOperation[], { operation, possible }: Evidence) {
+  function expectPossible(
+    unanswered: readonly ClientOperation[],
+    { operation, possible }: LinearizabilityEvidence,
+  ) {
     const { command, answered } = operation
     const others = unanswered.filter(({ client }) => client !== operation.client)
     for (const candidate of ['1', '2', '3', null]) {
@@ -463,7 +466,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     known: readonly ClientOperation[],
     core: readonly ClientOperation[],
     place: number,
-    values: Evidence['before']['values'],
+    values: LinearizabilityEvidence['before']['values'],
   ): boolean {
     const free = known
       .filter((one) => !core.includes(one) && (one.answered?.place ?? Infinity) > place)
@@ -482,17 +485,17 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
       fc.tuple(drafts(8), drafts(8), fc.nat(30)),
       ([all, others, cut]) => {
         const lost = lostIn(all)
-        const steps = stepsOf(settle(all), lost)
-        const judge = new LinearizabilityJudge()
-        const straight = new LinearizabilityJudge()
-        for (const step of steps.slice(0, cut)) step(judge)
-        const mark = judge.mark()
-        const shifted = settle(others).map((one) => ({ ...one, client: clientId(50 + one.client!) }))
-        play(shifted, judge)
-        judge.backTo(mark)
-        for (const step of steps.slice(cut)) step(judge)
+        const steps = stepsOf(toHistory(all), lost)
+        const checker = new LinearizabilityChecker()
+        const straight = new LinearizabilityChecker()
+        for (const step of steps.slice(0, cut)) step(checker)
+        const mark = checker.checkpoint()
+        const shifted = toHistory(others).map((one) => ({ ...one, client: clientId(50 + one.client!) }))
+        play(shifted, checker)
+        checker.restore(mark)
+        for (const step of steps.slice(cut)) step(checker)
         for (const step of steps) step(straight)
-        expect(judge.verdict()).toEqual(straight.verdict())
+        expect(checker.verdict()).toEqual(straight.verdict())
       },
       RUNS / 5,
     )
@@ -513,13 +516,13 @@ describe('on longer histories', { timeout: 3_600_000 }, () => {
           const start = 60 * i
           return { ...one, times: [start, start + (a - from), start + (b - from)] as const }
         })
-        const operations = settle(spread)
-        const whole = judgeLinearizability(operations).kind
+        const operations = toHistory(spread)
+        const offline = checkLinearizabilityOffline(operations).kind
         const online = play(operations, undefined, ({ client }) => spread[client! - 11]?.lost ?? false)
         const kept = online.verdict().kind
-        if (whole === 'unknown' || kept === 'unknown') unknown++
-        else expect(kept).toBe(whole)
-        if (whole === 'no') wrong++
+        if (offline === 'unknown' || kept === 'unknown') unknown++
+        else expect(kept).toBe(offline)
+        if (offline === 'no') wrong++
       },
       RUNS / 20,
     )

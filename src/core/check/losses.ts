@@ -1,21 +1,25 @@
 import type { ServerId } from '../base/ids.ts'
 import type { Entry } from '../raft/log.ts'
-import { hasEntry } from './same-entry.ts'
-import { type Seen, unchangedEntries } from './seen.ts'
+import { logSliceHasEntry } from './same-entry.ts'
+import { countUnchangedEntries, type ObservedServerState } from './seen.ts'
 
 /** What a disk had of a log, and how much of that it kept. */
-interface Loss extends Readonly<Seen['written']> {
+interface DiskLoss extends Readonly<ObservedServerState['written']> {
   readonly server: ServerId
   readonly kept: number
 }
 
 /** The entries that disks have lost: outside Raft's assumptions, so who lacks them for that has broken no promise. */
-export class Losses {
-  private readonly all: Loss[] = []
+export class DiskLossHistory {
+  private readonly all: DiskLoss[] = []
 
   /** A disk has failed. */
-  add(server: ServerId, had: Seen['written'], log: Parameters<typeof unchangedEntries>[0]): void {
-    const kept = unchangedEntries(log, had)
+  add(
+    server: ServerId,
+    had: ObservedServerState['written'],
+    log: Parameters<typeof countUnchangedEntries>[0],
+  ): void {
+    const kept = countUnchangedEntries(log, had)
     if (kept < had.length) this.all.push({ server, kept, ...had })
   }
 
@@ -23,15 +27,16 @@ export class Losses {
   has(server: ServerId, entry: Entry): boolean {
     const { index } = entry
     return this.all.some(
-      (lost) => lost.server === server && index > lost.kept && index <= lost.length && hasEntry(lost, entry),
+      (lost) =>
+        lost.server === server && index > lost.kept && index <= lost.length && logSliceHasEntry(lost, entry),
     )
   }
 
-  mark(): number {
+  checkpoint(): number {
     return this.all.length
   }
 
-  backTo(mark: number): void {
-    this.all.length = mark
+  restore(checkpoint: number): void {
+    this.all.length = checkpoint
   }
 }

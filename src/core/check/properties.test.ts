@@ -14,8 +14,8 @@ import { defaultSettings, LATER_SETTINGS } from '../simulation/settings.ts'
 import { stateHash } from '../simulation/state-hash.ts'
 import type { Trace } from '../simulation/trace.ts'
 import { World } from '../simulation/world.ts'
-import { brokenPlans, safePlans, unsafePlans } from './testing/plans-kit.ts'
-import { type Plan, runPlan, type Trial } from './testing/test-kit.ts'
+import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/plans-kit.ts'
+import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/test-kit.ts'
 
 // The long search (properties.long.ts) runs the same properties, many times as often and differently each time.
 const LONG = process.env['WHITEWATER_LONG'] === '1'
@@ -26,7 +26,7 @@ const UNSAFE_RUNS = LONG ? 20_000 : 600
  * Starts every server anew and puts all else back to what it was meant to be, but leaves it what it has to catch up,
  * and every way beyond §5 as it is.
  */
-function heal(trial: Trial): void {
+function heal(trial: FuzzRun): void {
   const { world } = trial
   const beyond = Object.fromEntries(LATER_SETTINGS.map((key) => [key, world.settings[key]]))
   const { diskLatency, snapshotChunk } = world.settings
@@ -35,51 +35,51 @@ function heal(trial: Trial): void {
     snapshotChunk: snapshotChunk === 0 ? 0 : snapshotChunk + 200,
     maxEntries: 1000,
   }
-  for (const { id } of world.hosts) trial.act({ kind: 'Crash', server: id })
-  trial.act({ kind: 'Heal' })
+  for (const { id } of world.hosts) trial.intervene({ kind: 'Crash', server: id })
+  trial.intervene({ kind: 'Heal' })
   // A flood of commands may have been left behind: at ten entries a round trip that alone could take too long.
-  trial.act({ kind: 'Change', settings: { ...defaultSettings, ...beyond, ...bearable } })
+  trial.intervene({ kind: 'Change', settings: { ...defaultSettings, ...beyond, ...bearable } })
   for (const { id: from } of world.hosts) {
-    trial.act({ kind: 'SetClock', server: from, rate: 1000 })
-    trial.act({ kind: 'SetDisk', server: from, latency: null })
-    for (const { id: to } of world.hosts) trial.act({ kind: 'SetLink', from, to, settings: null })
+    trial.intervene({ kind: 'SetClock', server: from, rate: 1000 })
+    trial.intervene({ kind: 'SetDisk', server: from, latency: null })
+    for (const { id: to } of world.hosts) trial.intervene({ kind: 'SetLink', from, to, settings: null })
   }
-  for (const { id } of world.hosts) trial.act({ kind: 'Restart', server: id })
+  for (const { id } of world.hosts) trial.intervene({ kind: 'Restart', server: id })
 }
 
 /** The latest word on `x healed`, sent once more each time that its session turns out to be over (D 6.3). */
-function isCommitted(trial: Trial): boolean {
+function isCommitted(trial: FuzzRun): boolean {
   const client = trial.world.client(MANUAL_CLIENT)
   const isIt = ({ command }: Operation) => command.kind === 'Put' && command.value === 'healed'
   if (client.done.some((done) => isIt(done) && done.state === 'answered')) return true
-  if (!client.open.some(isIt)) trial.act({ kind: 'Command', server: null, command: HEALED })
+  if (!client.open.some(isIt)) trial.intervene({ kind: 'Command', server: null, command: HEALED })
   return false
 }
 const HEALED: Command = { kind: 'Put', key: 'x', value: 'healed' }
 
 /** Whether a new command is committed within a number of election timeouts. */
-function isLive(trial: Trial): boolean {
+function isLive(trial: FuzzRun): boolean {
   const { world } = trial
   const latest = world.now + 30 * defaultSettings.electionTimeoutMax
   while (!isCommitted(trial) && world.nextAt() <= latest) trial.run(1)
-  return isCommitted(trial) || trial.isCrowded()
+  return isCommitted(trial) || trial.hitMessageLimit()
 }
 
 /** Something a cluster needs to be live, and what is to be done where it is missing. */
-interface Need {
+interface LivenessCondition {
   readonly name: string
   readonly isMissing: (world: World) => boolean
   /** Takes it away from a healthy cluster, where that can be done; and brings it back. */
   readonly withhold: ((world: World) => Intervention[]) | null
-  readonly cure: (world: World) => Intervention[]
+  readonly restore: (world: World) => Intervention[]
 }
 
-const timeouts = (least: number, most: number): Intervention => ({
+const timeouts = (min: number, max: number): Intervention => ({
   kind: 'Change',
-  settings: { electionTimeoutMin: millis(least), electionTimeoutMax: millis(most) },
+  settings: { electionTimeoutMin: millis(min), electionTimeoutMax: millis(max) },
 })
 
-const NEEDS: readonly Need[] = [
+const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
   {
     name: 'a majority that runs (§5.1)',
     isMissing: ({ hosts }) =>
@@ -87,13 +87,13 @@ const NEEDS: readonly Need[] = [
         ({ up, server }) => !up || !hasQuorum(configuration(server), (id) => hosts[id - 1]?.up === true),
       ),
     withhold: ({ hosts }) => hosts.slice(1).map(({ id: server }) => ({ kind: 'Crash', server })),
-    cure: ({ hosts }) => hosts.map(({ id: server }) => ({ kind: 'Restart', server })),
+    restore: ({ hosts }) => hosts.map(({ id: server }) => ({ kind: 'Restart', server })),
   },
   {
     name: 'an election timeout far above a round trip (§5.6)',
     isMissing: ({ settings }) => settings.electionTimeoutMin < 2 * settings.latencyMax,
     withhold: () => [timeouts(4, 8)],
-    cure: () => [timeouts(150, 300)],
+    restore: () => [timeouts(150, 300)],
   },
   {
     // A removed server may never hear of it, and its elections depose the leader again and again.
@@ -104,24 +104,25 @@ const NEEDS: readonly Need[] = [
       return !protectsLeader(settings) && hosts.some(({ id }) => !members.includes(id))
     },
     withhold: null,
-    cure: () => [{ kind: 'Change', settings: { checkQuorum: true } }],
+    restore: () => [{ kind: 'Change', settings: { checkQuorum: true } }],
   },
 ]
 
 /** What a cluster lacks that is not live; `null` if it has everything. */
-const missing = (world: World): Need | null => NEEDS.find((need) => need.isMissing(world)) ?? null
+const missing = (world: World): LivenessCondition | null =>
+  LIVENESS_CONDITIONS.find((need) => need.isMissing(world)) ?? null
 
 /** A command is committed, or it is clear what is missing, and with it a command is committed. What was missing. */
-function settle(trial: Trial): string | null {
+function ensureLive(trial: FuzzRun): string | null {
   if (isLive(trial)) return null
   const need = missing(trial.world)
   if (need === null) return trial.fail('no command was committed, and nothing is missing')
-  for (const act of need.cure(trial.world)) trial.act(act)
+  for (const act of need.restore(trial.world)) trial.intervene(act)
   if (!isLive(trial)) trial.fail(`no command was committed, not even with ${need.name}`)
   return need.name
 }
 
-const UNSAFE_WAYS = [
+const UNSAFE_BEHAVIORS = [
   'a lost vote',
   'a lost disk',
   'a jump',
@@ -130,7 +131,7 @@ const UNSAFE_WAYS = [
 ] as const
 
 /** Notes each time that a run takes one of the unsafe ways. */
-class UnsafeWays implements Trace {
+class UnsafeBehaviorObserver implements Trace {
   private readonly world: World
   private readonly reached: string[]
 
@@ -140,11 +141,11 @@ class UnsafeWays implements Trace {
   }
 
   fact(fact: Fact): void {
-    const way = this.wayOf(fact)
-    if (way !== null) this.reached.push(way)
+    const behavior = this.classify(fact)
+    if (behavior !== null) this.reached.push(behavior)
   }
 
-  private wayOf(fact: Fact): (typeof UNSAFE_WAYS)[number] | null {
+  private classify(fact: Fact): (typeof UNSAFE_BEHAVIORS)[number] | null {
     if (fact.kind === 'StorageLost') return fact.what === 'vote' ? 'a lost vote' : 'a lost disk'
     if (fact.kind === 'ReadAnswered') return fact.way.kind === 'local' ? 'a local read' : null
     if (fact.kind !== 'ConfigurationAppended') return null
@@ -164,7 +165,7 @@ class UnsafeWays implements Trace {
 }
 
 /** Notes which rules a run breaks. */
-class BrokenRules implements Trace {
+class BrokenRuleObserver implements Trace {
   private readonly reached: Set<BreakableRule>
 
   constructor(reached: Set<BreakableRule>) {
@@ -186,12 +187,12 @@ const tally = (names: readonly string[]): string =>
   [...new Set(names)].map((name) => `${names.filter((one) => one === name).length} × ${name}`).join(', ')
 
 /** How often a failing run is tried again in a smaller form. */
-const MOST_SHRINKS = 300
+const MAX_SHRINKS = 300
 
 /** Checks plans; once one fails, tries only so many smaller ones, where the search for the smallest takes hours. */
-function forAllPlans(plans: fc.Arbitrary<Plan>, runs: number, check: (plan: Plan) => void): void {
-  let left = MOST_SHRINKS
-  const checkSome = (plan: Plan) => {
+function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: FuzzPlan) => void): void {
+  let left = MAX_SHRINKS
+  const checkSome = (plan: FuzzPlan) => {
     if (left === 0) return
     try {
       check(plan)
@@ -199,7 +200,7 @@ function forAllPlans(plans: fc.Arbitrary<Plan>, runs: number, check: (plan: Plan
       left--
       throw error
     } finally {
-      if (left < MOST_SHRINKS && left > 0) left--
+      if (left < MAX_SHRINKS && left > 0) left--
     }
   }
   fc.assert(fc.property(plans, checkSome), { numRuns: runs, ...(LONG ? {} : { seed: 1 }) })
@@ -208,8 +209,8 @@ function forAllPlans(plans: fc.Arbitrary<Plan>, runs: number, check: (plan: Plan
 describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
   it('the safety properties hold after every event', () => {
     let events = 0
-    forAllPlans(safePlans, RUNS, (plan) => {
-      events += runPlan(plan).world.events
+    forAllPlans(safeFuzzPlans, RUNS, (plan) => {
+      events += runFuzzPlan(plan).world.events
     })
     expect(events / RUNS).toBeGreaterThan(1000)
   })
@@ -217,10 +218,10 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
   it('a leader is elected and commits, once all is well again (§5.2)', () => {
     let healed = 0
     const lacking: string[] = []
-    forAllPlans(safePlans, RUNS / 2.5, (plan) => {
-      const trial = runPlan(plan)
+    forAllPlans(safeFuzzPlans, RUNS / 2.5, (plan) => {
+      const trial = runFuzzPlan(plan)
       heal(trial)
-      const name = settle(trial)
+      const name = ensureLive(trial)
       if (name !== null) lacking.push(name)
       healed++
     })
@@ -228,26 +229,29 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
     expect(lacking.length, `not live at first for want of ${tally(lacking)}`).toBeLessThan(healed / 50)
   })
 
-  it.each(NEEDS.filter(({ withhold }) => withhold !== null))('nothing is committed without $name', (need) => {
-    const lacking: (string | null)[] = []
-    forAllPlans(safePlans, RUNS / 50, (plan) => {
-      const trial = runPlan(plan)
-      const { world } = trial
-      heal(trial)
-      for (const act of need.withhold?.(world) ?? []) trial.act(act)
-      // A server that needs no other is live whatever happens.
-      const isAlone = world.hosts.some(({ server }) =>
-        hasQuorum(configuration(server), (id) => id === server.id),
-      )
-      if (!isAlone && !trial.isCrowded()) lacking.push(settle(trial))
-    })
-    expect(lacking.length).toBeGreaterThan(RUNS / 100)
-    expect(new Set(lacking)).toEqual(new Set([need.name]))
-  })
+  it.each(LIVENESS_CONDITIONS.filter(({ withhold }) => withhold !== null))(
+    'nothing is committed without $name',
+    (need) => {
+      const lacking: (string | null)[] = []
+      forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
+        const trial = runFuzzPlan(plan)
+        const { world } = trial
+        heal(trial)
+        for (const act of need.withhold?.(world) ?? []) trial.intervene(act)
+        // A server that needs no other is live whatever happens.
+        const isAlone = world.hosts.some(({ server }) =>
+          hasQuorum(configuration(server), (id) => id === server.id),
+        )
+        if (!isAlone && !trial.hitMessageLimit()) lacking.push(ensureLive(trial))
+      })
+      expect(lacking.length).toBeGreaterThan(RUNS / 100)
+      expect(new Set(lacking)).toEqual(new Set([need.name]))
+    },
+  )
 
   it('the script that came of it gives the same run again', () => {
-    forAllPlans(safePlans, RUNS / 25, (plan) => {
-      const { world, setup } = runPlan(plan)
+    forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
+      const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
       while (again.events < world.events) again.advance()
       expect(stateHash(again)).toBe(stateHash(world))
@@ -256,36 +260,36 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
 
   it('nothing worse than a broken promise comes of the unsafe ways, and the same again', () => {
     const reached: string[] = []
-    const ends = endsOf(unsafePlans, (world) => new UnsafeWays(world, reached))
-    const told = `${tally(reached)}; it came to ${tally(ends)}`
-    for (const way of UNSAFE_WAYS)
-      expect(reached.filter((one) => one === way).length, told).toBeGreaterThan(UNSAFE_RUNS / 30)
+    const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
+    const summary = `${tally(reached)}; it came to ${tally(ends)}`
+    for (const behavior of UNSAFE_BEHAVIORS)
+      expect(reached.filter((one) => one === behavior).length, summary).toBeGreaterThan(UNSAFE_RUNS / 30)
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LeaderCompleteness', 'Impossible'])
-      expect(ends, told).toContain(end)
+      expect(ends, summary).toContain(end)
   })
 
   it('nothing worse than a broken promise comes of the rules that can be broken, and the same again', () => {
     const reached = new Set<BreakableRule>()
-    const ends = endsOf(brokenPlans, () => new BrokenRules(reached))
+    const ends = collectOutcomes(brokenRuleFuzzPlans, () => new BrokenRuleObserver(reached))
     expect([...reached].sort()).toEqual([...BREAKABLE_RULES].sort())
-    const told = `it came to ${tally(ends)}`
+    const summary = `it came to ${tally(ends)}`
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LogMatching', 'LeaderCompleteness'])
-      expect(ends, told).toContain(end)
+      expect(ends, summary).toContain(end)
   })
 })
 
 /** One run in so many is done again. */
-const REPEATED = LONG ? 1 : 5
+const REPLAY_INTERVAL = LONG ? 1 : 5
 
 /** How runs end in which promises may be broken. What is done again must end the same. */
-function endsOf(plans: fc.Arbitrary<Plan>, trace: (world: World) => Trace): string[] {
+function collectOutcomes(plans: fc.Arbitrary<FuzzPlan>, trace: (world: World) => Trace): string[] {
   const ends: string[] = []
   let runs = 0
   forAllPlans(plans, UNSAFE_RUNS, (plan) => {
-    const { world, setup, broken } = runPlan(plan, { mayBreak: true, trace })
+    const { world, setup, broken } = runFuzzPlan(plan, { mayBreak: true, trace })
     if (broken !== null) ends.push(broken.kind)
     if (world.halted !== null) ends.push(world.halted.fact.kind)
-    if (runs++ % REPEATED > 0) return
+    if (runs++ % REPLAY_INTERVAL > 0) return
     const again = new World(setup)
     while (again.events < world.events) again.advance()
     expect(stateHash(again)).toBe(stateHash(world))

@@ -1,9 +1,9 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { Command } from '../raft/commands.ts'
-import type { Evidence } from './evidence.ts'
+import type { LinearizabilityEvidence } from './evidence.ts'
 
 /** Those of Figure 3. */
-export const FIGURE_3: readonly PropertyId[] = [
+export const FIGURE_3_PROPERTIES: readonly SafetyPropertyId[] = [
   'ElectionSafety',
   'LeaderAppendOnly',
   'LogMatching',
@@ -15,7 +15,7 @@ export const FIGURE_3: readonly PropertyId[] = [
  * After a breach of these the servers can still agree, so that a run means something beyond it; a vote given twice, say,
  * is yet to make two leaders.
  */
-export const RUN_GOES_ON: readonly PropertyId[] = [
+export const NON_FATAL_PROPERTIES: readonly SafetyPropertyId[] = [
   'TermsRise',
   'OneVote',
   'IndexOrder',
@@ -24,17 +24,17 @@ export const RUN_GOES_ON: readonly PropertyId[] = [
   'Linearizability',
 ]
 
-export type PropertyId = Violation['kind']
+export type SafetyPropertyId = SafetyViolation['kind']
 
 /** A promise that was broken, where and by whom. `servers` has the one that broke it first. */
-export type Violation = {
+export type SafetyViolation = {
   readonly at: Micros
   /** The event after which it was so; −1 if the run began with it. */
   readonly event: number
   readonly servers: readonly ServerId[]
-} & Breach
+} & ViolationDetails
 
-export type Breach =
+export type ViolationDetails =
   /** Both led in `term`. */
   | { readonly kind: 'ElectionSafety'; readonly term: Term }
   /** While it led in `term`, its entry at `index` was removed or replaced. */
@@ -117,16 +117,17 @@ export type Breach =
       readonly index: LogIndex
     }
   /** The last answer that a client was given cannot be. */
-  | { readonly kind: 'Linearizability'; readonly evidence: Evidence }
+  | { readonly kind: 'Linearizability'; readonly evidence: LinearizabilityEvidence }
 
 /** Takes what a judge has found, of the event that was last. */
-export type Report = (servers: readonly ServerId[], breach: Breach) => void
+export type ViolationReporter = (servers: readonly ServerId[], details: ViolationDetails) => void
 
 /** Whether Raft, as it is set up, has promised what was broken: it has not without sessions (§8). */
-export const isPromised = (breach: Breach): boolean => breach.kind !== 'ExactlyOnce' || breach.promised
+export const violatesGuarantee = (details: ViolationDetails): boolean =>
+  details.kind !== 'ExactlyOnce' || details.promised
 
 /** From this event on it is undecided whether what clients see of a key is linearizable. */
-export interface Untold {
+export interface UndecidedKeyNote {
   readonly kind: 'Untold'
   readonly at: Micros
   readonly event: number
@@ -134,4 +135,4 @@ export interface Untold {
 }
 
 /** What a judge has to say of an event after which the run goes on. */
-export type Note = Violation | Untold
+export type CheckerNote = SafetyViolation | UndecidedKeyNote

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clientId, logIndex, term } from '../base/ids.ts'
 import type { Payload } from '../raft/commands.ts'
 import type { Entry } from '../raft/log.ts'
-import { ReferenceSessions } from './reference-sessions.ts'
+import { ReferenceSessionTable } from './reference-sessions.ts'
 
 const put: Payload = { kind: 'Put', key: 'x', value: '1' }
 
@@ -13,21 +13,21 @@ function entry(index: number, command: Payload, serial: number, session: number 
 }
 
 test('a command is taken once, and forgotten when its entry is taken back (D 6.3)', () => {
-  const sessions = new ReferenceSessions()
-  expect(sessions.takes(entry(1, { kind: 'OpenSession', most: 2 }, 1))).toBe(false)
-  expect([2, 3].map((index) => sessions.takes(entry(index, put, 2, 1)))).toEqual([true, false])
-  sessions.takeBack()
-  sessions.takeBack()
-  expect(sessions.takes(entry(2, put, 2, 1))).toBe(true)
+  const sessions = new ReferenceSessionTable()
+  expect(sessions.apply(entry(1, { kind: 'OpenSession', most: 2 }, 1))).toBe(false)
+  expect([2, 3].map((index) => sessions.apply(entry(index, put, 2, 1)))).toEqual([true, false])
+  sessions.undo()
+  sessions.undo()
+  expect(sessions.apply(entry(2, put, 2, 1))).toBe(true)
 })
 
 // Found by the long search (seeds 0 of two runs): the bound fell from 2 to 1 between two openings.
 test('as many sessions end as a lowered bound wants (D 6.3)', () => {
-  const sessions = new ReferenceSessions()
-  sessions.takes(entry(1, { kind: 'OpenSession', most: 2 }, 1))
-  sessions.takes(entry(2, { kind: 'OpenSession', most: 2 }, 1))
-  sessions.takes(entry(3, { kind: 'OpenSession', most: 1 }, 1))
-  expect([1, 2, 3].map((session, i) => sessions.takes(entry(4 + i, put, 2, session)))).toEqual([
+  const sessions = new ReferenceSessionTable()
+  sessions.apply(entry(1, { kind: 'OpenSession', most: 2 }, 1))
+  sessions.apply(entry(2, { kind: 'OpenSession', most: 2 }, 1))
+  sessions.apply(entry(3, { kind: 'OpenSession', most: 1 }, 1))
+  expect([1, 2, 3].map((session, i) => sessions.apply(entry(4 + i, put, 2, session)))).toEqual([
     false,
     false,
     true,

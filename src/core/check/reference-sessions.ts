@@ -1,26 +1,26 @@
 import type { Entry } from '../raft/log.ts'
 
-interface Open {
+interface OpenSession {
   readonly usedAt: number
   readonly firstOpen: number
   readonly serials: readonly number[]
 }
 
 /** What a session was before an entry; `null` if that entry opened it. */
-type Change = readonly [session: number, was: Open | null]
+type Change = readonly [session: number, was: OpenSession | null]
 
 const NOTHING: readonly Change[] = []
 
 /** What each settled entry does to the clients' sessions (D 6.3), told by its own reading. */
-export class ReferenceSessions {
-  private readonly open = new Map<number, Open>()
+export class ReferenceSessionTable {
+  private readonly open = new Map<number, OpenSession>()
   /** What each entry has changed, to be taken back. */
   private readonly changes: (readonly Change[])[] = []
 
   /** Takes in the next entry. Whether its command, if it has one, is to be applied. */
-  takes({ command, request, index }: Entry): boolean {
+  apply({ command, request, index }: Entry): boolean {
     if (command.kind === 'OpenSession') {
-      this.changes.push(request === null ? NOTHING : this.begin(index, command.most))
+      this.changes.push(request === null ? NOTHING : this.openSession(index, command.most))
       return false
     }
     const session = request?.session ?? null
@@ -42,7 +42,7 @@ export class ReferenceSessions {
     return isNew
   }
 
-  takeBack(): void {
+  undo(): void {
     for (const [session, was] of this.changes.pop() ?? NOTHING) {
       if (was === null) this.open.delete(session)
       else this.open.set(session, was)
@@ -50,11 +50,11 @@ export class ReferenceSessions {
   }
 
   /** Those that were not used for longest go where there are too many; the bound may have been lowered since. */
-  private begin(index: number, most: number): Change[] {
+  private openSession(index: number, maxSessions: number): Change[] {
     const byUse = [...this.open].sort(([, a], [, b]) => a.usedAt - b.usedAt)
-    const gone = byUse.slice(0, Math.max(0, byUse.length - most + 1))
-    for (const [session] of gone) this.open.delete(session)
+    const evicted = byUse.slice(0, Math.max(0, byUse.length - maxSessions + 1))
+    for (const [session] of evicted) this.open.delete(session)
     this.open.set(index, { usedAt: index, firstOpen: 0, serials: [] })
-    return [...gone, [index, null]]
+    return [...evicted, [index, null]]
   }
 }

@@ -1,7 +1,7 @@
 import { unreachable } from '../base/assert.ts'
 import { type Command, isCommand } from '../raft/commands.ts'
 import type { Entry } from '../raft/log.ts'
-import { ReferenceSessions } from './reference-sessions.ts'
+import { ReferenceSessionTable } from './reference-sessions.ts'
 
 interface Version {
   readonly index: number
@@ -9,22 +9,22 @@ interface Version {
 }
 
 /** The key-value store after every settled entry, told by its own reading of the commands. */
-export class ReferenceStore {
+export class ReferenceKeyValueStore {
   private readonly versions = new Map<string, Version[]>()
   /** How many keys there are after the entry of each index. */
   private readonly sizes: number[] = [0]
-  private readonly sessions = new ReferenceSessions()
+  private readonly sessions = new ReferenceSessionTable()
 
   /** Whether the entry has a command that takes effect. */
   apply(entry: Entry): boolean {
     const { index, command } = entry
     const size = this.sizes[this.sizes.length - 1] as number
-    if (!this.sessions.takes(entry) || !isCommand(command)) {
+    if (!this.sessions.apply(entry) || !isCommand(command)) {
       this.sizes.push(size)
       return false
     }
     const before = this.valueAt(command.key, index)
-    const after = outcome(command, before)
+    const after = valueAfterCommand(command, before)
     this.sizes.push(size + (after === null ? 0 : 1) - (before === null ? 0 : 1))
     if (after === before) return true
     const versions = this.versions.get(command.key)
@@ -34,12 +34,12 @@ export class ReferenceStore {
   }
 
   /** Undoes the entry that was applied last. */
-  takeBack(entry: Entry): void {
+  undo(entry: Entry): void {
     const { index, command } = entry
     const versions = isCommand(command) ? this.versions.get(command.key) : undefined
     if (versions?.at(-1)?.index === index) versions.pop()
     this.sizes.pop()
-    this.sessions.takeBack()
+    this.sessions.undo()
   }
 
   /** What is under `key` once all up to `index` is applied; `null` for nothing. */
@@ -62,7 +62,7 @@ export class ReferenceStore {
 }
 
 /** What a command leaves where there was `before`. */
-export function outcome(command: Command, before: string | null): string | null {
+export function valueAfterCommand(command: Command, before: string | null): string | null {
   switch (command.kind) {
     case 'Get':
       return before

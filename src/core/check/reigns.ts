@@ -2,7 +2,7 @@ import type { ServerId, Term } from '../base/ids.ts'
 import type { Entry } from '../raft/log.ts'
 
 /** A leader of a term, with the log that it was elected with: a slice that never changes. */
-export interface Reign {
+export interface ElectedLeader {
   readonly term: Term
   readonly server: ServerId
   readonly buffer: readonly Entry[]
@@ -12,10 +12,10 @@ export interface Reign {
 }
 
 /** Who has led in which term. */
-export class Reigns {
-  private readonly byTerm = new Map<Term, Reign>()
+export class LeaderHistory {
+  private readonly byTerm = new Map<Term, ElectedLeader>()
   /** In the order of their elections, which need not be that of the terms. */
-  private readonly inOrder: Reign[] = []
+  private readonly inOrder: ElectedLeader[] = []
   /** The latest term among the first n, at place n. */
   private readonly latest: number[] = [0]
 
@@ -25,27 +25,27 @@ export class Reigns {
   }
 
   /** The first of a term. */
-  of(term: Term): Reign | undefined {
+  of(term: Term): ElectedLeader | undefined {
     return this.byTerm.get(term)
   }
 
-  all(): readonly Reign[] {
+  all(): readonly ElectedLeader[] {
     return this.inOrder
   }
 
-  add(reign: Reign): void {
-    this.latest.push(Math.max(this.latestTerm(), reign.term))
-    if (!this.byTerm.has(reign.term)) this.byTerm.set(reign.term, reign)
-    this.inOrder.push(reign)
+  add(leader: ElectedLeader): void {
+    this.latest.push(Math.max(this.latestTerm(), leader.term))
+    if (!this.byTerm.has(leader.term)) this.byTerm.set(leader.term, leader)
+    this.inOrder.push(leader)
   }
 
-  mark(): number {
+  checkpoint(): number {
     return this.inOrder.length
   }
 
-  backTo(mark: number): void {
-    for (const reign of this.inOrder.splice(mark))
-      if (this.byTerm.get(reign.term) === reign) this.byTerm.delete(reign.term)
-    this.latest.length = mark + 1
+  restore(checkpoint: number): void {
+    for (const leader of this.inOrder.splice(checkpoint))
+      if (this.byTerm.get(leader.term) === leader) this.byTerm.delete(leader.term)
+    this.latest.length = checkpoint + 1
   }
 }

@@ -3,26 +3,26 @@ import { type Command, isCommand, type Payload } from '../raft/commands.ts'
 import type { Entry } from '../raft/log.ts'
 
 /** Whether two entries are the same in all that a log keeps. Mostly they are one object, so this is cheap. */
-export function sameEntry(a: Entry, b: Entry): boolean {
+export function areEntriesEqual(a: Entry, b: Entry): boolean {
   if (a === b) return true
-  return a.index === b.index && a.term === b.term && sameContent(a, b)
+  return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
 }
 
 /** The entries from `base` on, of which the first `length` − `base` count; a snapshot stands for those before. */
-interface Entries {
+interface LogSlice {
   readonly buffer: readonly Entry[]
   readonly base: number
   readonly length: number
 }
 
 /** Whether a log has this entry. What a snapshot stands for is judged where it is loaded. */
-export function hasEntry({ buffer, base, length }: Entries, entry: Entry): boolean {
+export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: Entry): boolean {
   const { index } = entry
-  return index <= base || (index <= length && sameEntry(buffer[index - 1 - base] as Entry, entry))
+  return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as Entry, entry))
 }
 
 /** Whether they carry the same command from the same request. */
-export function sameContent(a: Entry, b: Entry): boolean {
+export function haveSameEntryContent(a: Entry, b: Entry): boolean {
   if (a === b) return true
   const requestA = a.request
   const requestB = b.request
@@ -44,10 +44,12 @@ function samePayload(a: Payload, b: Payload): boolean {
   return isCommand(b) && sameCommand(a, b)
 }
 
-type Members = Extract<Payload, { kind: 'Configuration' }>
+type ConfigurationPayload = Extract<Payload, { kind: 'Configuration' }>
 
-const sameMembers = ({ configuration: a }: Members, { configuration: b }: Members): boolean =>
-  a.voters.join() === b.voters.join() && a.next?.join() === b.next?.join()
+const sameMembers = (
+  { configuration: a }: ConfigurationPayload,
+  { configuration: b }: ConfigurationPayload,
+): boolean => a.voters.join() === b.voters.join() && a.next?.join() === b.next?.join()
 
 function sameCommand(a: Command, b: Command): boolean {
   if (a.key !== b.key) return false

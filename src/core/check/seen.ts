@@ -2,10 +2,10 @@ import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base
 import type { Entry, Log } from '../raft/log.ts'
 import type { Persistent, Role } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
-import { sameEntry } from './same-entry.ts'
+import { areEntriesEqual } from './same-entry.ts'
 
 /** One server as it was after the event before. */
-export interface Seen {
+export interface ObservedServerState {
   up: boolean
   role: Role
   currentTerm: Term
@@ -29,7 +29,7 @@ export interface Seen {
 }
 
 /** How any server is thought of before it is seen: it has and knows nothing. */
-export const unseen = (): Seen => ({
+export const createObservedState = (): ObservedServerState => ({
   up: true,
   role: 'follower',
   currentTerm: term(0),
@@ -47,7 +47,7 @@ export const unseen = (): Seen => ({
   lastApplied: logIndex(0),
 })
 
-export function isAsSeen({ server, up, disk }: Host, seen: Seen): boolean {
+export function matchesObservedState({ server, up, disk }: Host, seen: ObservedServerState): boolean {
   const { log } = server
   return (
     server.currentTerm === seen.currentTerm &&
@@ -63,13 +63,13 @@ export function isAsSeen({ server, up, disk }: Host, seen: Seen): boolean {
 }
 
 /** What no crash may take: with a disk still at work, only what is on it. */
-export const durableOf = ({ server, disk, writing }: Host): Persistent =>
+export const getDurableState = ({ server, disk, writing }: Host): Persistent =>
   writing.content === null ? server : disk
 
 /** Copies down the server as it is now. */
-export function note(seen: Seen, host: Host): void {
+export function updateObservedState(seen: ObservedServerState, host: Host): void {
   const { server, up, losses, disk } = host
-  const durable = durableOf(host)
+  const durable = getDurableState(host)
   seen.up = up
   seen.role = server.role
   seen.currentTerm = server.currentTerm
@@ -92,14 +92,17 @@ export function note(seen: Seen, host: Host): void {
  * How many entries at the front are as they were: of the same buffer, all that both slices have (see `Log`), and
  * those that a snapshot stands for, since what they came to is judged as it is loaded.
  */
-export function unchangedEntries(
+export function countUnchangedEntries(
   { buffer, base, length }: Log,
-  seen: Pick<Seen, 'buffer' | 'base' | 'length'>,
+  seen: Pick<ObservedServerState, 'buffer' | 'base' | 'length'>,
 ): number {
-  const most = Math.min(length, seen.length)
-  if (buffer === seen.buffer && base === seen.base) return most
-  let kept = Math.min(length, Math.max(base, seen.base))
-  while (kept < most && sameEntry(buffer[kept - base] as Entry, seen.buffer[kept - seen.base] as Entry))
-    kept++
-  return kept
+  const max = Math.min(length, seen.length)
+  if (buffer === seen.buffer && base === seen.base) return max
+  let unchanged = Math.min(length, Math.max(base, seen.base))
+  while (
+    unchanged < max &&
+    areEntriesEqual(buffer[unchanged - base] as Entry, seen.buffer[unchanged - seen.base] as Entry)
+  )
+    unchanged++
+  return unchanged
 }

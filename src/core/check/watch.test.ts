@@ -6,21 +6,21 @@ import type { Server } from '../raft/server.ts'
 import type { InitialServer, Intervention, ScriptItem, Setup } from '../simulation/script.ts'
 import { section5Defaults } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
-import type { Violation } from './properties.ts'
-import { Watch } from './watch.ts'
+import type { SafetyViolation } from './properties.ts'
+import { SafetyChecker } from './watch.ts'
 
 const settings = { ...section5Defaults, clientRate: 20 }
 const steady: Setup = { seed: 7, servers: 3, settings, initial: null, script: [] }
 
 /** A run of two seconds, in which a leader was elected and commands were committed. */
-function begun(setup: Setup = steady): { world: World; watch: Watch } {
+function startCluster(setup: Setup = steady): { world: World; checker: SafetyChecker } {
   const world = new World(setup)
-  const watch = new Watch(world)
+  const checker = new SafetyChecker(world)
   while (world.nextAt() < millis(2000)) {
     world.advance()
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
   }
-  return { world, watch }
+  return { world, checker }
 }
 
 const serverOf = (world: World, role: 'leader' | 'follower', nth = 0): Server => {
@@ -44,10 +44,10 @@ const entry = (index: number, inTerm: number, value: string): Entry => ({
 })
 
 /** What the watch says after the states were changed behind the protocol's back. */
-function verdictOn(change: (world: World) => void): Violation | null {
-  const { world, watch } = begun()
+function verdictOn(change: (world: World) => void): SafetyViolation | null {
+  const { world, checker } = startCluster()
   change(world)
-  return watch.after(world) ?? watch.noted[0] ?? null
+  return checker.afterEvent(world) ?? checker.notes[0] ?? null
 }
 
 describe('Election Safety (Fig. 3)', () => {
@@ -131,19 +131,19 @@ describe('Log Matching (Fig. 3)', () => {
       log: [{ term: term(1), command: put(value) }],
     })
     const world = new World({ ...steady, initial: [disk('a'), disk('b'), disk('a')] })
-    const watch = new Watch(world)
+    const checker = new SafetyChecker(world)
     const expected = { kind: 'LogMatching', event: -1, servers: [2, 1], index: 1, term: 1 }
-    expect(watch.atStart).toMatchObject(expected)
-    const start = watch.mark()
+    expect(checker.initialViolation).toMatchObject(expected)
+    const start = checker.checkpoint()
     const snapshot = world.snapshot()
     world.advance()
-    expect(watch.after(world)).toEqual(watch.atStart)
+    expect(checker.afterEvent(world)).toEqual(checker.initialViolation)
     world.advance()
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     world.restore(snapshot)
-    watch.backTo(start, world)
+    checker.restore(start, world)
     world.advance()
-    expect(watch.after(world)).toEqual(watch.atStart)
+    expect(checker.afterEvent(world)).toEqual(checker.initialViolation)
   })
 })
 
@@ -169,15 +169,15 @@ describe('Leader Completeness (Fig. 3)', () => {
   })
 
   it('fires where an earlier term commits what a later leader lacks', () => {
-    const { world, watch } = begun()
+    const { world, checker } = startCluster()
     const [later, leader] = [serverOf(world, 'follower'), serverOf(world, 'leader')]
     const next = leader.log.length + 1
     Object.assign(later, { role: 'leader', currentTerm: term(2), votedFor: later.id })
     setLog(later, [...entriesOf(leader), entry(next, 2, 'later')])
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     setLog(leader, [...entriesOf(leader), entry(next, 1, 'earlier')])
     leader.commitIndex = logIndex(next)
-    expect(watch.after(world)).toMatchObject({
+    expect(checker.afterEvent(world)).toMatchObject({
       kind: 'LeaderCompleteness',
       servers: [later.id, leader.id],
       term: 2,
@@ -188,37 +188,37 @@ describe('Leader Completeness (Fig. 3)', () => {
   })
 
   it('asks nothing of a leader of an earlier term that is elected late', () => {
-    const { world, watch } = begun()
+    const { world, checker } = startCluster()
     const [late, leader] = [serverOf(world, 'follower'), serverOf(world, 'leader')]
     const common = entriesOf(leader)
     const next = common.length + 1
     leader.role = 'follower'
     for (const server of [late, leader]) setLog(server, common)
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     Object.assign(leader, { role: 'leader', currentTerm: term(3), votedFor: leader.id })
     setLog(leader, [...common, entry(next, 3, 'new')])
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     leader.commitIndex = logIndex(next)
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     Object.assign(late, { role: 'leader', currentTerm: term(2), votedFor: late.id })
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
   })
 })
 
 describe('State Machine Safety (Fig. 3)', () => {
   it('fires where two servers settle different entries at one index', () => {
-    const { world, watch } = begun()
+    const { world, checker } = startCluster()
     const [a, b] = [serverOf(world, 'follower'), serverOf(world, 'follower', 1)]
     const common = entriesOf(serverOf(world, 'leader')).slice(0, Math.min(a.log.length, b.log.length))
     const next = common.length + 1
     for (const server of [a, b]) server.currentTerm = term(5)
     setLog(a, [...common, entry(next, 3, 'a')])
     setLog(b, [...common, entry(next, 4, 'b')])
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     a.commitIndex = logIndex(next)
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     b.commitIndex = logIndex(next)
-    expect(watch.after(world)).toMatchObject({
+    expect(checker.afterEvent(world)).toMatchObject({
       kind: 'StateMachineSafety',
       servers: [b.id, a.id],
       index: next,
@@ -229,18 +229,18 @@ describe('State Machine Safety (Fig. 3)', () => {
 
   it('goes by the snapshot that was loaded, not by what the log takes its end for (§7)', () => {
     const compacting = () => {
-      const { world, watch } = begun({ ...steady, settings: { ...settings, snapshotAt: 4 } })
+      const { world, checker } = startCluster({ ...steady, settings: { ...settings, snapshotAt: 4 } })
       const server = serverOf(world, 'follower')
       if (server.snapshot === null) throw new Error('it has no snapshot')
-      return { world, watch, server, snapshot: server.snapshot }
+      return { world, watch: checker, server, snapshot: server.snapshot }
     }
     const wrong = compacting()
     wrong.server.log.baseTerm = term(9)
-    expect(wrong.watch.after(wrong.world)).toBeNull()
+    expect(wrong.watch.afterEvent(wrong.world)).toBeNull()
     const other = compacting()
     other.server.snapshot = { ...other.snapshot, lastIncludedTerm: term(9) }
     other.server.log.length = other.server.log.base
-    expect(other.watch.after(other.world)).toMatchObject({
+    expect(other.watch.afterEvent(other.world)).toMatchObject({
       kind: 'StateMachineSafety',
       index: other.snapshot.lastIncludedIndex,
       mine: 9,
@@ -261,7 +261,7 @@ describe('State Machine Safety (Fig. 3)', () => {
 })
 
 describe('the further properties', () => {
-  it.each<[Violation['kind'], (server: Server, world: World) => void]>([
+  it.each<[SafetyViolation['kind'], (server: Server, world: World) => void]>([
     [
       'TermsRise',
       (server) => {
@@ -316,16 +316,16 @@ describe('the further properties', () => {
     ['a wrong value', (server: Server) => server.store.set('x', 'wrong')],
     ['a key too many', (server: Server) => server.store.set('extra', '1')],
   ])('StoreFollowsLog, on %s', (_, change) => {
-    const { world, watch } = begun()
+    const { world, checker } = startCluster()
     const follower = serverOf(world, 'follower')
     const leader = serverOf(world, 'leader')
-    expect(watch.after(world)).toBeNull()
+    expect(checker.afterEvent(world)).toBeNull()
     const next = leader.log.length + 1
     setLog(follower, [...entriesOf(leader), { ...entry(next, 1, ''), command: { kind: 'Get', key: 'x' } }])
     follower.commitIndex = logIndex(next)
     follower.lastApplied = logIndex(next)
     change(follower)
-    expect(watch.after(world)?.kind).toBe('StoreFollowsLog')
+    expect(checker.afterEvent(world)?.kind).toBe('StoreFollowsLog')
   })
 
   it('takes no entry that lies at another index than its own', () => {
@@ -343,7 +343,7 @@ describe('the further properties', () => {
       at(900 + id, { kind: 'Restart', server: serverId(id) }),
     ])
     script.sort((a, b) => a.at - b.at)
-    const { world } = begun({ ...steady, script })
+    const { world } = startCluster({ ...steady, script })
     expect(world.hosts.every((host) => host.server.commitIndex > 0)).toBe(true)
   })
 })
@@ -351,69 +351,69 @@ describe('the further properties', () => {
 describe('a watch', () => {
   it('can be taken back, and then judges as a fresh one does', () => {
     const world = new World({ ...steady, settings: { ...settings, loss: 50_000 } })
-    const watch = new Watch(world)
-    const marks = [{ mark: watch.mark(), snapshot: world.snapshot() }]
+    const checker = new SafetyChecker(world)
+    const marks = [{ mark: checker.checkpoint(), snapshot: world.snapshot() }]
     while (world.events < 3000) {
       world.advance()
-      expect(watch.after(world)).toBeNull()
-      if (world.events % 500 === 0) marks.push({ mark: watch.mark(), snapshot: world.snapshot() })
+      expect(checker.afterEvent(world)).toBeNull()
+      if (world.events % 500 === 0) marks.push({ mark: checker.checkpoint(), snapshot: world.snapshot() })
     }
     for (const { mark, snapshot } of marks.reverse()) {
       world.restore(snapshot)
-      watch.backTo(mark, world)
-      expect(watch.mark()).toEqual(mark)
+      checker.restore(mark, world)
+      expect(checker.checkpoint()).toEqual(mark)
       const end = snapshot.now + 1_000_000
       while (world.nextAt() < end) {
         world.advance()
-        expect(watch.after(world)).toBeNull()
+        expect(checker.afterEvent(world)).toBeNull()
       }
-      expectSameVerdicts(watch, world)
+      expectSameVerdicts(checker, world)
     }
   })
 
   it('forgets, when taken back, what was going to happen', () => {
-    const { world, watch } = begun()
-    const mark = watch.mark()
+    const { world, checker } = startCluster()
+    const mark = checker.checkpoint()
     const snapshot = world.snapshot()
     const next = serverOf(world, 'leader').log.length + 1
     for (const value of ['a', 'b', 'c']) {
       const leader = serverOf(world, 'leader')
       setLog(leader, [...entriesOf(leader), entry(next, 1, value)])
       leader.commitIndex = logIndex(next)
-      expect(watch.after(world)).toBeNull()
+      expect(checker.afterEvent(world)).toBeNull()
       const other = serverOf(world, 'follower')
       Object.assign(other, { role: 'leader', currentTerm: term(2), votedFor: other.id })
       setLog(other, entriesOf(leader))
-      expect(watch.after(world)).toBeNull()
+      expect(checker.afterEvent(world)).toBeNull()
       world.restore(snapshot)
-      watch.backTo(mark, world)
+      checker.restore(mark, world)
     }
   })
 
   it('refuses a mark of another moment', () => {
-    const { world, watch } = begun()
-    const mark = watch.mark()
+    const { world, checker } = startCluster()
+    const mark = checker.checkpoint()
     world.advance()
-    expect(() => watch.backTo(mark, world)).toThrow('the mark was made')
+    expect(() => checker.restore(mark, world)).toThrow('the mark was made')
   })
 })
 
 /** Breaks each thing in turn and compares what this watch and one that saw the run from its start say of it. */
-function expectSameVerdicts(watch: Watch, world: World): void {
+function expectSameVerdicts(checker: SafetyChecker, world: World): void {
   const straight = new World(world.setup)
-  const fresh = new Watch(straight)
+  const fresh = new SafetyChecker(straight)
   while (straight.events < world.events) {
     straight.advance()
-    fresh.after(straight)
+    fresh.afterEvent(straight)
   }
-  expect(watch.mark()).toEqual(fresh.mark())
+  expect(checker.checkpoint()).toEqual(fresh.checkpoint())
   for (const broken of [world, straight])
     for (const { server } of broken.hosts) {
       server.role = 'leader'
       server.currentTerm = term(server.id)
       setLog(server, [entry(1, 1, `${server.id}`)])
     }
-  const verdict = watch.after(world)
+  const verdict = checker.afterEvent(world)
   expect(verdict).not.toBeNull()
-  expect(verdict).toEqual(fresh.after(straight))
+  expect(verdict).toEqual(fresh.afterEvent(straight))
 }

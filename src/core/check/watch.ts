@@ -4,186 +4,199 @@ import type { Entry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
 import type { World } from '../simulation/world.ts'
-import { KnownEntries } from './known-entries.ts'
-import { LeaderJudge } from './leader-judge.ts'
-import { Ledger, type LedgerMark } from './ledger.ts'
-import { MajorityJudge } from './majority-judge.ts'
-import { type Breach, type Report, RUN_GOES_ON, type Violation } from './properties.ts'
-import { sameContent, sameEntry } from './same-entry.ts'
-import { durableOf, isAsSeen, note, type Seen, unchangedEntries, unseen } from './seen.ts'
-import { StoreJudge } from './store-judge.ts'
-import { Votes } from './votes.ts'
+import { LogEntryHistory } from './known-entries.ts'
+import { LeaderChecker } from './leader-judge.ts'
+import { CommittedLog, type CommittedLogCheckpoint } from './ledger.ts'
+import { CommitDurabilityChecker } from './majority-judge.ts'
+import {
+  NON_FATAL_PROPERTIES,
+  type SafetyViolation,
+  type ViolationDetails,
+  type ViolationReporter,
+} from './properties.ts'
+import { areEntriesEqual, haveSameEntryContent } from './same-entry.ts'
+import {
+  countUnchangedEntries,
+  createObservedState,
+  getDurableState,
+  matchesObservedState,
+  type ObservedServerState,
+  updateObservedState,
+} from './seen.ts'
+import { StoreChecker } from './store-judge.ts'
+import { VoteHistory } from './votes.ts'
 
 /** What is judged: the servers of a simulated run, or of a recorded one. */
-export interface Watched extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
+export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
   readonly hosts: readonly Host[]
   readonly setup: { readonly servers: number }
 }
 
 /** A moment of a watched run, to come back to. */
-export interface Mark {
+export interface SafetyCheckpoint {
   readonly events: number
   readonly entries: number
   readonly votes: number
-  readonly reigns: number
+  readonly leaders: number
   readonly losses: number
-  readonly ledger: LedgerMark
+  readonly committedLog: CommittedLogCheckpoint
 }
 
 /**
  * Judges a run by the servers' states alone, never by what they say or send: after each event, against the states
  * before it and against everything seen since the start. The work is in proportion to what the event changed.
  */
-export class Watch {
+export class SafetyChecker {
   /** What was wrong before anything happened. The first event's verdict repeats it. */
-  readonly atStart: Violation | null
+  readonly initialViolation: SafetyViolation | null
   private readonly firstEvents: number
-  private readonly entries = new KnownEntries()
-  private readonly votes = new Votes()
-  private readonly ledger = new Ledger()
-  private readonly leaders: LeaderJudge
-  private readonly majorities: MajorityJudge
-  private readonly stores: StoreJudge
-  private seen: Seen[]
-  private world: Watched
-  private found: Violation | null = null
+  private readonly entries = new LogEntryHistory()
+  private readonly votes = new VoteHistory()
+  private readonly committedLog = new CommittedLog()
+  private readonly leaders: LeaderChecker
+  private readonly durability: CommitDurabilityChecker
+  private readonly stores: StoreChecker
+  private seen: ObservedServerState[]
+  private world: CheckableWorld
+  private found: SafetyViolation | null = null
   /** What else the last event broke, for the first time in the run: nothing for which the run could not go on. */
-  noted: readonly Violation[] = NONE
+  notes: readonly SafetyViolation[] = NONE
   /** When such a thing was first broken, by what it is. */
-  private readonly firstBroken = new Map<string, number>()
+  private readonly firstViolatedAt = new Map<string, number>()
 
-  constructor(world: Watched) {
+  constructor(world: CheckableWorld) {
     this.world = world
     const voters = Array.from({ length: world.setup.servers }, (_, i) => serverId(i + 1))
-    const report: Report = (servers, breach) => this.report(servers, breach)
-    this.leaders = new LeaderJudge(this.ledger, report)
-    this.majorities = new MajorityJudge(this.ledger, { voters, next: null }, report)
-    this.stores = new StoreJudge(this.ledger, report)
+    const report: ViolationReporter = (servers, details) => this.report(servers, details)
+    this.leaders = new LeaderChecker(this.committedLog, report)
+    this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
+    this.stores = new StoreChecker(this.committedLog, report)
     this.firstEvents = world.events
-    this.seen = world.hosts.map(unseen)
-    this.atStart = this.verdict(world)
+    this.seen = world.hosts.map(createObservedState)
+    this.initialViolation = this.checkAllHosts(world)
   }
 
   /** To be called after every event. The first property found broken by it; `null` if all hold. */
-  after(world: Watched): Violation | null {
-    const found = this.verdict(world)
-    if (this.atStart !== null && world.events === this.firstEvents + 1) return this.atStart
+  afterEvent(world: CheckableWorld): SafetyViolation | null {
+    const found = this.checkAllHosts(world)
+    if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
     return found
   }
 
   /** To be taken together with a snapshot of the world. */
-  mark(): Mark {
-    const { entries, votes, leaders, ledger, majorities } = this
+  checkpoint(): SafetyCheckpoint {
+    const { entries, votes, leaders, committedLog, durability } = this
     return {
       events: this.world.events,
-      entries: entries.mark(),
-      votes: votes.mark(),
-      reigns: leaders.reigns.mark(),
-      losses: majorities.losses.mark(),
-      ledger: ledger.mark(),
+      entries: entries.checkpoint(),
+      votes: votes.checkpoint(),
+      leaders: leaders.history.checkpoint(),
+      losses: durability.losses.checkpoint(),
+      committedLog: committedLog.checkpoint(),
     }
   }
 
   /** Forgets all that was seen since the mark; `world` is back at that moment already. */
-  backTo(mark: Mark, world: Watched): void {
-    assert(world.events === mark.events, 'the world is where the mark was made')
+  restore(checkpoint: SafetyCheckpoint, world: CheckableWorld): void {
+    assert(world.events === checkpoint.events, 'the world is where the mark was made')
     this.world = world
-    this.entries.backTo(mark.entries)
-    this.votes.backTo(mark.votes)
-    this.leaders.reigns.backTo(mark.reigns)
-    this.majorities.losses.backTo(mark.losses)
-    this.ledger.backTo(mark.ledger)
-    this.noted = NONE
-    for (const [what, event] of this.firstBroken) if (event >= mark.events) this.firstBroken.delete(what)
+    this.entries.restore(checkpoint.entries)
+    this.votes.restore(checkpoint.votes)
+    this.leaders.history.restore(checkpoint.leaders)
+    this.durability.losses.restore(checkpoint.losses)
+    this.committedLog.restore(checkpoint.committedLog)
+    this.notes = NONE
+    for (const [key, event] of this.firstViolatedAt)
+      if (event >= checkpoint.events) this.firstViolatedAt.delete(key)
     this.seen = world.hosts.map((host) => {
-      const seen = unseen()
-      note(seen, host)
+      const seen = createObservedState()
+      updateObservedState(seen, host)
       seen.configurations = configurationsIn(host.server)
       return seen
     })
   }
 
-  private verdict(world: Watched): Violation | null {
+  private checkAllHosts(world: CheckableWorld): SafetyViolation | null {
     this.world = world
     this.found = null
-    this.noted = NONE
+    this.notes = NONE
     const { hosts } = world
     for (let i = 0; i < hosts.length; i++) {
       const host = hosts[i] as Host
       let seen = this.seen[i]
       if (seen === undefined) {
         // A server that has been added since.
-        seen = unseen()
+        seen = createObservedState()
         this.seen.push(seen)
       }
-      if (isAsSeen(host, seen)) continue
-      this.judge(host, seen)
-      note(seen, host)
+      if (matchesObservedState(host, seen)) continue
+      this.checkHost(host, seen)
+      updateObservedState(seen, host)
     }
     return this.found
   }
 
-  private judge(host: Host, seen: Seen): void {
+  private checkHost(host: Host, seen: ObservedServerState): void {
     const { server } = host
     const { hosts } = this.world
-    this.majorities.judgeDisk(host, seen, hosts)
+    this.durability.checkDisk(host, seen, hosts)
     // A disk that fails is outside Raft's assumptions: what follows from it is judged, the loss itself is not.
-    if (host.losses !== seen.losses) Object.assign(seen, unseen())
-    const kept = unchangedEntries(server.log, seen)
+    if (host.losses !== seen.losses) Object.assign(seen, createObservedState())
+    const unchanged = countUnchangedEntries(server.log, seen)
     const configuration = seen.configurations.at(-1) ?? 0
-    this.judgeTerm(host, seen)
-    this.leaders.judge(server, seen, kept)
-    while ((seen.configurations.at(-1) ?? 0) > kept) seen.configurations.pop()
-    this.judgeEntries(server, kept, seen.configurations)
-    this.judgeIndexes(host, seen)
-    this.majorities.judgeCommitted(server, seen.configurations, configuration, hosts)
-    this.judgeSettled(server, Math.min(kept, Math.max(seen.commitIndex, seen.lastApplied)))
-    this.leaders.judgeCommitted(server, Math.min(kept, seen.commitIndex), this.majorities.counted)
-    if (server.lastApplied > seen.lastApplied) this.stores.judge(server, seen.lastApplied)
+    this.checkTermAndVote(host, seen)
+    this.leaders.check(server, seen, unchanged)
+    while ((seen.configurations.at(-1) ?? 0) > unchanged) seen.configurations.pop()
+    this.checkEntries(server, unchanged, seen.configurations)
+    this.checkIndexes(host, seen)
+    this.durability.checkCommitted(server, seen.configurations, configuration, hosts)
+    this.checkStateMachineSafety(server, Math.min(unchanged, Math.max(seen.commitIndex, seen.lastApplied)))
+    this.leaders.checkCommitted(server, Math.min(unchanged, seen.commitIndex), this.durability.counted)
+    if (server.lastApplied > seen.lastApplied) this.stores.check(server, seen.lastApplied)
   }
 
   /** Only the first breach of an event is kept: what follows it may be no more than a consequence. */
-  private report(servers: readonly ServerId[], breach: Breach): void {
+  private report(servers: readonly ServerId[], details: ViolationDetails): void {
     const { now, event } = this.world
-    if (!RUN_GOES_ON.includes(breach.kind)) {
-      this.found ??= { at: now, event, servers, ...breach }
+    if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
+      this.found ??= { at: now, event, servers, ...details }
       return
     }
-    const what = whatOf(breach)
-    if (!this.firstBroken.has(what)) {
-      this.firstBroken.set(what, event)
-      this.noted = [...this.noted, { at: now, event, servers, ...breach }]
+    const key = deduplicationKey(details)
+    if (!this.firstViolatedAt.has(key)) {
+      this.firstViolatedAt.set(key, event)
+      this.notes = [...this.notes, { at: now, event, servers, ...details }]
     }
   }
 
   /** §5.1, §5.2: both are durable, so a crash is no excuse, unless it came before they could be written. */
-  private judgeTerm(host: Host, seen: Seen): void {
+  private checkTermAndVote(host: Host, seen: ObservedServerState): void {
     const { server, up } = host
     const { id, currentTerm, votedFor } = server
     const crashed = seen.up && !up
-    const least = crashed ? seen.durableTerm : seen.currentTerm
+    const minTerm = crashed ? seen.durableTerm : seen.currentTerm
     const was = crashed ? seen.durableVote : seen.votedFor
-    if (currentTerm < least) this.report([id], { kind: 'TermsRise', was: least, term: currentTerm })
+    if (currentTerm < minTerm) this.report([id], { kind: 'TermsRise', was: minTerm, term: currentTerm })
     // A term that it enters it may have voted in before.
-    const given = currentTerm === least ? was : this.votes.of(host, currentTerm)
+    const given = currentTerm === minTerm ? was : this.votes.of(host, currentTerm)
     if (given !== null && votedFor !== given)
       this.report([id], { kind: 'OneVote', term: currentTerm, was: given, votedFor })
-    const { currentTerm: term, votedFor: vote } = durableOf(host)
+    const { currentTerm: term, votedFor: vote } = getDurableState(host)
     if (vote !== null && (vote !== seen.durableVote || term !== seen.durableTerm))
       this.votes.add(host, term, vote)
   }
 
   /** Log Matching, for the entries that are new here or come after a new one. */
-  private judgeEntries(server: Server, kept: number, configurations: number[]): void {
+  private checkEntries(server: Server, unchanged: number, configurations: number[]): void {
     const { id, log, currentTerm } = server
-    let before = termBefore(server, kept)
-    for (let i = Math.max(kept, log.base); i < log.length; i++) {
+    let before = termBefore(server, unchanged)
+    for (let i = Math.max(unchanged, log.base); i < log.length; i++) {
       const entry = log.buffer[i - log.base] as Entry
       const { index } = entry
       assert(index === i + 1, 'an entry lies at its index')
       const known = this.entries.find(entry)
       if (known === null) this.entries.add({ entry, before, server: id })
-      else if (differ(known.before, before) || !sameContent(known.entry, entry)) {
+      else if (differ(known.before, before) || !haveSameEntryContent(known.entry, entry)) {
         const differs = differ(known.before, before) ? 'EntryBefore' : 'Command'
         this.report([id, known.server], { kind: 'LogMatching', term: entry.term, index, differs })
       }
@@ -194,7 +207,7 @@ export class Watch {
     }
   }
 
-  private judgeIndexes(host: Host, seen: Seen): void {
+  private checkIndexes(host: Host, seen: ObservedServerState): void {
     const { id, commitIndex, lastApplied, log } = host.server
     // Both are volatile (Figure 2), so a server that is down has lost them.
     if (host.up && commitIndex < seen.commitIndex)
@@ -207,37 +220,37 @@ export class Watch {
   }
 
   /** State Machine Safety; what is merely applied counts for it, too. */
-  private judgeSettled(server: Server, known: number): void {
+  private checkStateMachineSafety(server: Server, known: number): void {
     const { id, currentTerm, commitIndex, log } = server
     const last = Math.min(log.length, Math.max(commitIndex, server.lastApplied))
-    this.judgeBoundary(server)
+    this.checkSnapshotBoundary(server)
     for (let index = Math.max(known, log.base) + 1; index <= last; index++) {
       const entry = log.buffer[index - 1 - log.base] as Entry
-      const line = this.ledger.at(index)
-      if (line === undefined) {
-        const { counted: members } = this.majorities
+      const slot = this.committedLog.at(index)
+      if (slot === undefined) {
+        const { counted: members } = this.durability
         const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
-        const first = this.ledger.add({ entry, server: id, committed })
-        if (first !== null) this.stores.reportTwice(id, entry, first)
-      } else if (!sameEntry(line.entry, entry)) {
-        const theirs = line.entry.term
+        const first = this.committedLog.add({ entry, server: id, committed })
+        if (first !== null) this.stores.reportDuplicate(id, entry, first)
+      } else if (!areEntriesEqual(slot.entry, entry)) {
+        const theirs = slot.entry.term
         const at = logIndex(index)
-        this.report([id, line.server], { kind: 'StateMachineSafety', index: at, mine: entry.term, theirs })
+        this.report([id, slot.server], { kind: 'StateMachineSafety', index: at, mine: entry.term, theirs })
       }
     }
   }
 
   /** §7: the snapshot that a server has loaded ends with the entry that was settled there. */
-  private judgeBoundary({ id, snapshot }: Server): void {
+  private checkSnapshotBoundary({ id, snapshot }: Server): void {
     if (snapshot === null) return
     const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
-    const line = this.ledger.at(index)
-    if (line === undefined || line.entry.term === mine) return
-    this.report([id, line.server], { kind: 'StateMachineSafety', index, mine, theirs: line.entry.term })
+    const slot = this.committedLog.at(index)
+    if (slot === undefined || slot.entry.term === mine) return
+    this.report([id, slot.server], { kind: 'StateMachineSafety', index, mine, theirs: slot.entry.term })
   }
 }
 
-const NONE: readonly Violation[] = []
+const NONE: readonly SafetyViolation[] = []
 
 /** Where in a log the members change. */
 function configurationsIn({ log }: Server): number[] {
@@ -248,14 +261,14 @@ function configurationsIn({ log }: Server): number[] {
 }
 
 /** What it is noted down under, so that each is told of once. */
-function whatOf(breach: Breach): string {
-  switch (breach.kind) {
+function deduplicationKey(details: ViolationDetails): string {
+  switch (details.kind) {
     case 'ExactlyOnce':
-      return `${breach.kind} ${breach.promised}`
+      return `${details.kind} ${details.promised}`
     case 'CommittedStays':
-      return `${breach.kind} ${breach.outside}`
+      return `${details.kind} ${details.outside}`
     default:
-      return breach.kind
+      return details.kind
   }
 }
 
@@ -263,7 +276,7 @@ function whatOf(breach: Breach): string {
 const differ = (before: Term, other: Term): boolean => before !== other && before !== 0 && other !== 0
 
 /** The term of the entry that comes before those to be looked at. */
-function termBefore({ log }: Server, kept: number): Term {
-  if (kept === 0 && log.base === 0) return term(0)
-  return kept <= log.base ? log.baseTerm : (log.buffer[kept - 1 - log.base] as Entry).term
+function termBefore({ log }: Server, unchanged: number): Term {
+  if (unchanged === 0 && log.base === 0) return term(0)
+  return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as Entry).term
 }

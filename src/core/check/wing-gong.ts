@@ -1,17 +1,17 @@
-import { type Effect, IMPOSSIBLE, type Value } from './client-operation.ts'
+import { IMPOSSIBLE_REGISTER_VALUE, type RegisterEffect, type RegisterValue } from './client-operation.ts'
 
 /** An operation on one key, as far as the search cares. */
-export interface Step extends Effect {
+export interface RegisterOperation extends RegisterEffect {
   readonly invoked: number
   /** `Infinity` where it has no answer, so that it may be left out. */
   readonly answered: number
 }
 
 /** A value that no operation names. */
-export type Start = Value | undefined
+export type InitialRegisterValue = RegisterValue | undefined
 
 /** `order` is as far as it came, if it was not given the steps to finish. */
-export type Found<S extends Step> =
+export type LinearizationResult<S extends RegisterOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }
   | { readonly kind: 'no'; readonly steps: number }
 
@@ -20,12 +20,12 @@ export type Found<S extends Step> =
  * before one that was answered before it was invoked. After Wing & Gong (1993), "Testing and verifying concurrent
  * objects", with the memory of Lowe (2017), "Testing for linearizability". `starts` are what the key may hold at first.
  */
-export function linearize<S extends Step>(
+export function findLinearization<S extends RegisterOperation>(
   operations: readonly S[],
-  starts: readonly Start[],
-  most: number,
-): Found<S> {
-  const search = new Search(operations, most)
+  starts: readonly InitialRegisterValue[],
+  maxSteps: number,
+): LinearizationResult<S> {
+  const search = new WingGongSearch(operations, maxSteps)
   for (const start of starts) {
     const kind = search.run(start)
     if (kind !== 'no') return { kind, order: search.order(), steps: search.steps }
@@ -45,10 +45,10 @@ interface Choice {
   readonly forced: boolean
 }
 
-class Search<S extends Step> {
+class WingGongSearch<S extends RegisterOperation> {
   steps = 0
   private readonly operations: readonly S[]
-  private readonly most: number
+  private readonly maxSteps: number
   private readonly needs: Int32Array
   private readonly sets: Int32Array
   /** Two entries for an answered operation `i`: its invocation `2i`, its answer `2i + 1`; the last is the end. */
@@ -61,19 +61,19 @@ class Search<S extends Step> {
   /** The one before it of the same effect, for open operations: either serves, so they are taken in turn. */
   private readonly twin: Int32Array
   private readonly taken: Uint32Array
-  private readonly memory = new Map<number, Uint32Array[]>()
-  private readonly ids = new Map<Start, number>()
+  private readonly visited = new Map<number, Uint32Array[]>()
+  private readonly ids = new Map<InitialRegisterValue, number>()
   private hash = 0
   private state = 0
-  private left = 0
+  private remaining = 0
   private readonly chosen: Choice[] = []
 
-  constructor(operations: readonly S[], most: number) {
+  constructor(operations: readonly S[], maxSteps: number) {
     this.operations = operations
-    this.most = most
-    const idOf = (value: Start) => this.idOf(value)
+    this.maxSteps = maxSteps
+    const idOf = (value: InitialRegisterValue) => this.idOf(value)
     const need = ({ needs }: S) =>
-      needs === undefined ? ANYTHING : needs === IMPOSSIBLE ? NO_STATE : idOf(needs)
+      needs === undefined ? ANYTHING : needs === IMPOSSIBLE_REGISTER_VALUE ? NO_STATE : idOf(needs)
     this.needs = Int32Array.from(operations, need)
     this.sets = Int32Array.from(operations, ({ sets }) => (sets === undefined ? NOTHING : idOf(sets)))
     this.end = 2 * operations.length
@@ -90,7 +90,7 @@ class Search<S extends Step> {
     const { operations, end, next, previous } = this
     const all = operations.map((_, i) => i)
     const answered = all.filter((i) => this.at(i).answered !== Infinity)
-    this.left = answered.length
+    this.remaining = answered.length
     const entries = Uint32Array.from(answered.flatMap((i) => [2 * i, 2 * i + 1]))
     entries.sort((a, b) => this.placeOf(a) - this.placeOf(b))
     let last = end
@@ -113,18 +113,18 @@ class Search<S extends Step> {
   }
 
   /** From one start after the other: where it led nowhere, all is as before, and remembered. */
-  run(start: Start): Found<S>['kind'] {
+  run(start: InitialRegisterValue): LinearizationResult<S>['kind'] {
     const { end } = this
     this.state = this.idOf(start)
     this.takeReads()
     // Where to go on among the candidates: first those that were answered, in order, then the open ones.
     let entry = this.next[end] as number
     let open = 0
-    while (this.left > 0) {
-      if (this.steps > this.most) return 'unknown'
+    while (this.remaining > 0) {
+      if (this.steps > this.maxSteps) return 'unknown'
       const candidate = entry !== end && (entry & 1) === 0 ? entry >> 1 : this.openAt(open, entry)
       if (candidate === -1) {
-        const back = this.takeBack()
+        const back = this.backtrack()
         if (back === -1) return 'no'
         const wasOpen = this.at(back).answered === Infinity
         entry = wasOpen ? this.firstAnswer() : (this.next[2 * back] as number)
@@ -143,7 +143,7 @@ class Search<S extends Step> {
     return this.chosen.map(({ operation }) => this.at(operation))
   }
 
-  private idOf(value: Start): number {
+  private idOf(value: InitialRegisterValue): number {
     const id = this.ids.get(value) ?? this.ids.size
     this.ids.set(value, id)
     return id
@@ -224,7 +224,7 @@ class Search<S extends Step> {
       return false
     }
     if (this.at(operation).answered !== Infinity) {
-      this.left--
+      this.remaining--
       this.unlink(2 * operation)
       this.unlink(2 * operation + 1)
     }
@@ -233,13 +233,13 @@ class Search<S extends Step> {
   }
 
   /** Takes back the last choice that had alternatives; −1 if there is none. */
-  private takeBack(): number {
+  private backtrack(): number {
     for (let choice = this.chosen.pop(); choice !== undefined; choice = this.chosen.pop()) {
       const { operation } = choice
       this.flip(operation)
       this.state = choice.state
       if (this.at(operation).answered !== Infinity) {
-        this.left++
+        this.remaining++
         this.relink(2 * operation + 1)
         this.relink(2 * operation)
       }
@@ -271,8 +271,8 @@ class Search<S extends Step> {
     const hash = this.hash ^ mix(-1 - state)
     const here = taken.slice()
     here[here.length - 1] = state
-    const known = this.memory.get(hash)
-    if (known === undefined) this.memory.set(hash, [here])
+    const known = this.visited.get(hash)
+    if (known === undefined) this.visited.set(hash, [here])
     else if (known.some((other) => other.every((word, i) => word === here[i]))) return false
     else known.push(here)
     return true

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { fromBase64url, toBase64url } from './base64url.ts'
-import { ByteReader, ByteWriter, Unreadable } from './bytes.ts'
+import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 import { crc32 } from './crc.ts'
 import { deflate, inflate } from './deflate.ts'
 
@@ -17,7 +17,7 @@ describe('bytes', () => {
     [0xffff_ffff, 5],
     [Number.MAX_SAFE_INTEGER, 8],
   ])('%i as a varint takes %i', (value, length) => {
-    const bytes = new ByteWriter().varint(value).done()
+    const bytes = new ByteWriter().varint(value).toBytes()
     expect([bytes.length, new ByteReader(bytes).varint()]).toEqual([length, value])
   })
 
@@ -25,7 +25,7 @@ describe('bytes', () => {
     fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.maxSafeNat(), fc.string({ unit: 'grapheme' }), (word, n, text) => {
         const time = n % 1e12
-        const bytes = new ByteWriter().uint32(word).varint(n).time(time).text(text).done()
+        const bytes = new ByteWriter().uint32(word).varint(n).time(time).text(text).toBytes()
         const from = new ByteReader(bytes)
         expect([from.uint32(), from.varint(), from.time(), from.text()]).toEqual([word, n, time, text])
         expect(from.atEnd).toBe(true)
@@ -34,7 +34,7 @@ describe('bytes', () => {
   })
 
   it.each([[[]], [[255]], [[255, 255, 255, 255, 255, 255, 255, 255, 127]]])('%j is no varint', (bytes) => {
-    expect(() => new ByteReader(Uint8Array.from(bytes)).varint()).toThrow(Unreadable)
+    expect(() => new ByteReader(Uint8Array.from(bytes)).varint()).toThrow(DecodeError)
   })
 })
 

@@ -1,11 +1,11 @@
 /** Thrown for bytes that this version cannot have written. */
-export class Unreadable extends Error {
+export class DecodeError extends Error {
   /** `newer` if a later version may have written it. */
-  readonly why: 'newer' | 'broken'
+  readonly reason: 'newer' | 'broken'
 
-  constructor(why: 'newer' | 'broken') {
-    super(why)
-    this.why = why
+  constructor(reason: 'newer' | 'broken') {
+    super(reason)
+    this.reason = reason
   }
 }
 
@@ -48,32 +48,32 @@ export class ByteWriter {
     return this
   }
 
-  done(): Uint8Array<ArrayBuffer> {
+  toBytes(): Uint8Array<ArrayBuffer> {
     return Uint8Array.from(this.bytes)
   }
 }
 
 export class ByteReader {
   private readonly bytes: Uint8Array
-  private place: number
+  private offset: number
 
-  constructor(bytes: Uint8Array, place = 0) {
+  constructor(bytes: Uint8Array, offset = 0) {
     this.bytes = bytes
-    this.place = place
+    this.offset = offset
   }
 
   get atEnd(): boolean {
-    return this.place >= this.bytes.length
+    return this.offset >= this.bytes.length
   }
 
   /** The bytes not read yet. */
   rest(): Uint8Array<ArrayBuffer> {
-    return this.bytes.slice(this.place)
+    return this.bytes.slice(this.offset)
   }
 
   byte(): number {
-    const value = this.bytes[this.place++]
-    if (value === undefined) throw new Unreadable('broken')
+    const value = this.bytes[this.offset++]
+    if (value === undefined) throw new DecodeError('broken')
     return value
   }
 
@@ -83,7 +83,7 @@ export class ByteReader {
     for (;;) {
       const byte = this.byte()
       value += (byte & 0x7f) * scale
-      if (value > Number.MAX_SAFE_INTEGER) throw new Unreadable('broken')
+      if (value > Number.MAX_SAFE_INTEGER) throw new DecodeError('broken')
       if (byte < 0x80) return value
       scale *= 0x80
     }
@@ -104,7 +104,7 @@ export class ByteReader {
     let value = ''
     for (let i = 0; i < length; i++) {
       const point = this.varint()
-      if (point > 0x10ffff) throw new Unreadable('broken')
+      if (point > 0x10ffff) throw new DecodeError('broken')
       value += String.fromCodePoint(point)
     }
     return value

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../base/ids.ts'
-import { contradiction } from './consistency.ts'
-import { fresh } from './fresh.ts'
+import { findScenarioInconsistency } from './consistency.ts'
+import { DEFAULT_SCENARIO } from './fresh.ts'
 import type { Scenario } from './scenario.ts'
-import { disk } from './script-builders.ts'
+import { initialDiskState } from './script-builders.ts'
 
 /** A cluster that begins with these logs, each server in the term named. */
 function starting(...servers: readonly (readonly [currentTerm: number, log: string])[]): Scenario {
-  const initial = servers.map(([currentTerm, log]) => disk(currentTerm, null, log))
-  return { ...fresh, servers: servers.length, initial }
+  const initial = servers.map(([currentTerm, log]) => initialDiskState(currentTerm, null, log))
+  return { ...DEFAULT_SCENARIO, servers: servers.length, initial }
 }
 
 describe('an entry is of a term that a majority was in, or it had no leader (§5.2)', () => {
@@ -18,7 +18,7 @@ describe('an entry is of a term that a majority was in, or it had no leader (§5
     [starting([2, '2'], [2, '2'], [1, ''], [1, '1']), `Only 2 of 4 servers have reached term 2, ${needed}`],
     [starting([5, '113'], [2, '11'], [2, '12']), `Only 1 of 3 servers have reached term 3, ${needed}`],
   ])('refused: %#', (scenario, sentence) => {
-    expect(contradiction(scenario)).toBe(sentence)
+    expect(findScenarioInconsistency(scenario)).toBe(sentence)
   })
 
   test.each([
@@ -27,7 +27,7 @@ describe('an entry is of a term that a majority was in, or it had no leader (§5
     ['that nobody has an entry of', starting([9, '1'], [1, ''], [1, ''])],
     ['of a cluster of one', starting([3, '123'])],
   ])('accepted: a term %s', (_, scenario) => {
-    expect(contradiction(scenario)).toBeNull()
+    expect(findScenarioInconsistency(scenario)).toBeNull()
   })
 })
 
@@ -43,7 +43,7 @@ describe('any logs that a correct cluster can come to may be the beginning', () 
       starting([4, '1124'], [4, '112'], [4, '112'], [4, '11'], [3, '113']),
     ],
   ])('logs %s', (_, scenario) => {
-    expect(contradiction(scenario)).toBeNull()
+    expect(findScenarioInconsistency(scenario)).toBeNull()
   })
 })
 
@@ -51,7 +51,7 @@ describe('a server that the script adds can be selected', () => {
   const add = { kind: 'ChangeMembers', add: [serverId(6)], remove: [] } as const
   const selection = { kind: 'server', server: serverId(6) } as const
   const selecting = (script: Scenario['script']) =>
-    contradiction({ ...fresh, script, view: { ...fresh.view, selection } })
+    findScenarioInconsistency({ ...DEFAULT_SCENARIO, script, view: { ...DEFAULT_SCENARIO.view, selection } })
 
   test('once it is in the script, and not otherwise', () => {
     expect(selecting([{ at: millis(10), skip: 0, act: add }])).toBeNull()

@@ -1,32 +1,38 @@
 import type { InitialServer, Intervention, ScriptItem } from '../simulation/script.ts'
-import { intervention } from './intervention.ts'
-import { type Scenario, serversEver } from './scenario.ts'
-import { SCENARIO } from './shape.ts'
+import { interventionCodec } from './intervention.ts'
+import { countScenarioServers, type Scenario } from './scenario.ts'
+import { SCENARIO_FIELD_CODECS } from './shape.ts'
 
 /** How parts of a scenario contradict each other, in a sentence; `null` if they do not. */
-export function contradiction(scenario: Scenario): string | null {
+export function findScenarioInconsistency(scenario: Scenario): string | null {
   const { servers, initial, script, view, stops } = scenario
-  const wrong = inInitial(initial, servers) ?? inScript(script, servers)
-  if (wrong !== null) return wrong
-  const selected = missing(SCENARIO.view.serversIn(view), serversEver(scenario))
+  const problem = checkInitialState(initial, servers) ?? checkScript(script, servers)
+  if (problem !== null) return problem
+  const selected = checkServersExist(
+    SCENARIO_FIELD_CODECS.view.referencedServers(view),
+    countScenarioServers(scenario),
+  )
   if (selected !== null) return `view.selection: ${selected}.`
-  const pointedAt = missing(SCENARIO.stops.serversIn(stops), serversEver(scenario))
+  const pointedAt = checkServersExist(
+    SCENARIO_FIELD_CODECS.stops.referencedServers(stops),
+    countScenarioServers(scenario),
+  )
   return pointedAt === null ? null : `stops: ${pointedAt}.`
 }
 
-function inInitial(initial: readonly InitialServer[] | null, servers: number): string | null {
+function checkInitialState(initial: readonly InitialServer[] | null, servers: number): string | null {
   if (initial === null) return null
   if (initial.length !== servers)
     return `initial describes ${initial.length} servers, but the cluster has ${servers}.`
   for (const [i, server] of initial.entries()) {
-    const wrong = inInitialServer(server, servers)
-    if (wrong !== null) return `Initial state of S${i + 1}: ${wrong}.`
+    const problem = checkInitialServer(server, servers)
+    if (problem !== null) return `Initial state of S${i + 1}: ${problem}.`
   }
-  return latestTerm(initial) ?? sharedPlace(initial)
+  return checkLatestTerm(initial) ?? checkLogMatching(initial)
 }
 
 /** §5.2: a term with an entry had a leader, so a majority has reached that term. */
-function latestTerm(initial: readonly InitialServer[]): string | null {
+function checkLatestTerm(initial: readonly InitialServer[]): string | null {
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
   if (reached > initial.length / 2) return null
@@ -36,8 +42,8 @@ function latestTerm(initial: readonly InitialServer[]): string | null {
   )
 }
 
-function inInitialServer({ currentTerm, votedFor, log }: InitialServer, servers: number): string | null {
-  if (votedFor !== null && votedFor > servers) return missing([votedFor], servers)
+function checkInitialServer({ currentTerm, votedFor, log }: InitialServer, servers: number): string | null {
+  if (votedFor !== null && votedFor > servers) return checkServersExist([votedFor], servers)
   if (votedFor !== null && currentTerm === 0) return 'there are no votes in term 0'
   let last = 0
   for (const [i, { term }] of log.entries()) {
@@ -52,15 +58,15 @@ function inInitialServer({ currentTerm, votedFor, log }: InitialServer, servers:
  * The Log Matching Property (§5.3): if two logs have an entry with the same index and term, they are the same up to that
  * entry. By induction it is enough to compare each entry and the term before it.
  */
-function sharedPlace(initial: readonly InitialServer[]): string | null {
+function checkLogMatching(initial: readonly InitialServer[]): string | null {
   const seen = new Map<string, { readonly entry: string; readonly server: number }>()
   for (const [s, { log }] of initial.entries()) {
     let before = 0
     for (const [i, { term, command }] of log.entries()) {
       const entry = `${before} ${JSON.stringify(Object.entries(command).sort())}`
-      const place = `${i + 1} ${term}`
-      const other = seen.get(place)
-      if (other === undefined) seen.set(place, { entry, server: s + 1 })
+      const key = `${i + 1} ${term}`
+      const other = seen.get(key)
+      if (other === undefined) seen.set(key, { entry, server: s + 1 })
       else if (other.entry !== entry)
         return `The initial logs of S${other.server} and S${s + 1} both have an entry of term ${term} at index ${i + 1}, so they must match up to there (Log Matching, §5.3).`
       before = term
@@ -69,27 +75,27 @@ function sharedPlace(initial: readonly InitialServer[]): string | null {
   return null
 }
 
-function inScript(script: readonly ScriptItem[], servers: number): string | null {
+function checkScript(script: readonly ScriptItem[], servers: number): string | null {
   let last = 0
   let known = servers
   for (const [i, { at, act }] of script.entries()) {
     // A change of members can start new servers.
     if (act.kind === 'ChangeMembers') known = Math.max(known, ...act.add)
-    const wrong = at < last ? 'it is earlier than the line above it' : inAct(act, known)
-    if (wrong !== null) return `Script line ${i + 1}: ${wrong}.`
+    const problem = at < last ? 'it is earlier than the line above it' : checkIntervention(act, known)
+    if (problem !== null) return `Script line ${i + 1}: ${problem}.`
     last = at
   }
   return null
 }
 
-function inAct(act: Intervention, servers: number): string | null {
+function checkIntervention(act: Intervention, servers: number): string | null {
   if (act.kind === 'ChangeMembers' && act.add.length + act.remove.length === 0) return 'it changes no members'
-  const named = intervention.serversIn(act)
+  const named = interventionCodec.referencedServers(act)
   const twice = named.find((id, i) => named.indexOf(id) !== i)
-  return twice === undefined ? missing(named, servers) : `it names S${twice} twice`
+  return twice === undefined ? checkServersExist(named, servers) : `it names S${twice} twice`
 }
 
-function missing(named: readonly number[], servers: number): string | null {
+function checkServersExist(named: readonly number[], servers: number): string | null {
   const found = named.find((id) => id > servers)
   return found === undefined ? null : `there is no S${found} in a cluster of ${servers}`
 }

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { runTo } from '../simulation/position.ts'
 import { stateHash } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
-import { decodeLink } from './link.ts'
-import { ENGINE } from './scenario.ts'
+import { decodeScenarioLink } from './link.ts'
+import { ENGINE_VERSION } from './scenario.ts'
 
 /**
  * Links that are out in the world, one in a file; `npm run sim -- figure-8 --link` prints one. They must open for
@@ -23,12 +23,12 @@ describe('old links', () => {
   })
 
   it.each(names)('%s opens and plays as it did', async (name) => {
-    const opened = await decodeLink(readFileSync(new URL(name, CORPUS), 'utf8').trim())
+    const opened = await decodeScenarioLink(readFileSync(new URL(name, CORPUS), 'utf8').trim())
     if (!opened.ok) throw new Error(opened.sentence)
     const { scenario } = opened
     const world = new World(scenario)
     runTo(world, scenario.view.at, scenario.view.skip)
-    expect(scenario.engine).toBeLessThanOrEqual(ENGINE)
+    expect(scenario.engine).toBeLessThanOrEqual(ENGINE_VERSION)
     if (!CHANGED_HISTORIES.includes(name)) expect(stateHash(world)).toBe(opened.stateHash)
   })
 })

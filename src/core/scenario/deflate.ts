@@ -15,14 +15,18 @@ declare const DecompressionStream: new (format: 'deflate-raw') => Transform
 
 /** RFC 1951. */
 export const deflate = (bytes: Uint8Array): Promise<Uint8Array | null> =>
-  through(new CompressionStream('deflate-raw'), bytes, Infinity)
+  pipeThrough(new CompressionStream('deflate-raw'), bytes, Infinity)
 
 /** The original bytes; `null` if these are damaged, or inflate to more than `most`. */
-export const inflate = (bytes: Uint8Array, most: number): Promise<Uint8Array | null> =>
-  through(new DecompressionStream('deflate-raw'), bytes, most)
+export const inflate = (bytes: Uint8Array, maxBytes: number): Promise<Uint8Array | null> =>
+  pipeThrough(new DecompressionStream('deflate-raw'), bytes, maxBytes)
 
 /** Stops at `most` bytes, so a small link cannot fill the memory. */
-async function through(stream: Transform, bytes: Uint8Array, most: number): Promise<Uint8Array | null> {
+async function pipeThrough(
+  stream: Transform,
+  bytes: Uint8Array,
+  maxBytes: number,
+): Promise<Uint8Array | null> {
   const writer = stream.writable.getWriter()
   const reader = stream.readable.getReader()
   const written = writer.write(bytes).then(() => writer.close())
@@ -32,9 +36,9 @@ async function through(stream: Transform, bytes: Uint8Array, most: number): Prom
   try {
     for (;;) {
       const { done, value } = await reader.read()
-      if (done || value === undefined) return joined(chunks, length)
+      if (done || value === undefined) return concatenate(chunks, length)
       length += value.length
-      if (length > most) {
+      if (length > maxBytes) {
         await reader.cancel()
         return null
       }
@@ -45,7 +49,7 @@ async function through(stream: Transform, bytes: Uint8Array, most: number): Prom
   }
 }
 
-function joined(chunks: readonly Uint8Array[], length: number): Uint8Array {
+function concatenate(chunks: readonly Uint8Array[], length: number): Uint8Array {
   const all = new Uint8Array(length)
   let at = 0
   for (const chunk of chunks) {

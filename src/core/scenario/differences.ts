@@ -1,7 +1,9 @@
 import type { Settings } from '../simulation/settings.ts'
 
 /** The settings that differ from `was`. */
-export function differences(was: Settings, settings: Settings): Partial<Settings> {
-  const names = (Object.keys(settings) as (keyof Settings)[]).filter((name) => settings[name] !== was[name])
+export function diffSettings(baseline: Settings, settings: Settings): Partial<Settings> {
+  const names = (Object.keys(settings) as (keyof Settings)[]).filter(
+    (name) => settings[name] !== baseline[name],
+  )
   return Object.fromEntries(names.map((name) => [name, settings[name]]))
 }

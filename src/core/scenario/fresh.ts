@@ -1,15 +1,15 @@
 import { millis } from '../base/ids.ts'
 import { defaultSettings } from '../simulation/settings.ts'
-import { ENGINE, type Scenario } from './scenario.ts'
+import { ENGINE_VERSION, type Scenario } from './scenario.ts'
 
-export const FRESH_SERVERS = 5
+export const DEFAULT_SERVER_COUNT = 5
 
 /** What the page opens with. With this seed, S3 is soon the only candidate. */
-export const fresh: Scenario = {
-  engine: ENGINE,
+export const DEFAULT_SCENARIO: Scenario = {
+  engine: ENGINE_VERSION,
   name: 'Fresh cluster',
   seed: 31,
-  servers: FRESH_SERVERS,
+  servers: DEFAULT_SERVER_COUNT,
   settings: defaultSettings,
   initial: null,
   script: [],

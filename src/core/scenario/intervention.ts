@@ -10,61 +10,69 @@ import {
 import { revealed } from '../base/visible.ts'
 import type { Command } from '../raft/commands.ts'
 import { type FieldTypes, INTERVENTIONS, type Intervention, type MessageName } from '../simulation/script.ts'
-import { fault } from './fault.ts'
+import { createValidationIssue } from './fault.ts'
 import {
-  type Kinds,
-  list,
-  oneOf,
-  orNull,
-  type Part,
-  record,
-  text,
-  time,
-  union,
-  whole,
-  wholeOrNull,
+  arrayCodec,
+  type Codec,
+  enumCodec,
+  integerCodec,
+  microsCodec,
+  nullableCodec,
+  nullableIntegerCodec,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+  type UnionVariantCodecs,
 } from './part.ts'
-import { linkSettings, someSettings } from './settings-part.ts'
+import { linkSettingsCodec, partialSettingsCodec } from './settings-part.ts'
 
-const MOST = 1_000_000_000
-const LONGEST_WORD = 16
+const MAX_COUNT = 1_000_000_000
+const MAX_WORD_LENGTH = 16
 
-export const moment = time<Micros>(0, 1_000_000_000_000)
-export const count = whole<number>(0, MOST)
-export const server: Part<ServerId> = { ...whole(1, MOST_SERVERS), serversIn: (id) => [id] }
+export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
+export const countCodec = integerCodec<number>(0, MAX_COUNT)
+export const serverIdCodec: Codec<ServerId> = {
+  ...integerCodec(1, MOST_SERVERS),
+  referencedServers: (id) => [id],
+}
 
 /** Counts characters as people do: an emoji is one. */
-const isWord = (value: string): boolean => [...value].length <= LONGEST_WORD && revealed(value) === value
-const key = text(
+const isWord = (value: string): boolean => [...value].length <= MAX_WORD_LENGTH && revealed(value) === value
+const key = stringCodec(
   (value) => isWord(value) && value.trim() !== '',
-  `must be 1 to ${LONGEST_WORD} visible characters`,
+  `must be 1 to ${MAX_WORD_LENGTH} visible characters`,
 )
-const value = text(isWord, `must be at most ${LONGEST_WORD} visible characters`)
+const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
 
-export const command = union<Command>('command', {
+export const commandCodec = taggedUnionCodec<Command>('command', {
   Put: [1, { key, value }],
   Get: [2, { key }],
   Delete: [3, { key }],
   CompareAndSet: [4, { key, expected: value, value }],
 })
 
-const address: Part<Address> = {
-  ...whole(1, 16),
-  faultIn: (id) =>
+const address: Codec<Address> = {
+  ...integerCodec(1, 16),
+  validate: (id) =>
     Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
       ? null
-      : fault('must be a server, 1 to 9, or a client, 11 to 16'),
+      : createValidationIssue('must be a server, 1 to 9, or a client, 11 to 16'),
 }
 
 /** As links named messages at first. */
-export const longMessage: Part<MessageName> = {
-  ...record<MessageName>({ from: address, to: address, n: whole(1, MOST), copy: whole(0, MOST_COPIES) }),
-  serversIn: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as Address)),
+export const legacyMessageIdCodec: Codec<MessageName> = {
+  ...objectCodec<MessageName>({
+    from: address,
+    to: address,
+    n: integerCodec(1, MAX_COUNT),
+    copy: integerCodec(0, MOST_COPIES),
+  }),
+  referencedServers: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as Address)),
 }
 
 /** Both ends, from 1 to 16, in one byte. Most messages are no copies; the lowest bit says which are. */
-export const message: Part<MessageName> = {
-  ...longMessage,
+export const messageIdCodec: Codec<MessageName> = {
+  ...legacyMessageIdCodec,
   write(to, { from: sender, to: receiver, n, copy }) {
     to.byte((sender - 1) * 16 + receiver - 1).varint(n * 2 + (copy > 0 ? 1 : 0))
     if (copy > 0) to.varint(copy)
@@ -77,21 +85,21 @@ export const message: Part<MessageName> = {
   },
 }
 
-const FIELDS: { readonly [Type in keyof FieldTypes]: Part<FieldTypes[Type]> } = {
-  server,
-  anyServer: wholeOrNull(server),
-  servers: list(server, MOST_SERVERS),
-  groups: list(list(server, MOST_SERVERS), MOST_SERVERS),
-  client: whole<ClientId>(11, 12),
-  serial: whole(1, MOST),
-  command,
-  message,
-  time: moment,
-  clockRate: whole(100, 10_000),
-  diskLatency: wholeOrNull(whole<Micros>(0, 10_000_000)),
-  storage: oneOf(['vote', 'disk']),
-  settings: someSettings,
-  linkSettings: orNull(linkSettings),
+const FIELDS: { readonly [Type in keyof FieldTypes]: Codec<FieldTypes[Type]> } = {
+  server: serverIdCodec,
+  anyServer: nullableIntegerCodec(serverIdCodec),
+  servers: arrayCodec(serverIdCodec, MOST_SERVERS),
+  groups: arrayCodec(arrayCodec(serverIdCodec, MOST_SERVERS), MOST_SERVERS),
+  client: integerCodec<ClientId>(11, 12),
+  serial: integerCodec(1, MAX_COUNT),
+  command: commandCodec,
+  message: messageIdCodec,
+  time: timestampCodec,
+  clockRate: integerCodec(100, 10_000),
+  diskLatency: nullableIntegerCodec(integerCodec<Micros>(0, 10_000_000)),
+  storage: enumCodec(['vote', 'disk']),
+  settings: partialSettingsCodec,
+  linkSettings: nullableCodec(linkSettingsCodec),
 }
 
 const kinds = Object.fromEntries(
@@ -99,13 +107,13 @@ const kinds = Object.fromEntries(
     const parts = Object.entries(fields).map(([name, type]) => [name, FIELDS[type]])
     return [kind, [number, Object.fromEntries(parts)]]
   }),
-) as unknown as Kinds<Intervention>
+) as unknown as UnionVariantCodecs<Intervention>
 
-const anyKind = union<Intervention>('intervention', kinds, {
-  Drop: [15, { message: longMessage }],
-  Delay: [16, { message: longMessage, by: moment }],
-  Duplicate: [17, { message: longMessage }],
-  Deliver: [18, { message: longMessage }],
+const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
+  Drop: [15, { message: legacyMessageIdCodec }],
+  Delay: [16, { message: legacyMessageIdCodec, by: timestampCodec }],
+  Duplicate: [17, { message: legacyMessageIdCodec }],
+  Deliver: [18, { message: legacyMessageIdCodec }],
 })
 
 /** From 32 on, a number stands for a kind and its server. Of these kinds, the table's number is only read. */
@@ -115,7 +123,7 @@ const FIRST_ON_SERVER = 32
 type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
 const isOnServer = (act: Intervention): act is OnServer => ON_SERVER.some((kind) => kind === act.kind)
 
-export const intervention: Part<Intervention> = {
+export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
   write(to, act) {
     if (!isOnServer(act)) anyKind.write(to, act)
@@ -123,10 +131,10 @@ export const intervention: Part<Intervention> = {
   },
   read(from) {
     const number = from.varint()
-    const place = number - FIRST_ON_SERVER
-    const kind = ON_SERVER[Math.floor(place / MOST_SERVERS)]
+    const offset = number - FIRST_ON_SERVER
+    const kind = ON_SERVER[Math.floor(offset / MOST_SERVERS)]
     return kind === undefined
       ? anyKind.readFields(number, from)
-      : { kind, server: (place % MOST_SERVERS) + 1 }
+      : { kind, server: (offset % MOST_SERVERS) + 1 }
   },
 }

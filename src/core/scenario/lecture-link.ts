@@ -1,11 +1,16 @@
-import { ByteReader, ByteWriter, Unreadable } from './bytes.ts'
-import { seal, type Torn, unseal } from './envelope.ts'
-import { type CheckedLecture, checkLecture, LECTURE, type Lecture } from './lecture.ts'
-import { record } from './part.ts'
+import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
+import { decodeUrlFragment, encodeUrlFragment, type FragmentDecodeFailure } from './envelope.ts'
+import {
+  LECTURE_FIELD_CODECS,
+  type Lecture,
+  type LectureValidationResult,
+  validateLecture,
+} from './lecture.ts'
+import { objectCodec } from './part.ts'
 
-const part = record<Lecture>(LECTURE)
+const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
 
-const SENTENCES: Readonly<Record<Torn, string>> = {
+const LINK_ERRORS: Readonly<Record<FragmentDecodeFailure, string>> = {
   'cut short': 'This link was cut short: its end is missing. Ask for it again, or for a file.',
   'newer version': 'This link was made by a newer version of the program. Reload the page to get it.',
   damaged: 'This link does not hold a lecture.',
@@ -13,19 +18,19 @@ const SENTENCES: Readonly<Record<Torn, string>> = {
 }
 
 /** A lecture as a part of an address, `l1.…`. */
-export async function encodeLecture(lecture: Lecture): Promise<string> {
+export async function encodeLectureLink(lecture: Lecture): Promise<string> {
   const to = new ByteWriter()
-  part.write(to, lecture)
-  return (await seal('l', to.done())).slice(1)
+  lectureCodec.write(to, lecture)
+  return (await encodeUrlFragment('l', to.toBytes())).slice(1)
 }
 
-export async function decodeLecture(text: string): Promise<CheckedLecture> {
-  const payload = await unseal('l', text)
-  if (typeof payload === 'string') return { ok: false, sentence: SENTENCES[payload] }
+export async function decodeLectureLink(text: string): Promise<LectureValidationResult> {
+  const payload = await decodeUrlFragment('l', text)
+  if (typeof payload === 'string') return { ok: false, sentence: LINK_ERRORS[payload] }
   try {
-    return checkLecture(part.read(new ByteReader(payload)), SENTENCES.damaged)
+    return validateLecture(lectureCodec.read(new ByteReader(payload)), LINK_ERRORS.damaged)
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error
-    return { ok: false, sentence: SENTENCES[error.why === 'newer' ? 'newer version' : 'damaged'] }
+    if (!(error instanceof DecodeError)) throw error
+    return { ok: false, sentence: LINK_ERRORS[error.reason === 'newer' ? 'newer version' : 'damaged'] }
   }
 }

@@ -1,9 +1,16 @@
 import { cleanName, revealed } from '../base/visible.ts'
-import { fault, sentenceOf } from './fault.ts'
-import { type Fields, faultInFields, list, type Part, text, union } from './part.ts'
-import { readPayload, writePayload } from './payload.ts'
-import { LONGEST_NAME, type Scenario } from './scenario.ts'
-import { validate } from './validate.ts'
+import { createValidationIssue, formatValidationIssue } from './fault.ts'
+import {
+  arrayCodec,
+  type Codec,
+  type FieldCodecs,
+  stringCodec,
+  taggedUnionCodec,
+  validateFields,
+} from './part.ts'
+import { decodeScenarioBytes, encodeScenarioBytes } from './payload.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from './scenario.ts'
+import { validateScenario } from './validate.ts'
 
 /** What is told to an audience, one after the other. */
 export interface Lecture {
@@ -19,29 +26,35 @@ export type LecturePart =
   | { readonly kind: 'library'; readonly id: string; readonly notes: string }
   | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
 
-export const MOST_PARTS = 40
+export const MAX_LECTURE_PARTS = 40
 /** In UTF-16 units. */
-export const LONGEST_ABOUT = 300
-export const LONGEST_NOTES = 2000
+export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
+export const MAX_LECTURE_NOTES_LENGTH = 2000
 
-const isShown = (value: string): boolean => value.split('\n').every((line) => revealed(line) === line)
-const wordsUpTo = (most: number) =>
-  text(
-    (value) => value.length <= most && isShown(value),
-    `must be a text of at most ${most} visible characters`,
+const isVisible = (value: string): boolean => value.split('\n').every((line) => revealed(line) === line)
+const visibleText = (maxLength: number) =>
+  stringCodec(
+    (value) => value.length <= maxLength && isVisible(value),
+    `must be a text of at most ${maxLength} visible characters`,
   )
 
 /** Only the speaker reads them: they are in files, and never in links. */
-const notes: Part<string> = { ...wordsUpTo(LONGEST_NOTES), write: () => undefined, read: () => '' }
-const id = text((value) => /^[\w-]{1,60}$/.test(value), 'must be the name of a part')
+const notes: Codec<string> = {
+  ...visibleText(MAX_LECTURE_NOTES_LENGTH),
+  write: () => undefined,
+  read: () => '',
+}
+const id = stringCodec((value) => /^[\w-]{1,60}$/.test(value), 'must be the name of a part')
 
-const scenario: Part<Scenario> = {
-  faultIn(value) {
-    const checked = validate(value)
-    return checked.ok ? null : fault(`cannot be played. ${checked.sentence.replace(/\.$/, '')}`)
+const scenario: Codec<Scenario> = {
+  validate(value) {
+    const checked = validateScenario(value)
+    return checked.ok
+      ? null
+      : createValidationIssue(`cannot be played. ${checked.sentence.replace(/\.$/, '')}`)
   },
   write(to, value) {
-    const bytes = writePayload(value, null)
+    const bytes = encodeScenarioBytes(value, null)
     to.varint(bytes.length)
     for (const byte of bytes) to.byte(byte)
   },
@@ -49,36 +62,39 @@ const scenario: Part<Scenario> = {
     const length = from.varint()
     const bytes: number[] = []
     while (bytes.length < length) bytes.push(from.byte())
-    return readPayload(Uint8Array.from(bytes)).scenario
+    return decodeScenarioBytes(Uint8Array.from(bytes)).scenario
   },
-  serversIn: () => [],
+  referencedServers: () => [],
 }
 
 /** What each field may be, and how links hold it. */
-export const LECTURE: Fields<Lecture> = {
-  name: text((value) => value.length <= LONGEST_NAME, `must be a text of at most ${LONGEST_NAME} characters`),
-  about: wordsUpTo(LONGEST_ABOUT),
-  parts: list(
-    union<LecturePart>('part', {
+export const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
+  name: stringCodec(
+    (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
+    `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
+  ),
+  about: visibleText(MAX_LECTURE_DESCRIPTION_LENGTH),
+  parts: arrayCodec(
+    taggedUnionCodec<LecturePart>('part', {
       lesson: [1, { id, notes }],
       library: [2, { id, notes }],
       own: [3, { scenario, notes }],
     }),
-    MOST_PARTS,
+    MAX_LECTURE_PARTS,
   ),
 }
-export type CheckedLecture =
+export type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 
 /** `what` says what the value is from: it stands before the sentence of a fault. */
-export function checkLecture(value: unknown, what: string): CheckedLecture {
-  const found = faultInFields(value, LECTURE, Object.keys(LECTURE))
+export function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
+  const found = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
   if (found !== null) {
     const [field, i, ...rest] = found.path
     const isInPart = field === 'parts' && typeof i === 'number'
-    const place = isInPart ? `Part ${i + 1}: ` : ''
-    const sentence = sentenceOf({ ...found, path: isInPart ? rest : found.path })
-    return { ok: false, sentence: `${what} ${place}${sentence}` }
+    const location = isInPart ? `Part ${i + 1}: ` : ''
+    const sentence = formatValidationIssue({ ...found, path: isInPart ? rest : found.path })
+    return { ok: false, sentence: `${errorPrefix} ${location}${sentence}` }
   }
   const lecture = value as Lecture
   return { ok: true, lecture: { ...lecture, name: cleanName(lecture.name) } }

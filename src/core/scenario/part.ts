@@ -1,192 +1,200 @@
 import { assert } from '../base/assert.ts'
-import { type ByteReader, type ByteWriter, Unreadable } from './bytes.ts'
-import { at, type Fault, fault, quoted } from './fault.ts'
+import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
+import { createValidationIssue, nestIssue, quoted, type ValidationIssue } from './fault.ts'
 
 /** One kind of value in a scenario: what it may be, how links hold it, and which servers it names. */
-export interface Part<T> {
+export interface Codec<T> {
   /** What is wrong with a value from outside; `null` if it is a T. */
-  faultIn(value: unknown): Fault | null
-  write(to: ByteWriter, value: T): void
+  validate(value: unknown): ValidationIssue | null
+  write(writer: ByteWriter, value: T): void
   /** What the bytes say, still to be checked. */
-  read(from: ByteReader): unknown
-  serversIn(value: T): readonly number[]
+  read(reader: ByteReader): unknown
+  referencedServers(value: T): readonly number[]
 }
 
-export const whole = <T extends number>(min: number, max: number): Part<T> => ({
-  faultIn(value) {
-    const fits = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
-    return fits ? null : fault(`must be a whole number from ${min} to ${max}`)
+export const integerCodec = <T extends number>(min: number, max: number): Codec<T> => ({
+  validate(value) {
+    const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
+    return isValid ? null : createValidationIssue(`must be a whole number from ${min} to ${max}`)
   },
-  write: (to, value) => void to.varint(value),
-  read: (from) => from.varint(),
-  serversIn: () => [],
+  write: (writer, value) => void writer.varint(value),
+  read: (reader) => reader.varint(),
+  referencedServers: () => [],
 })
 
-export const time = <T extends number>(min: number, max: number): Part<T> => ({
-  ...whole(min, max),
-  write: (to, value) => void to.time(value),
-  read: (from) => from.time(),
+export const microsCodec = <T extends number>(min: number, max: number): Codec<T> => ({
+  ...integerCodec(min, max),
+  write: (writer, value) => void writer.time(value),
+  read: (reader) => reader.time(),
 })
 
-export const flag: Part<boolean> = {
-  faultIn: (value) => (typeof value === 'boolean' ? null : fault('must be true or false')),
-  write: (to, value) => void to.varint(value ? 1 : 0),
-  read: (from) => from.varint() === 1,
-  serversIn: () => [],
+export const booleanCodec: Codec<boolean> = {
+  validate: (value) => (typeof value === 'boolean' ? null : createValidationIssue('must be true or false')),
+  write: (writer, value) => void writer.varint(value ? 1 : 0),
+  read: (reader) => reader.varint() === 1,
+  referencedServers: () => [],
 }
 
 /** `fits` says which texts it may be, and `rule` the same in words. */
-export const text = (fits: (value: string) => boolean, rule: string): Part<string> => ({
-  faultIn: (value) => (typeof value === 'string' && fits(value) ? null : fault(rule)),
-  write: (to, value) => void to.text(value),
-  read: (from) => from.text(),
-  serversIn: () => [],
+export const stringCodec = (isValid: (value: string) => boolean, rule: string): Codec<string> => ({
+  validate: (value) => (typeof value === 'string' && isValid(value) ? null : createValidationIssue(rule)),
+  write: (writer, value) => void writer.text(value),
+  read: (reader) => reader.text(),
+  referencedServers: () => [],
 })
 
 /** One of a few words. Links name it by its place, so their order never changes. */
-export const oneOf = <T extends string>(words: readonly T[]): Part<T> => ({
-  faultIn: (value) =>
-    words.some((word) => word === value) ? null : fault(`must be one of ${words.join(', ')}`),
-  write: (to, value) => void to.varint(words.indexOf(value)),
-  read: (from) => words[from.varint()] ?? newer(),
-  serversIn: () => [],
+export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => ({
+  validate: (value) =>
+    options.some((option) => option === value)
+      ? null
+      : createValidationIssue(`must be one of ${options.join(', ')}`),
+  write: (writer, value) => void writer.varint(options.indexOf(value)),
+  read: (reader) => options[reader.varint()] ?? throwNewerVersion(),
+  referencedServers: () => [],
 })
 
-export const orNull = <T>(part: Part<T>): Part<T | null> => ({
-  faultIn: (value) => (value === null ? null : part.faultIn(value)),
-  write(to, value) {
-    to.varint(value === null ? 0 : 1)
-    if (value !== null) part.write(to, value)
+export const nullableCodec = <T>(codec: Codec<T>): Codec<T | null> => ({
+  validate: (value) => (value === null ? null : codec.validate(value)),
+  write(writer, value) {
+    writer.varint(value === null ? 0 : 1)
+    if (value !== null) codec.write(writer, value)
   },
-  read: (from) => (from.varint() === 0 ? null : part.read(from)),
-  serversIn: (value) => (value === null ? [] : part.serversIn(value)),
+  read: (reader) => (reader.varint() === 0 ? null : codec.read(reader)),
+  referencedServers: (value) => (value === null ? [] : codec.referencedServers(value)),
 })
 
 /** Takes one number in a link, where `orNull` takes two. */
-export const wholeOrNull = <T extends number>(part: Part<T>): Part<T | null> => ({
-  ...orNull(part),
-  write: (to, value) => void to.varint(value === null ? 0 : value + 1),
-  read(from) {
-    const value = from.varint()
+export const nullableIntegerCodec = <T extends number>(codec: Codec<T>): Codec<T | null> => ({
+  ...nullableCodec(codec),
+  write: (writer, value) => void writer.varint(value === null ? 0 : value + 1),
+  read(reader) {
+    const value = reader.varint()
     return value === 0 ? null : value - 1
   },
 })
 
-export const list = <T>(item: Part<T>, most: number): Part<readonly T[]> => ({
-  faultIn(value) {
-    if (!Array.isArray(value)) return fault('must be a list')
-    if (value.length > most) return fault(`must have at most ${most} items`)
+export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly T[]> => ({
+  validate(value) {
+    if (!Array.isArray(value)) return createValidationIssue('must be a list')
+    if (value.length > maxLength) return createValidationIssue(`must have at most ${maxLength} items`)
     for (const [i, one] of value.entries()) {
-      const found = item.faultIn(one)
-      if (found !== null) return at(i, found)
+      const found = item.validate(one)
+      if (found !== null) return nestIssue(i, found)
     }
     return null
   },
-  write(to, values) {
-    to.varint(values.length)
-    for (const value of values) item.write(to, value)
+  write(writer, values) {
+    writer.varint(values.length)
+    for (const value of values) item.write(writer, value)
   },
-  read(from) {
+  read(reader) {
     const values: unknown[] = []
-    for (let left = from.varint(); left > 0; left--) values.push(item.read(from))
+    for (let left = reader.varint(); left > 0; left--) values.push(item.read(reader))
     return values
   },
-  serversIn: (values) => values.flatMap((value) => item.serversIn(value)),
+  referencedServers: (values) => values.flatMap((value) => item.referencedServers(value)),
 })
 
-export type Fields<T> = { readonly [Name in keyof T]: Part<T[Name]> }
+export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
 
 /** An object with these fields and no others. Links hold them in this order, which never changes. */
-export function record<T extends object>(fields: Fields<T>): Part<T> {
-  const all = Object.entries(fields) as [keyof T & string, Part<T[keyof T]>][]
+export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
+  const all = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
   return {
-    faultIn: (value) => faultInFields(value, fields, Object.keys(fields)),
-    write(to, value) {
-      for (const [name, part] of all) part.write(to, value[name])
+    validate: (value) => validateFields(value, fields, Object.keys(fields)),
+    write(writer, value) {
+      for (const [name, codec] of all) codec.write(writer, value[name])
     },
-    read: (from) => Object.fromEntries(all.map(([name, part]) => [name, part.read(from)])),
-    serversIn: (value) => all.flatMap(([name, part]) => part.serversIn(value[name])),
+    read: (reader) => Object.fromEntries(all.map(([name, codec]) => [name, codec.read(reader)])),
+    referencedServers: (value) => all.flatMap(([name, codec]) => codec.referencedServers(value[name])),
   }
 }
 
 /** What is wrong with an object that may have some fields and must have the `required` ones. */
-export function faultInFields<T>(
+export function validateFields<T>(
   value: unknown,
-  fields: Fields<T>,
+  fields: FieldCodecs<T>,
   required: readonly string[],
-): Fault | null {
-  if (!isObject(value)) return fault('must be an object')
+): ValidationIssue | null {
+  if (!isJsonObject(value)) return createValidationIssue('must be an object')
   const missing = required.find((name) => !Object.hasOwn(value, name))
-  if (missing !== undefined) return at(missing, fault('is missing'))
+  if (missing !== undefined) return nestIssue(missing, createValidationIssue('is missing'))
   for (const [name, inner] of Object.entries(value)) {
-    if (!Object.hasOwn(fields, name)) return fault(`has a field that is not known, ${quoted(name)}`)
-    const found = fields[name as keyof T].faultIn(inner)
-    if (found !== null) return at(name, found)
+    if (!Object.hasOwn(fields, name))
+      return createValidationIssue(`has a field that is not known, ${quoted(name)}`)
+    const found = fields[name as keyof T].validate(inner)
+    if (found !== null) return nestIssue(name, found)
   }
   return null
 }
 
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isJsonObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-type Kinded = { readonly kind: string }
-type OfKind<T extends Kinded, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
+type Tagged = { readonly kind: string }
+type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
 
 /** For each kind the number that stands for it in links, which is never given to another, and its fields. */
-export type Kinds<T extends Kinded> = {
-  readonly [Kind in T['kind']]: readonly [number: number, fields: Fields<OfKind<T, Kind>>]
+export type UnionVariantCodecs<T extends Tagged> = {
+  readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
 }
 
-export interface Union<T> extends Part<T> {
+export interface UnionCodec<T> extends Codec<T> {
   /** Reads what follows a kind's number. */
-  readFields(number: number, from: ByteReader): unknown
+  readFields(number: number, reader: ByteReader): unknown
 }
 
 /**
  * An object whose `kind` decides its fields. Links may still hold a kind in the way it was written at `first`, under
  * another number.
  */
-export function union<T extends Kinded>(
-  what: string,
-  kinds: Kinds<T>,
-  first: Partial<Kinds<T>> = {},
-): Union<T> {
+export function taggedUnionCodec<T extends Tagged>(
+  typeName: string,
+  kinds: UnionVariantCodecs<T>,
+  legacyKinds: Partial<UnionVariantCodecs<T>> = {},
+): UnionCodec<T> {
   const listed = (some: object) =>
-    Object.entries(some).map(([kind, [number, fields]]) => ({ kind, number, part: record<object>(fields) }))
-  const [now, before] = [listed(kinds), listed(first)]
+    Object.entries(some).map(([kind, [number, fields]]) => ({
+      kind,
+      number,
+      codec: objectCodec<object>(fields),
+    }))
+  const [now, before] = [listed(kinds), listed(legacyKinds)]
   const byKind = new Map(now.map((one) => [one.kind, one]))
   const byNumber = new Map([...now, ...before].map((one) => [one.number, one]))
-  assert(byNumber.size === now.length + before.length, `no number of a kind of ${what} is used twice`)
+  assert(byNumber.size === now.length + before.length, `no number of a kind of ${typeName} is used twice`)
   const known = ({ kind }: T) => {
     const one = byKind.get(kind)
-    assert(one !== undefined, `there is the ${what} ${kind}`)
+    assert(one !== undefined, `there is the ${typeName} ${kind}`)
     return one
   }
-  const readFields = (number: number, from: ByteReader) => {
-    const { kind, part } = byNumber.get(number) ?? newer()
-    return { kind, ...(part.read(from) as object) }
+  const readFields = (number: number, reader: ByteReader) => {
+    const { kind, codec } = byNumber.get(number) ?? throwNewerVersion()
+    return { kind, ...(codec.read(reader) as object) }
   }
   return {
-    faultIn(value) {
-      if (!isObject(value)) return fault('must be an object')
+    validate(value) {
+      if (!isJsonObject(value)) return createValidationIssue('must be an object')
       const { kind, ...fields } = value
-      if (typeof kind !== 'string') return at('kind', fault(`must name a kind of ${what}`))
+      if (typeof kind !== 'string')
+        return nestIssue('kind', createValidationIssue(`must name a kind of ${typeName}`))
       const one = byKind.get(kind)
       return one === undefined
-        ? at('kind', fault(`there is no ${what} ${quoted(kind)}`))
-        : one.part.faultIn(fields)
+        ? nestIssue('kind', createValidationIssue(`there is no ${typeName} ${quoted(kind)}`))
+        : one.codec.validate(fields)
     },
-    write(to, value) {
-      const { number, part } = known(value)
-      part.write(to.varint(number), value)
+    write(writer, value) {
+      const { number, codec } = known(value)
+      codec.write(writer.varint(number), value)
     },
-    read: (from) => readFields(from.varint(), from),
+    read: (reader) => readFields(reader.varint(), reader),
     readFields,
-    serversIn: (value) => known(value).part.serversIn(value),
+    referencedServers: (value) => known(value).codec.referencedServers(value),
   }
 }
 
 /** Only a later version can have written what is not known here. */
-function newer(): never {
-  throw new Unreadable('newer')
+function throwNewerVersion(): never {
+  throw new DecodeError('newer')
 }

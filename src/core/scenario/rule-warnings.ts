@@ -1,10 +1,10 @@
 import type { BreakableRule } from '../raft/settings.ts'
 import type { Settings } from '../simulation/settings.ts'
 import type { SettingKey } from './setting-row.ts'
-import { unsafeRules } from './unsafe-ways.ts'
+import { findUnsafeSettingKeys } from './unsafe-ways.ts'
 
 /** Why allowed settings may still not work as expected. */
-export interface Warning {
+export interface SettingsWarning {
   readonly keys: readonly SettingKey[]
   readonly sentence: string
   /** Raft's promises no longer hold. */
@@ -12,7 +12,7 @@ export interface Warning {
 }
 
 /** What can go wrong while a rule is broken, and how to see it. */
-const BROKEN: Readonly<Record<BreakableRule, string>> = {
+const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing:
     'Leader Completeness can break. Let a server miss a committed entry, then make it start an election.',
   voteTwice: 'Election Safety can break. Let two servers start an election at the same time.',
@@ -37,8 +37,8 @@ const BROKEN: Readonly<Record<BreakableRule, string>> = {
     'Reads by ReadIndex or lease can be out of date. Cut the links to a leader, but not from it, until another is elected.',
 }
 
-const UNSAFE: Partial<Record<keyof Settings, string>> = {
-  ...BROKEN,
+const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
+  ...BROKEN_RULE_TEXT,
   membership:
     'All members change at once. The old and the new members can each elect a leader in the same term.',
   changeAfterOwnEntry:
@@ -48,16 +48,18 @@ const UNSAFE: Partial<Record<keyof Settings, string>> = {
 }
 
 /** What breaks Raft's promises. `clocks` are the servers' rates, in thousandths. */
-export function unsafeWarnings(settings: Settings, clocks: readonly number[]): Warning[] {
-  return unsafeRules(settings, clocks).map((key) => {
+export function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
+  return findUnsafeSettingKeys(settings, clocks).map((key) => {
     const isLease = key === 'reads' && settings.reads === 'lease'
-    const sentence = isLease ? leaseSentence(clocks) : `${UNSAFE[key] ?? ''}${idle(key, settings)}`
+    const sentence = isLease
+      ? leaseSentence(clocks)
+      : `${UNSAFE_SETTING_TEXT[key] ?? ''}${noEffectNote(key, settings)}`
     return { keys: [key], sentence, unsafe: true }
   })
 }
 
 /** Why a broken rule has no effect yet. */
-function idle(key: keyof Settings, { reads, snapshotAt }: Settings): string {
+function noEffectNote(key: keyof Settings, { reads, snapshotAt }: Settings): string {
   const isOfReads = key === 'readBeforeOwnEntry' || key === 'ignoreTermsInReplies'
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease')
     return ' This has no effect unless gets are answered by ReadIndex or lease.'
@@ -71,7 +73,7 @@ function leaseSentence(clocks: readonly number[]): string {
 }
 
 /** Rules beyond §5 that do little with the other settings as they are. */
-export function ruleWarnings(settings: Settings): Warning[] {
+export function extensionWarnings(settings: Settings): SettingsWarning[] {
   return [
     ...memberWarnings(settings),
     ...snapshotWarnings(settings),
@@ -80,23 +82,23 @@ export function ruleWarnings(settings: Settings): Warning[] {
   ]
 }
 
-function memberWarnings({ catchUp }: Settings): Warning[] {
+function memberWarnings({ catchUp }: Settings): SettingsWarning[] {
   if (catchUp) return []
   const sentence =
     'A new server has a vote at once, with an empty log. Until it has caught up, fewer failures than usual stop all commits.'
   return [{ keys: ['catchUp'], sentence }]
 }
 
-function snapshotWarnings({ snapshotAt }: Settings): Warning[] {
+function snapshotWarnings({ snapshotAt }: Settings): SettingsWarning[] {
   if (snapshotAt === 0 || snapshotAt >= 5) return []
   const often = snapshotAt === 1 ? 'after each entry' : `every ${snapshotAt} entries`
   const sentence = `With a snapshot ${often}, a follower that misses a message or two needs a whole snapshot.`
   return [{ keys: ['snapshotAt'], sentence }]
 }
 
-function clientWarnings(settings: Settings): Warning[] {
+function clientWarnings(settings: Settings): SettingsWarning[] {
   const { sessions, mostSessions, clientRate, reads, noOp, batchDelay, clientTimeout } = settings
-  const found: Warning[] = []
+  const found: SettingsWarning[] = []
   if (sessions && mostSessions === 1 && clientRate > 0) {
     const sentence =
       'C1 and C2 have one session between them. Each keeps ending the other’s session, so commands are given up.'
@@ -114,7 +116,7 @@ function clientWarnings(settings: Settings): Warning[] {
   return found
 }
 
-function diskWarnings(settings: Settings): Warning[] {
+function diskWarnings(settings: Settings): SettingsWarning[] {
   const { diskLatency, heartbeatInterval, parallelWrite } = settings
   if (diskLatency === 0) {
     const sentence =

@@ -2,10 +2,15 @@ import { type Address, clientId, millis, type ServerId, serverId, term } from '.
 import type { Command } from '../raft/commands.ts'
 import type { InitialServer, Intervention, ScriptItem } from '../simulation/script.ts'
 import type { Settings } from '../simulation/settings.ts'
-import { ENGINE, type Scenario, USUAL, type View } from './scenario.ts'
+import {
+  ENGINE_VERSION,
+  SCENARIO_FORMAT_DEFAULTS,
+  type Scenario,
+  type ScenarioViewState,
+} from './scenario.ts'
 
 /** The built-in scenarios are written with these functions. Times are in milliseconds. */
-export const at = (time: number, act: Intervention): ScriptItem => ({ at: millis(time), skip: 0, act })
+export const atMillis = (time: number, act: Intervention): ScriptItem => ({ at: millis(time), skip: 0, act })
 
 type OnOneServer = Extract<Intervention, { kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate' }>['kind']
 
@@ -13,103 +18,107 @@ const on =
   (kind: OnOneServer) =>
   (server: number): Intervention => ({ kind, server: serverId(server) })
 
-export const crash = on('Crash')
-export const restart = on('Restart')
-export const timeOut = on('TimeOut')
-export const isolate = on('Isolate')
-export const heal: Intervention = { kind: 'Heal' }
+export const crashServer = on('Crash')
+export const restartServer = on('Restart')
+export const forceElectionTimeout = on('TimeOut')
+export const isolateServer = on('Isolate')
+export const healNetwork: Intervention = { kind: 'Heal' }
 
 /** The server starts without its vote, or with an empty disk. */
-export const restartWithout = (server: number, loses: 'vote' | 'disk'): Intervention => ({
+export const restartWithDataLoss = (server: number, loses: 'vote' | 'disk'): Intervention => ({
   kind: 'RestartWithout',
   server: serverId(server),
   loses,
 })
 
 /** One direction of one link. */
-export const cut = (from: number, to: number): Intervention => ({
+export const cutLink = (from: number, to: number): Intervention => ({
   kind: 'Cut',
   from: serverId(from),
   to: serverId(to),
 })
 
-export const transfer = (server: number, to: number): Intervention => ({
+export const transferLeadershipTo = (server: number, to: number): Intervention => ({
   kind: 'Transfer',
   server: serverId(server),
   to: serverId(to),
 })
 
-export const changeMembers = (add: readonly number[], remove: readonly number[]): Intervention => ({
+export const membershipChange = (add: readonly number[], remove: readonly number[]): Intervention => ({
   kind: 'ChangeMembers',
   add: ids(add),
   remove: ids(remove),
 })
 
-export const setDisk = (server: number, latency: number): Intervention => ({
+export const setDiskLatency = (server: number, latency: number): Intervention => ({
   kind: 'SetDisk',
   server: serverId(server),
   latency: millis(latency),
 })
 
 /** At `rate` thousandths of true speed. */
-export const setClock = (server: number, rate: number): Intervention => ({
+export const setClockRate = (server: number, rate: number): Intervention => ({
   kind: 'SetClock',
   server: serverId(server),
   rate,
 })
 
-export const change = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
+export const settingsChange = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
 
 /** The nth message from one to another is lost. */
-export const drop = (from: number, to: Address | number, n: number): Intervention => ({
+export const dropNthMessage = (from: number, to: Address | number, n: number): Intervention => ({
   kind: 'Drop',
   message: { from, to, n, copy: 0 },
 })
 
-export const partition = (...groups: readonly (readonly number[])[]): Intervention => ({
+export const partitionNetwork = (...groups: readonly (readonly number[])[]): Intervention => ({
   kind: 'Partition',
   groups: groups.map(ids),
 })
 
-export const put = (key: string, value: string): Command => ({ kind: 'Put', key, value })
-export const get = (key: string): Command => ({ kind: 'Get', key })
+export const putCommand = (key: string, value: string): Command => ({ kind: 'Put', key, value })
+export const getCommand = (key: string): Command => ({ kind: 'Get', key })
 
 /** A client's command to one server. */
-export const tell = (server: number, command: Command): Intervention => ({
+export const clientRequest = (server: number, command: Command): Intervention => ({
   kind: 'Command',
   server: serverId(server),
   command,
 })
 
 /** C1 stops waiting for an answer to its nth request. */
-export const tryElsewhere = (serial: number): Intervention => ({
+export const forceClientTimeout = (serial: number): Intervention => ({
   kind: 'ClientTimeOut',
   client: clientId(11),
   serial,
 })
 
 /** A disk whose log is given by its terms, as in the paper's figures. The same index and term give the same entry. */
-export const disk = (currentTerm: number, votedFor: number | null, terms: string): InitialServer => ({
+export const initialDiskState = (
+  currentTerm: number,
+  votedFor: number | null,
+  terms: string,
+): InitialServer => ({
   currentTerm: term(currentTerm),
   votedFor: votedFor === null ? null : serverId(votedFor),
-  log: Array.from(terms, (digit, i) => ({ term: term(Number(digit)), command: put(keyAt(i), digit) })),
+  log: Array.from(terms, (digit, i) => ({ term: term(Number(digit)), command: putCommand(keyAt(i), digit) })),
 })
 
 const keyAt = (i: number): string => 'xyz'[i % 3] as string
 const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
 
 /** The moment a scenario opens at, how slowly it plays from there, and the server to watch. */
-export const view = (time: number, slowdown: number, server?: number): View => ({
+export const initialViewAt = (time: number, slowdown: number, server?: number): ScenarioViewState => ({
   at: millis(time),
   skip: null,
   selection: server === undefined ? null : { kind: 'server', server: serverId(server) },
   slowdown,
 })
 
-export interface Given {
+export interface ScenarioOptions {
   readonly name: string
   readonly seed: number
-  readonly view: View
+  readonly view: ScenarioViewState
   readonly servers?: number
   readonly settings?: Partial<Settings>
   readonly initial?: readonly InitialServer[]
@@ -117,12 +126,12 @@ export interface Given {
 }
 
 /** A scenario with the usual values for all that is not given. */
-export const scenario = (given: Given): Scenario => ({
-  engine: ENGINE,
-  ...USUAL,
-  ...given,
-  settings: { ...USUAL.settings, ...given.settings },
+export const buildScenario = (options: ScenarioOptions): Scenario => ({
+  engine: ENGINE_VERSION,
+  ...SCENARIO_FORMAT_DEFAULTS,
+  ...options,
+  settings: { ...SCENARIO_FORMAT_DEFAULTS.settings, ...options.settings },
 })
 
 /** Clients that wait long, so that no retry distracts from what the scenario shows. */
-export const steadfast: Partial<Settings> = { clientTimeout: millis(10_000) }
+export const LONG_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(10_000) }

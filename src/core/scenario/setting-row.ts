@@ -17,7 +17,7 @@ export type SettingGroup =
 
 type KeyOf<Value> = { [Key in SettingKey]: Settings[Key] extends Value ? Key : never }[SettingKey]
 
-interface Described {
+interface BaseDefinition {
   /** Stands for the setting in links: never changed, never given to another. */
   readonly number: number
   readonly label: string
@@ -29,7 +29,7 @@ interface Described {
   readonly rule: Rule | null
 }
 
-interface Ranged extends Described {
+interface NumericDefinition extends BaseDefinition {
   readonly min: number
   readonly max: number
   /** How far one press of a button moves it. */
@@ -37,21 +37,21 @@ interface Ranged extends Described {
 }
 
 /** One setting as people see it and as files and links bound it. */
-export type SettingRow =
+export type SettingDefinition =
   /** In microseconds; people see milliseconds. */
-  | (Ranged & { readonly key: KeyOf<number>; readonly kind: 'time' })
-  | (Ranged & { readonly key: KeyOf<number>; readonly kind: 'count' })
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'time' })
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'count' })
   /** In parts per million; people see per cent. */
-  | (Ranged & { readonly key: KeyOf<number>; readonly kind: 'chance' })
-  | SwitchRow
-  | ChoiceRow
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'chance' })
+  | SwitchSettingDefinition
+  | ChoiceSettingDefinition
 
-export interface SwitchRow extends Described {
+export interface SwitchSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<boolean>
   readonly kind: 'switch'
 }
 
-interface ChoiceRow extends Described {
+interface ChoiceSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<string>
   readonly kind: 'choice'
   /** In an order that never changes: links name a choice by its place. */

@@ -1,51 +1,64 @@
 import { type LinkSettings, type Settings, section5Defaults } from '../simulation/settings.ts'
-import { Unreadable } from './bytes.ts'
-import { differences } from './differences.ts'
-import { type Fields, faultInFields, flag, oneOf, type Part, time, whole } from './part.ts'
-import type { SettingRow } from './setting-row.ts'
-import { LINK_KEYS, SETTINGS } from './settings-table.ts'
+import { DecodeError } from './bytes.ts'
+import { diffSettings } from './differences.ts'
+import {
+  booleanCodec,
+  type Codec,
+  enumCodec,
+  type FieldCodecs,
+  integerCodec,
+  microsCodec,
+  validateFields,
+} from './part.ts'
+import type { SettingDefinition } from './setting-row.ts'
+import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings-table.ts'
 
-const parts = Object.fromEntries(SETTINGS.map((row) => [row.key, partOf(row)])) as Fields<Settings>
+const settingCodecs = Object.fromEntries(
+  SETTING_DEFINITIONS.map((row) => [row.key, codecForSetting(row)]),
+) as FieldCodecs<Settings>
 
-function partOf(row: SettingRow): Part<never> {
-  if (row.kind === 'switch') return flag
-  if (row.kind === 'choice') return oneOf(row.choices.map(({ value }) => value))
-  return row.kind === 'time' ? time(row.min, row.max) : whole(row.min, row.max)
+function codecForSetting(row: SettingDefinition): Codec<never> {
+  if (row.kind === 'switch') return booleanCodec
+  if (row.kind === 'choice') return enumCodec(row.choices.map(({ value }) => value))
+  return row.kind === 'time' ? microsCodec(row.min, row.max) : integerCodec(row.min, row.max)
 }
 
 /** Some of the settings, each after its number. */
-export const someSettings: Part<Partial<Settings>> = {
-  faultIn: (value) => faultInFields(value, parts, []),
-  write(to, settings) {
-    const given = SETTINGS.filter(({ key }) => settings[key] !== undefined)
-    to.varint(given.length)
-    for (const { number, key } of given) (parts[key] as Part<unknown>).write(to.varint(number), settings[key])
+export const partialSettingsCodec: Codec<Partial<Settings>> = {
+  validate: (value) => validateFields(value, settingCodecs, []),
+  write(writer, settings) {
+    const given = SETTING_DEFINITIONS.filter(({ key }) => settings[key] !== undefined)
+    writer.varint(given.length)
+    for (const { number, key } of given)
+      (settingCodecs[key] as Codec<unknown>).write(writer.varint(number), settings[key])
   },
-  read(from) {
+  read(reader) {
     const settings: Record<string, unknown> = {}
-    for (let left = from.varint(); left > 0; left--) {
-      const number = from.varint()
-      const row = SETTINGS.find((one) => one.number === number)
-      if (row === undefined) throw new Unreadable('newer')
-      settings[row.key] = parts[row.key].read(from)
+    for (let left = reader.varint(); left > 0; left--) {
+      const number = reader.varint()
+      const row = SETTING_DEFINITIONS.find((one) => one.number === number)
+      if (row === undefined) throw new DecodeError('newer')
+      settings[row.key] = settingCodecs[row.key].read(reader)
     }
     return settings
   },
-  serversIn: () => [],
+  referencedServers: () => [],
 }
 
 /** All settings; links hold those that differ from §5. */
-export const allSettings: Part<Settings> = {
-  faultIn: (value) => faultInFields(value, parts, Object.keys(parts)),
-  write: (to, settings) => someSettings.write(to, differences(section5Defaults, settings)),
-  read: (from) => ({ ...section5Defaults, ...(someSettings.read(from) as Partial<Settings>) }),
-  serversIn: () => [],
+export const settingsCodec: Codec<Settings> = {
+  validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
+  write: (writer, settings) => partialSettingsCodec.write(writer, diffSettings(section5Defaults, settings)),
+  read: (reader) => ({ ...section5Defaults, ...(partialSettingsCodec.read(reader) as Partial<Settings>) }),
+  referencedServers: () => [],
 }
 
-const linkParts = Object.fromEntries(LINK_KEYS.map((key) => [key, parts[key]])) as Fields<LinkSettings>
+const linkSettingCodecs = Object.fromEntries(
+  LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
+) as FieldCodecs<LinkSettings>
 
 /** The settings that one link can have of its own. */
-export const linkSettings: Part<LinkSettings> = {
-  ...(someSettings as Part<LinkSettings>),
-  faultIn: (value) => faultInFields(value, linkParts, LINK_KEYS),
+export const linkSettingsCodec: Codec<LinkSettings> = {
+  ...(partialSettingsCodec as Codec<LinkSettings>),
+  validate: (value) => validateFields(value, linkSettingCodecs, LINK_SETTING_KEYS),
 }

@@ -1,10 +1,12 @@
 import { FORBIDDEN_BY } from '../raft/broken-rules.ts'
 import type { BreakableRule } from '../raft/settings.ts'
-import type { SwitchRow } from './setting-row.ts'
+import type { SwitchSettingDefinition } from './setting-row.ts'
 
 const broken = { kind: 'switch', unit: '', group: 'Rules you can break' } as const
 
-const ROWS: readonly (Omit<SwitchRow, 'rule'> & { readonly key: BreakableRule })[] = [
+const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<SwitchSettingDefinition, 'rule'> & {
+  readonly key: BreakableRule
+})[] = [
   {
     ...broken,
     key: 'voteWithoutComparing',
@@ -112,7 +114,7 @@ const ROWS: readonly (Omit<SwitchRow, 'rule'> & { readonly key: BreakableRule })
 ]
 
 /** The rules of Raft that can be broken: on is broken, and `rule` says where that is forbidden. */
-export const BREAKABLE_ROWS = ROWS.map((row) => ({
+export const BREAKABLE_RULE_SETTINGS = BREAKABLE_ROWS_WITHOUT_SOURCE.map((row) => ({
   ...row,
   rule: FORBIDDEN_BY[row.key],
-})) satisfies SwitchRow[]
+})) satisfies SwitchSettingDefinition[]

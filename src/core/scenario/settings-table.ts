@@ -1,6 +1,6 @@
 import type { LinkSettings } from '../simulation/settings.ts'
-import type { SettingKey, SettingRow } from './setting-row.ts'
-import { BREAKABLE_ROWS } from './settings-table-breakable.ts'
+import type { SettingDefinition, SettingKey } from './setting-row.ts'
+import { BREAKABLE_RULE_SETTINGS } from './settings-table-breakable.ts'
 
 const MS = 1000
 const MINUTE = 60_000 * MS
@@ -9,7 +9,7 @@ const toggle = { kind: 'switch', unit: '' } as const
 const chance = { kind: 'chance', unit: '%', min: 0, max: 1_000_000, step: 10_000 } as const
 
 /** Every setting there is, in the order in which they are shown. */
-export const SETTINGS: readonly SettingRow[] = [
+export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   {
     ...time,
     key: 'electionTimeoutMin',
@@ -341,11 +341,11 @@ export const SETTINGS: readonly SettingRow[] = [
     about: 'A leader sends entries out while its own disk is still writing them.',
     rule: 'D 10.2.1',
   },
-  ...BREAKABLE_ROWS,
+  ...BREAKABLE_RULE_SETTINGS,
 ]
 
 /** The settings that a single link can have for itself. */
-export const LINK_KEYS: readonly (keyof LinkSettings)[] = [
+export const LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
   'latencyMin',
   'latencyMax',
   'loss',
@@ -353,7 +353,8 @@ export const LINK_KEYS: readonly (keyof LinkSettings)[] = [
   'reorder',
 ]
 
-const BY_KEY = new Map(SETTINGS.map((row) => [row.key, row]))
+const BY_KEY = new Map(SETTING_DEFINITIONS.map((row) => [row.key, row]))
 
 /** The row of a setting. */
-export const settingRow = (key: SettingKey): SettingRow => BY_KEY.get(key) as SettingRow
+export const getSettingDefinition = (key: SettingKey): SettingDefinition =>
+  BY_KEY.get(key) as SettingDefinition

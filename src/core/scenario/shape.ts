@@ -1,99 +1,127 @@
 import { MOST_SERVERS, type Term } from '../base/ids.ts'
 import type { InitialServer, ScriptItem } from '../simulation/script.ts'
-import { Unreadable } from './bytes.ts'
-import { command, count, intervention, longMessage, message, moment, server } from './intervention.ts'
-import { type Fields, list, orNull, type Part, record, text, union, whole, wholeOrNull } from './part.ts'
+import { DecodeError } from './bytes.ts'
 import {
-  ENGINE,
-  LONGEST_NAME,
-  MOST_SCRIPT_LINES,
+  commandCodec,
+  countCodec,
+  interventionCodec,
+  legacyMessageIdCodec,
+  messageIdCodec,
+  serverIdCodec,
+  timestampCodec,
+} from './intervention.ts'
+import {
+  arrayCodec,
+  type Codec,
+  type FieldCodecs,
+  integerCodec,
+  nullableCodec,
+  nullableIntegerCodec,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+} from './part.ts'
+import {
+  ENGINE_VERSION,
+  MAX_SCENARIO_NAME_LENGTH,
+  MAX_SCRIPT_LENGTH,
   type Scenario,
-  type Selection,
-  type View,
+  type ScenarioSelection,
+  type ScenarioViewState,
 } from './scenario.ts'
-import { allSettings } from './settings-part.ts'
-import { stops } from './stops-part.ts'
+import { settingsCodec } from './settings-part.ts'
+import { tourStepsCodec } from './stops-part.ts'
 
-const HIGHEST_TERM = 1_000_000
-const MOST_INITIAL_ENTRIES = 1000
+const MAX_TERM = 1_000_000
+const MAX_INITIAL_ENTRIES = 1000
 
-const engine: Part<number> = {
-  ...whole(1, ENGINE),
-  read(from) {
-    const value = from.varint()
-    if (value > ENGINE) throw new Unreadable('newer')
+const engine: Codec<number> = {
+  ...integerCodec(1, ENGINE_VERSION),
+  read(reader) {
+    const value = reader.varint()
+    if (value > ENGINE_VERSION) throw new DecodeError('newer')
     return value
   },
 }
 
-const name = text(
-  (value) => value.length <= LONGEST_NAME,
-  `must be a text of at most ${LONGEST_NAME} characters`,
+const name = stringCodec(
+  (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
+  `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
 )
 
-const seed: Part<number> = {
-  ...whole(0, 0xffff_ffff),
-  write: (to, value) => void to.uint32(value),
-  read: (from) => from.uint32(),
+const seed: Codec<number> = {
+  ...integerCodec(0, 0xffff_ffff),
+  write: (writer, value) => void writer.uint32(value),
+  read: (reader) => reader.uint32(),
 }
 
-const logs = list(
-  record<InitialServer>({
-    currentTerm: whole<Term>(0, HIGHEST_TERM),
-    votedFor: wholeOrNull(server),
-    log: list(record({ term: whole<Term>(1, HIGHEST_TERM), command }), MOST_INITIAL_ENTRIES),
+const logs = arrayCodec(
+  objectCodec<InitialServer>({
+    currentTerm: integerCodec<Term>(0, MAX_TERM),
+    votedFor: nullableIntegerCodec(serverIdCodec),
+    log: arrayCodec(
+      objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: commandCodec }),
+      MAX_INITIAL_ENTRIES,
+    ),
   }),
   MOST_SERVERS,
 )
 
 /** Times as what lies between them. Most lines have no `skip`; the lowest bit says which have. */
-const script: Part<readonly ScriptItem[]> = {
-  ...list(record<ScriptItem>({ at: moment, skip: count, act: intervention }), MOST_SCRIPT_LINES),
-  write(to, items) {
-    to.varint(items.length)
+const script: Codec<readonly ScriptItem[]> = {
+  ...arrayCodec(
+    objectCodec<ScriptItem>({ at: timestampCodec, skip: countCodec, act: interventionCodec }),
+    MAX_SCRIPT_LENGTH,
+  ),
+  write(writer, items) {
+    writer.varint(items.length)
     let last = 0
     for (const { at, skip, act } of items) {
-      to.varint((at - last) * 2 + (skip > 0 ? 1 : 0))
-      if (skip > 0) to.varint(skip)
-      intervention.write(to, act)
+      writer.varint((at - last) * 2 + (skip > 0 ? 1 : 0))
+      if (skip > 0) writer.varint(skip)
+      interventionCodec.write(writer, act)
       last = at
     }
   },
-  read(from) {
+  read(reader) {
     const items: unknown[] = []
     let at = 0
-    for (let left = from.varint(); left > 0; left--) {
-      const head = from.varint()
+    for (let left = reader.varint(); left > 0; left--) {
+      const head = reader.varint()
       at += Math.floor(head / 2)
-      items.push({ at, skip: head % 2 === 1 ? from.varint() : 0, act: intervention.read(from) })
+      items.push({ at, skip: head % 2 === 1 ? reader.varint() : 0, act: interventionCodec.read(reader) })
     }
     return items
   },
 }
 
-const selection = union<Selection>(
+const selection = taggedUnionCodec<ScenarioSelection>(
   'selection',
-  { server: [1, { server }], message: [3, { message }] },
-  { message: [2, { message: longMessage }] },
+  { server: [1, { server: serverIdCodec }], message: [3, { message: messageIdCodec }] },
+  { message: [2, { message: legacyMessageIdCodec }] },
 )
 
-const view = record<View>({
-  at: moment,
-  skip: wholeOrNull(count),
-  selection: orNull(selection),
-  slowdown: wholeOrNull(whole(1, 10_000)),
+const view = objectCodec<ScenarioViewState>({
+  at: timestampCodec,
+  skip: nullableIntegerCodec(countCodec),
+  selection: nullableCodec(selection),
+  slowdown: nullableIntegerCodec(integerCodec(1, 10_000)),
 })
 
 /** What each field of a scenario may be, and how links hold it. */
-export const SCENARIO: Fields<Scenario> = {
+export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
   engine,
   name,
   seed,
-  servers: whole(1, MOST_SERVERS),
-  settings: allSettings,
+  servers: integerCodec(1, MOST_SERVERS),
+  settings: settingsCodec,
   // Links leave it out where it is `null`.
-  initial: { ...orNull(logs), write: (to, value) => logs.write(to, value ?? []), read: logs.read },
+  initial: {
+    ...nullableCodec(logs),
+    write: (writer, value) => logs.write(writer, value ?? []),
+    read: logs.read,
+  },
   script,
   view,
-  stops,
+  stops: tourStepsCodec,
 }

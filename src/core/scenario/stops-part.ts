@@ -1,57 +1,79 @@
 import type { LogIndex, ServerId } from '../base/ids.ts'
 import { revealed } from '../base/visible.ts'
-import { count, intervention, message, moment, server } from './intervention.ts'
-import { list, oneOf, orNull, type Part, record, text, union, whole, wholeOrNull } from './part.ts'
 import {
-  LONGEST_NOTES,
-  LONGEST_STOP_TEXT,
-  MOST_OPTIONS,
-  MOST_STOPS,
-  MOST_TARGETS,
-  type Question,
-  type Stop,
-  type Target,
+  countCodec,
+  interventionCodec,
+  messageIdCodec,
+  serverIdCodec,
+  timestampCodec,
+} from './intervention.ts'
+import {
+  arrayCodec,
+  type Codec,
+  enumCodec,
+  integerCodec,
+  nullableCodec,
+  nullableIntegerCodec,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+} from './part.ts'
+import {
+  type HighlightTarget,
+  MAX_HIGHLIGHT_TARGETS,
+  MAX_QUESTION_OPTIONS,
+  MAX_STEP_NOTES_LENGTH,
+  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEPS,
+  type TourQuestion,
+  type TourStep,
 } from './stops.ts'
 
 /** Line breaks and whatever else shows; nothing that reorders or hides. */
-const visible = (longest: number) =>
-  text(
-    (value) => value.length <= longest && value.split('\n').every((line) => revealed(line) === line),
-    `must be a text of at most ${longest} visible characters`,
+const visibleText = (maxLength: number) =>
+  stringCodec(
+    (value) => value.length <= maxLength && value.split('\n').every((line) => revealed(line) === line),
+    `must be a text of at most ${maxLength} visible characters`,
   )
-const words = visible(LONGEST_STOP_TEXT)
+const stepText = visibleText(MAX_STEP_TEXT_LENGTH)
 
 /** Links go to the audience, so they hold no notes; a place for them would also make old links unreadable. */
-const notes: Part<string> = { ...visible(LONGEST_NOTES), write: () => {}, read: () => '' }
+const notes: Codec<string> = { ...visibleText(MAX_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
 
-const target = union<Target>('target', {
-  server: [1, { server }],
-  entry: [2, { server: wholeOrNull(server), index: whole<LogIndex>(1, 1_000_000_000) }],
-  link: [3, { from: server, to: server }],
-  message: [4, { message }],
+const target = taggedUnionCodec<HighlightTarget>('target', {
+  server: [1, { server: serverIdCodec }],
+  entry: [
+    2,
+    { server: nullableIntegerCodec(serverIdCodec), index: integerCodec<LogIndex>(1, 1_000_000_000) },
+  ],
+  link: [3, { from: serverIdCodec, to: serverIdCodec }],
+  message: [4, { message: messageIdCodec }],
 })
 
-const options = list(record({ text: words, reply: words }), MOST_OPTIONS)
-const servers: Part<readonly ServerId[]> = list(server, 9)
+const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
+const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
-const question = union<Question>('question', {
-  choice: [1, { text: words, options, right: wholeOrNull(whole(0, MOST_OPTIONS - 1)) }],
-  servers: [2, { text: words, right: servers, reply: words }],
-  winners: [3, { text: words, reply: words }],
-  number: [4, { text: words, right: whole(0, 1_000_000_000), reply: words }],
-  'what if': [6, { text: words, act: intervention, until: moment, reply: words }],
-  do: [5, { text: words, button: words, server: wholeOrNull(server) }],
+const question = taggedUnionCodec<TourQuestion>('question', {
+  choice: [
+    1,
+    { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
+  ],
+  servers: [2, { text: stepText, right: servers, reply: stepText }],
+  winners: [3, { text: stepText, reply: stepText }],
+  number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
+  'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],
+  do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }],
 })
 
-export const stops: Part<readonly Stop[]> = list(
-  record<Stop>({
-    at: moment,
-    skip: wholeOrNull(count),
-    text: words,
-    targets: list(target, MOST_TARGETS),
-    shows: list(oneOf(['logs', 'timeline', 'clients']), 3),
-    question: orNull(question),
+export const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
+  objectCodec<TourStep>({
+    at: timestampCodec,
+    skip: nullableIntegerCodec(countCodec),
+    text: stepText,
+    targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
+    shows: arrayCodec(enumCodec(['logs', 'timeline', 'clients']), 3),
+    question: nullableCodec(question),
     notes,
   }),
-  MOST_STOPS,
+  MAX_TOUR_STEPS,
 )

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { logIndex, millis, serverId } from '../base/ids.ts'
-import { fromFile, toFile } from './file.ts'
-import { fresh } from './fresh.ts'
-import { decodeLink, encodeLink } from './link.ts'
-import { writePayload } from './payload.ts'
+import { parseScenarioFile, serializeScenario } from './file.ts'
+import { DEFAULT_SCENARIO } from './fresh.ts'
+import { decodeScenarioLink, encodeScenarioLink } from './link.ts'
+import { encodeScenarioBytes } from './payload.ts'
 import type { Scenario } from './scenario.ts'
-import type { Question, Stop } from './stops.ts'
-import { validate } from './validate.ts'
+import type { TourQuestion, TourStep } from './stops.ts'
+import { validateScenario } from './validate.ts'
 
 const [s1, s4] = [serverId(1), serverId(4)]
 
-const questions: readonly (Question | null)[] = [
+const questions: readonly (TourQuestion | null)[] = [
   null,
   {
     kind: 'choice',
@@ -34,7 +34,7 @@ const questions: readonly (Question | null)[] = [
   { kind: 'do', text: 'Crash the leader.', button: 'Crash S4', server: s4 },
 ]
 
-const stops: readonly Stop[] = questions.map((question, i) => ({
+const stops: readonly TourStep[] = questions.map((question, i) => ({
   at: millis(100 * i),
   skip: i === 2 ? 1 : null,
   text: 'S1 leads.\nIts log has **two** entries.',
@@ -50,45 +50,51 @@ const stops: readonly Stop[] = questions.map((question, i) => ({
   notes: `Ask them. (${i})`,
 }))
 
-const scenario: Scenario = { ...fresh, stops }
+const scenario: Scenario = { ...DEFAULT_SCENARIO, stops }
 
 test('stops are the same in a file, and behind a link but for the notes', async () => {
-  expect(fromFile(toFile(scenario))).toEqual({ ok: true, scenario })
+  expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
   const unnoted = { ...scenario, stops: stops.map((stop) => ({ ...stop, notes: '' })) }
-  expect(await decodeLink(await encodeLink(scenario, null))).toMatchObject({ ok: true, scenario: unnoted })
-  expect(writePayload(scenario, null)).toEqual(writePayload(unnoted, null))
+  expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({
+    ok: true,
+    scenario: unnoted,
+  })
+  expect(encodeScenarioBytes(scenario, null)).toEqual(encodeScenarioBytes(unnoted, null))
 })
 
 test('stops from before there were notes still open, by link and by file', async () => {
   const old =
     '#w1.TgFVO2RjZGaSZ2BgYOF1K0otzlBIziktLkktYmUUYORgYGDg5mI6wcjAG2yooKWVk5qYUqylpcfIyMjIwMjME56Rr5CcmKdQnplnzzCBGZsqBgA'
-  const opened = await decodeLink(old)
+  const opened = await decodeScenarioLink(old)
   expect(opened.ok && opened.scenario.stops.map(({ text, notes }) => [text, notes])).toEqual([
     ['S1 **leads**.', ''],
     ['S1 **leads**.', ''],
   ])
-  const file = toFile(scenario).replaceAll(/, "notes": "[^"]*"/g, '')
+  const file = serializeScenario(scenario).replaceAll(/, "notes": "[^"]*"/g, '')
   expect(file).not.toContain('notes')
-  const read = fromFile(file)
+  const read = parseScenarioFile(file)
   expect(read.ok && read.scenario.stops.map(({ notes }) => notes)).toEqual(stops.map(() => ''))
 })
 
 test('a scenario without stops has the link that it always had', async () => {
-  expect(await encodeLink(fresh, null)).not.toBe(await encodeLink(scenario, null))
-  expect(fromFile(toFile(fresh))).toEqual({ ok: true, scenario: fresh })
+  expect(await encodeScenarioLink(DEFAULT_SCENARIO, null)).not.toBe(await encodeScenarioLink(scenario, null))
+  expect(parseScenarioFile(serializeScenario(DEFAULT_SCENARIO))).toEqual({
+    ok: true,
+    scenario: DEFAULT_SCENARIO,
+  })
 })
 
 test('a stop that points at a server that never exists is explained', () => {
-  const far: Stop = { ...(stops[0] as Stop), targets: [{ kind: 'server', server: serverId(9) }] }
-  expect(fromFile(toFile({ ...fresh, stops: [far] }))).toEqual({
+  const far: TourStep = { ...(stops[0] as TourStep), targets: [{ kind: 'server', server: serverId(9) }] }
+  expect(parseScenarioFile(serializeScenario({ ...DEFAULT_SCENARIO, stops: [far] }))).toEqual({
     ok: false,
     sentence: 'stops: there is no S9 in a cluster of 5.',
   })
 })
 
 test('what is wrong with a stop names the stop', () => {
-  const given = { ...fresh, stops: [...stops, { ...stops[0], text: '\0' }] }
-  expect(validate(given)).toEqual({
+  const given = { ...DEFAULT_SCENARIO, stops: [...stops, { ...stops[0], text: '\0' }] }
+  expect(validateScenario(given)).toEqual({
     ok: false,
     sentence: `Stop ${stops.length + 1}: text must be a text of at most 600 visible characters.`,
   })

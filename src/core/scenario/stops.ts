@@ -1,15 +1,15 @@
 import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
 import type { Intervention, MessageName } from '../simulation/script.ts'
 
-export const MOST_STOPS = 100
-export const MOST_OPTIONS = 9
-export const MOST_TARGETS = 50
+export const MAX_TOUR_STEPS = 100
+export const MAX_QUESTION_OPTIONS = 9
+export const MAX_HIGHLIGHT_TARGETS = 50
 /** In UTF-16 units. */
-export const LONGEST_STOP_TEXT = 600
-export const LONGEST_NOTES = 2000
+export const MAX_STEP_TEXT_LENGTH = 600
+export const MAX_STEP_NOTES_LENGTH = 2000
 
 /** What a stop speaks of: it is ringed where it shows, and the rest steps back. */
-export type Target =
+export type HighlightTarget =
   | { readonly kind: 'server'; readonly server: ServerId }
   /** An entry of one server's log, or of every log that has it. */
   | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
@@ -17,10 +17,10 @@ export type Target =
   | { readonly kind: 'message'; readonly message: MessageName }
 
 /** What a stop shows beside the ring of servers. */
-export type Shown = 'logs' | 'timeline' | 'clients'
+export type TourPanelId = 'logs' | 'timeline' | 'clients'
 
 /** A question, asked before the answer can be seen. */
-export type Question =
+export type TourQuestion =
   | {
       readonly kind: 'choice'
       readonly text: string
@@ -56,15 +56,15 @@ export type Question =
     }
 
 /** A moment of a scenario to rest at: what to say of it, what to look at, and perhaps a question. */
-export interface Stop {
+export interface TourStep {
   readonly at: Micros
   /** How many of the events at exactly `at` are over; `null` for all of them. */
   readonly skip: number | null
   /** Plain text; `**what matters**` is strong. */
   readonly text: string
-  readonly targets: readonly Target[]
-  readonly shows: readonly Shown[]
-  readonly question: Question | null
+  readonly targets: readonly HighlightTarget[]
+  readonly shows: readonly TourPanelId[]
+  readonly question: TourQuestion | null
   /** What only the speaker sees. Files have it, links do not. */
   readonly notes: string
 }

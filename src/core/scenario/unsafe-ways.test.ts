@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { defaultSettings, section5Defaults } from '../simulation/settings.ts'
-import { settingRow } from './settings-table.ts'
-import { brokenWays, isBroken, UNSAFE_WAYS } from './unsafe-ways.ts'
+import { getSettingDefinition } from './settings-table.ts'
+import { isUnsafeVariantActive, listActiveUnsafeVariants, UNSAFE_RAFT_VARIANTS } from './unsafe-ways.ts'
 
-const STEADY_CLIENT = [1000, 1000, 1000]
-const APART = [1000, 900, 1000]
-const labels = (settings: object, clocks: readonly number[] = STEADY_CLIENT) =>
-  brokenWays({ ...defaultSettings, ...settings }, clocks).map(({ id }) => id)
+const EQUAL_CLOCKS = [1000, 1000, 1000]
+const DRIFTING_CLOCKS = [1000, 900, 1000]
+const activeIds = (settings: object, clocks: readonly number[] = EQUAL_CLOCKS) =>
+  listActiveUnsafeVariants({ ...defaultSettings, ...settings }, clocks).map(({ id }) => id)
 
 describe('the ways to break what Raft promises', () => {
   it('have names that commands know', () => {
-    expect(UNSAFE_WAYS.map(({ id }) => id)).toEqual([
+    expect(UNSAFE_RAFT_VARIANTS.map(({ id }) => id)).toEqual([
       'vote-without-comparing',
       'vote-twice',
       'forget-vote',
@@ -33,20 +33,28 @@ describe('the ways to break what Raft promises', () => {
     ])
   })
 
-  it.each(UNSAFE_WAYS)('$id: is broken, and kept, by its settings', (way) => {
-    expect(isBroken(way, { ...defaultSettings, ...way.broken }, APART)).toBe(true)
-    expect(isBroken(way, { ...defaultSettings, ...way.broken, ...way.kept }, APART)).toBe(false)
-    expect(Object.keys(way.kept)).toEqual([way.key])
-    expect(settingRow(way.key).key).toBe(way.key)
-    expect(way.about).toMatch(/\.$/)
+  it.each(UNSAFE_RAFT_VARIANTS)('$id: is broken, and kept, by its settings', (variant) => {
+    expect(
+      isUnsafeVariantActive(variant, { ...defaultSettings, ...variant.unsafeSettings }, DRIFTING_CLOCKS),
+    ).toBe(true)
+    expect(
+      isUnsafeVariantActive(
+        variant,
+        { ...defaultSettings, ...variant.unsafeSettings, ...variant.safeSettings },
+        DRIFTING_CLOCKS,
+      ),
+    ).toBe(false)
+    expect(Object.keys(variant.safeSettings)).toEqual([variant.key])
+    expect(getSettingDefinition(variant.key).key).toBe(variant.key)
+    expect(variant.about).toMatch(/\.$/)
   })
 
   it('are counted while they are broken', () => {
-    expect(labels({})).toEqual([])
-    expect(labels({ voteTwice: true, reads: 'local' })).toEqual(['vote-twice', 'read-locally'])
-    expect(labels({ reads: 'lease' })).toEqual([])
-    expect(labels({ reads: 'lease' }, APART)).toEqual(['drifting-clocks'])
-    expect(labels({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
-    expect(brokenWays(section5Defaults, STEADY_CLIENT)).toEqual([])
+    expect(activeIds({})).toEqual([])
+    expect(activeIds({ voteTwice: true, reads: 'local' })).toEqual(['vote-twice', 'read-locally'])
+    expect(activeIds({ reads: 'lease' })).toEqual([])
+    expect(activeIds({ reads: 'lease' }, DRIFTING_CLOCKS)).toEqual(['drifting-clocks'])
+    expect(activeIds({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
+    expect(listActiveUnsafeVariants(section5Defaults, EQUAL_CLOCKS)).toEqual([])
   })
 })

@@ -2,10 +2,10 @@ import type { Rule } from '../raft/facts.ts'
 import { BREAKABLE_RULES } from '../raft/settings.ts'
 import type { Settings } from '../simulation/settings.ts'
 import type { SettingKey } from './setting-row.ts'
-import { BREAKABLE_ROWS } from './settings-table-breakable.ts'
+import { BREAKABLE_RULE_SETTINGS } from './settings-table-breakable.ts'
 
 /** One way to break what Raft promises. */
-export interface UnsafeWay {
+export interface UnsafeRaftVariant {
   /** As commands name it. Never changed. */
   readonly id: string
   /** The setting that decides it. */
@@ -16,23 +16,23 @@ export interface UnsafeWay {
   /** Where it is forbidden, or its cure described; or what it belongs to, if the rule against it is younger. */
   readonly rule: Rule
   /** What breaks it. */
-  readonly broken: Partial<Settings>
+  readonly unsafeSettings: Partial<Settings>
   /** What keeps it. */
-  readonly kept: Partial<Settings>
+  readonly safeSettings: Partial<Settings>
   /** Settings alone do not break it: the servers' clocks must run apart, too. */
-  readonly byClocks?: true
+  readonly needsClockDrift?: true
 }
 
 /** Ways of doing things beyond §5 that are unsafe; each is a value of a setting with other uses. */
-const AMONG_OTHERS: readonly UnsafeWay[] = [
+const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'jump-between-configurations',
     key: 'membership',
     label: 'Jump between configurations',
     about: 'All members change at once. The old and the new members can each form a majority of their own.',
     rule: '§6',
-    broken: { membership: 'jump' },
-    kept: { membership: 'single' },
+    unsafeSettings: { membership: 'jump' },
+    safeSettings: { membership: 'single' },
   },
   {
     id: 'change-before-own-entry',
@@ -41,8 +41,8 @@ const AMONG_OTHERS: readonly UnsafeWay[] = [
     about:
       'A new leader’s change and an older one can rely on majorities that do not overlap (found in 2015).',
     rule: 'D 4.1',
-    broken: { membership: 'single', changeAfterOwnEntry: false },
-    kept: { changeAfterOwnEntry: true },
+    unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
+    safeSettings: { changeAfterOwnEntry: true },
   },
   {
     id: 'read-locally',
@@ -51,8 +51,8 @@ const AMONG_OTHERS: readonly UnsafeWay[] = [
     about:
       'A leader answers without asking the others. If it has been deposed, or was just elected, the value can be old.',
     rule: 'D 6.4',
-    broken: { reads: 'local' },
-    kept: { reads: 'log' },
+    unsafeSettings: { reads: 'local' },
+    safeSettings: { reads: 'log' },
   },
   {
     id: 'drifting-clocks',
@@ -60,9 +60,9 @@ const AMONG_OTHERS: readonly UnsafeWay[] = [
     label: 'Lease with drifting clocks',
     about: 'On a slow clock, a lease lasts too long. To see it, give one server a clock of its own.',
     rule: 'D 6.4.1',
-    broken: { reads: 'lease' },
-    kept: { reads: 'log' },
-    byClocks: true,
+    unsafeSettings: { reads: 'lease' },
+    safeSettings: { reads: 'log' },
+    needsClockDrift: true,
   },
   {
     id: 'no-sessions',
@@ -70,37 +70,45 @@ const AMONG_OTHERS: readonly UnsafeWay[] = [
     label: 'No client sessions',
     about: 'A command whose answer is lost is sent again, and can be applied twice.',
     rule: '§8',
-    broken: { sessions: false },
-    kept: { sessions: true },
+    unsafeSettings: { sessions: false },
+    safeSettings: { sessions: true },
   },
 ]
 
 /** Every way there is. */
-export const UNSAFE_WAYS: readonly UnsafeWay[] = [
-  ...BREAKABLE_ROWS.map(({ key, label, about, rule }): UnsafeWay => {
+export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
+  ...BREAKABLE_RULE_SETTINGS.map(({ key, label, about, rule }): UnsafeRaftVariant => {
     const id = key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-    return { id, key, label, about, rule, broken: { [key]: true }, kept: { [key]: false } }
+    return { id, key, label, about, rule, unsafeSettings: { [key]: true }, safeSettings: { [key]: false } }
   }),
-  ...AMONG_OTHERS,
+  ...UNSAFE_EXTENSIONS,
 ]
 
 /** Whether the settings, and the clocks where they matter, break it. */
-export function isBroken(
-  { key, broken, byClocks }: UnsafeWay,
+export function isUnsafeVariantActive(
+  { key, unsafeSettings, needsClockDrift }: UnsafeRaftVariant,
   settings: Settings,
   clocks: readonly number[],
 ): boolean {
-  const asked = Object.keys(broken) as SettingKey[]
-  if (asked.some((one) => settings[one] !== broken[one])) return false
-  return byClocks === undefined || unsafeRules(settings, clocks).includes(key)
+  const keys = Object.keys(unsafeSettings) as SettingKey[]
+  if (keys.some((one) => settings[one] !== unsafeSettings[one])) return false
+  return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
 }
 
 /** The broken ones. Having no sessions is left out: they are an addition to the paper's rules, and off in all its figures. */
-export const brokenWays = (settings: Settings, clocks: readonly number[]): readonly UnsafeWay[] =>
-  UNSAFE_WAYS.filter((way) => way.key !== 'sessions' && isBroken(way, settings, clocks))
+export const listActiveUnsafeVariants = (
+  settings: Settings,
+  clocks: readonly number[],
+): readonly UnsafeRaftVariant[] =>
+  UNSAFE_RAFT_VARIANTS.filter(
+    (variant) => variant.key !== 'sessions' && isUnsafeVariantActive(variant, settings, clocks),
+  )
 
 /** The settings that break Raft's promises. `clocks` are the servers' rates, in thousandths. */
-export function unsafeRules(settings: Settings, clocks: readonly number[] = []): (keyof Settings)[] {
+export function findUnsafeSettingKeys(
+  settings: Settings,
+  clocks: readonly number[] = [],
+): (keyof Settings)[] {
   const { membership, changeAfterOwnEntry, reads } = settings
   const found: (keyof Settings)[] = BREAKABLE_RULES.filter((rule) => settings[rule])
   if (membership === 'jump') found.push('membership')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { fresh } from './fresh.ts'
-import { ENGINE } from './scenario.ts'
-import { validate } from './validate.ts'
+import { DEFAULT_SCENARIO } from './fresh.ts'
+import { ENGINE_VERSION } from './scenario.ts'
+import { validateScenario } from './validate.ts'
 
 const S1 = { kind: 'Crash', server: 1 }
 const line = (act: object, at = 0) => ({ at, skip: 0, act })
@@ -17,8 +17,8 @@ const initial = (first: object, rest: object = {}) => ({
   ],
 })
 const message = { from: 1, to: 2, n: 1, copy: 0 }
-const settings = (changed: object) => ({ settings: { ...fresh.settings, ...changed } })
-const view = (changed: object) => ({ view: { ...fresh.view, ...changed } })
+const settings = (changed: object) => ({ settings: { ...DEFAULT_SCENARIO.settings, ...changed } })
+const view = (changed: object) => ({ view: { ...DEFAULT_SCENARIO.view, ...changed } })
 
 test.each([
   [{ seed: -1 }, 'seed must be a whole number from 0 to 4294967295.'],
@@ -26,7 +26,7 @@ test.each([
   [{ seed: undefined }, 'seed must be a whole number from 0 to 4294967295.'],
   [{ servers: 0 }, 'servers must be a whole number from 1 to 9.'],
   [{ servers: '5' }, 'servers must be a whole number from 1 to 9.'],
-  [{ engine: 99 }, `engine must be a whole number from 1 to ${ENGINE}.`],
+  [{ engine: 99 }, `engine must be a whole number from 1 to ${ENGINE_VERSION}.`],
   [{ name: 'x'.repeat(81) }, 'name must be a text of at most 80 characters.'],
   [{ colour: 'red' }, 'It has a field that is not known, "colour".'],
   [settings({ loss: 1_000_001 }), 'settings.loss must be a whole number from 0 to 1000000.'],
@@ -104,7 +104,7 @@ test.each([
   [view({ selection: { kind: 'server', server: 6 } }), 'view.selection: there is no S6 in a cluster of 5.'],
   [view({ selection: { kind: 'star' } }), 'view.selection.kind: there is no selection "star".'],
 ])('%j: %s', (changed, sentence) => {
-  expect(validate({ ...fresh, ...changed })).toEqual({ ok: false, sentence })
+  expect(validateScenario({ ...DEFAULT_SCENARIO, ...changed })).toEqual({ ok: false, sentence })
 })
 
 test.each([' ', '\u200b', 'x\u200d', 'x\u200by', '\u3164', '\u2800', '\ufeffx', 'x\u202ey', 'x\0'])(
@@ -112,12 +112,12 @@ test.each([' ', '\u200b', 'x\u200d', 'x\u200by', '\u3164', '\u2800', '\ufeffx', 
   (key) => {
     const changed = script({ kind: 'Command', server: null, command: { ...put, key } })
     const sentence = 'Script line 1: act.command.key must be 1 to 16 visible characters.'
-    expect(validate({ ...fresh, ...changed })).toEqual({ ok: false, sentence })
+    expect(validateScenario({ ...DEFAULT_SCENARIO, ...changed })).toEqual({ ok: false, sentence })
   },
 )
 
 test.each([null, 5, 'text', [], undefined])('%j is no scenario', (value) => {
-  expect(validate(value)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
+  expect(validateScenario(value)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
 })
 
 test.each([
@@ -128,10 +128,17 @@ test.each([
   ['\ud800', ''],
   ['👩‍👩‍👧 می‌خواهم', '👩‍👩‍👧 می‌خواهم'],
 ])('a scenario named %j opens as %j', (name, cleaned) => {
-  expect(validate({ ...fresh, name })).toEqual({ ok: true, scenario: { ...fresh, name: cleaned } })
+  expect(validateScenario({ ...DEFAULT_SCENARIO, name })).toEqual({
+    ok: true,
+    scenario: { ...DEFAULT_SCENARIO, name: cleaned },
+  })
 })
 
 test('a name of another prototype is just another unknown field', () => {
-  const hostile: unknown = JSON.parse(JSON.stringify(fresh).replace('{', '{"__proto__":{"seed":1},'))
-  expect(validate(hostile)).toMatchObject({ sentence: 'It has a field that is not known, "__proto__".' })
+  const hostile: unknown = JSON.parse(
+    JSON.stringify(DEFAULT_SCENARIO).replace('{', '{"__proto__":{"seed":1},'),
+  )
+  expect(validateScenario(hostile)).toMatchObject({
+    sentence: 'It has a field that is not known, "__proto__".',
+  })
 })

@@ -1,14 +1,14 @@
 import { describe, expect, it, test } from 'vitest'
 import { BREAKABLE_RULES } from '../raft/settings.ts'
 import { defaultSettings, type Settings } from '../simulation/settings.ts'
-import { LINK_KEYS, SETTINGS, settingRow } from './settings-table.ts'
-import { warnings } from './warnings.ts'
+import { getSettingDefinition, LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings-table.ts'
+import { findSettingsWarnings } from './warnings.ts'
 
-const of = (changed: object, clocks?: readonly number[]) =>
-  warnings({ ...defaultSettings, ...changed } as Settings, clocks)
+const warningsFor = (changed: object, clocks?: readonly number[]) =>
+  findSettingsWarnings({ ...defaultSettings, ...changed } as Settings, clocks)
 
 test('the defaults are sound', () => {
-  expect(warnings(defaultSettings)).toEqual([])
+  expect(findSettingsWarnings(defaultSettings)).toEqual([])
 })
 
 test.each([
@@ -50,7 +50,7 @@ test.each([
   [{ loss: 300_000 }, ['loss'], '30 % of all messages are lost'],
   [{ loss: 1_000_000 }, ['loss'], 'Every message is lost'],
 ] as const)('%j is doubtful', (changed, keys, words) => {
-  const found = of(changed).find((warning) => warning.sentence.includes(words))
+  const found = warningsFor(changed).find((warning) => warning.sentence.includes(words))
   expect(found?.keys).toEqual(keys)
   expect(found?.sentence).toMatch(/\.$/)
 })
@@ -69,7 +69,7 @@ test.each([
   { batchDelay: 249_000 },
   { diskLatency: 40_000, parallelWrite: true },
 ])('%j is not', (changed) => {
-  expect(of(changed)).toEqual([])
+  expect(warningsFor(changed)).toEqual([])
 })
 
 describe('what breaks Raft’s promises', () => {
@@ -78,35 +78,37 @@ describe('what breaks Raft’s promises', () => {
     [{ membership: 'jump' }, ['membership'], 'a leader in the same term'],
     [{ changeAfterOwnEntry: false }, ['changeAfterOwnEntry'], 'committed entries can be lost'],
   ] as const)('%j is marked unsafe', (changed, keys, words) => {
-    expect(of(changed)).toEqual([{ keys, sentence: expect.stringContaining(words), unsafe: true }])
+    expect(warningsFor(changed)).toEqual([{ keys, sentence: expect.stringContaining(words), unsafe: true }])
   })
 
   it.each(BREAKABLE_RULES)('%s is marked unsafe, and its row says where it is forbidden', (rule) => {
-    expect(of({ [rule]: true })).toMatchObject([{ keys: [rule], unsafe: true }])
-    expect(of({ [rule]: true })[0]?.sentence).toMatch(/^[A-Z].*\.$/)
-    expect(settingRow(rule)).toMatchObject({ group: 'Rules you can break', kind: 'switch' })
-    expect(settingRow(rule).rule).toMatch(/^(§|D |Fig\. )/)
+    expect(warningsFor({ [rule]: true })).toMatchObject([{ keys: [rule], unsafe: true }])
+    expect(warningsFor({ [rule]: true })[0]?.sentence).toMatch(/^[A-Z].*\.$/)
+    expect(getSettingDefinition(rule)).toMatchObject({ group: 'Rules you can break', kind: 'switch' })
+    expect(getSettingDefinition(rule).rule).toMatch(/^(§|D |Fig\. )/)
   })
 
   it('is a lease where clocks run apart', () => {
-    expect(of({ reads: 'lease' }, [1000, 1000])).toEqual([])
-    expect(of({ reads: 'lease' }, [1000, 500, 1000])).toMatchObject([{ keys: ['reads'], unsafe: true }])
-    expect(of({ reads: 'readIndex' }, [1000, 500])).toEqual([])
+    expect(warningsFor({ reads: 'lease' }, [1000, 1000])).toEqual([])
+    expect(warningsFor({ reads: 'lease' }, [1000, 500, 1000])).toMatchObject([
+      { keys: ['reads'], unsafe: true },
+    ])
+    expect(warningsFor({ reads: 'readIndex' }, [1000, 500])).toEqual([])
   })
 
   it('is no change by joint consensus', () => {
-    expect(of({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
+    expect(warningsFor({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
   })
 })
 
 describe('the table of settings', () => {
   it('has every setting once, with a number of its own', () => {
-    expect(SETTINGS.map(({ key }) => key).sort()).toEqual(Object.keys(defaultSettings).sort())
-    expect(new Set(SETTINGS.map((row) => row.number)).size).toBe(SETTINGS.length)
+    expect(SETTING_DEFINITIONS.map(({ key }) => key).sort()).toEqual(Object.keys(defaultSettings).sort())
+    expect(new Set(SETTING_DEFINITIONS.map((row) => row.number)).size).toBe(SETTING_DEFINITIONS.length)
   })
 
   it('keeps the numbers that links know', () => {
-    expect(SETTINGS.map((row) => `${row.number} ${row.key}`)).toEqual([
+    expect(SETTING_DEFINITIONS.map((row) => `${row.number} ${row.key}`)).toEqual([
       '1 electionTimeoutMin',
       '2 electionTimeoutMax',
       '3 heartbeatInterval',
@@ -154,16 +156,22 @@ describe('the table of settings', () => {
     ])
   })
 
-  it.each(SETTINGS.map((row) => [row.key, row] as const))('%s: the default is in its bounds', (key, row) => {
-    const usual = defaultSettings[key]
-    if (row.kind === 'choice') expect(row.choices.map(({ value }) => value)).toContain(usual)
-    else if (row.kind === 'switch') expect(usual).toBeTypeOf('boolean')
-    else expect(Number(usual) >= row.min && Number(usual) <= row.max && row.step > 0).toBe(true)
-    expect(row.about).toMatch(/\.$/)
-  })
+  it.each(SETTING_DEFINITIONS.map((row) => [row.key, row] as const))(
+    '%s: the default is in its bounds',
+    (key, row) => {
+      const defaultValue = defaultSettings[key]
+      if (row.kind === 'choice') expect(row.choices.map(({ value }) => value)).toContain(defaultValue)
+      else if (row.kind === 'switch') expect(defaultValue).toBeTypeOf('boolean')
+      else
+        expect(Number(defaultValue) >= row.min && Number(defaultValue) <= row.max && row.step > 0).toBe(true)
+      expect(row.about).toMatch(/\.$/)
+    },
+  )
 
   it('knows what a link can have for itself', () => {
-    for (const key of LINK_KEYS) expect(settingRow(key).group).toBe('Network')
-    expect(SETTINGS.filter(({ group }) => group === 'Network').map(({ key }) => key)).toEqual(LINK_KEYS)
+    for (const key of LINK_SETTING_KEYS) expect(getSettingDefinition(key).group).toBe('Network')
+    expect(SETTING_DEFINITIONS.filter(({ group }) => group === 'Network').map(({ key }) => key)).toEqual(
+      LINK_SETTING_KEYS,
+    )
   })
 })

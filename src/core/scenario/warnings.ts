@@ -1,18 +1,23 @@
 import type { Settings } from '../simulation/settings.ts'
-import { ruleWarnings, unsafeWarnings, type Warning } from './rule-warnings.ts'
+import { extensionWarnings, type SettingsWarning, unsafeWarnings } from './rule-warnings.ts'
 
 /**
  * All that is doubtful about settings, the worst first. They are never refused: unstable clusters teach, too. `clocks`
  * are the servers' rates, in thousandths.
  */
-export function warnings(settings: Settings, clocks: readonly number[] = []): Warning[] {
-  const found = [...rangeWarnings(settings), ...electionWarnings(settings), ...patienceWarnings(settings)]
-  return [...unsafeWarnings(settings, clocks), ...found, ...lossWarnings(settings), ...ruleWarnings(settings)]
+export function findSettingsWarnings(settings: Settings, clocks: readonly number[] = []): SettingsWarning[] {
+  const found = [...rangeWarnings(settings), ...electionWarnings(settings), ...timeoutWarnings(settings)]
+  return [
+    ...unsafeWarnings(settings, clocks),
+    ...found,
+    ...lossWarnings(settings),
+    ...extensionWarnings(settings),
+  ]
 }
 
-function rangeWarnings(settings: Settings): Warning[] {
+function rangeWarnings(settings: Settings): SettingsWarning[] {
   const { electionTimeoutMin, electionTimeoutMax, latencyMin, latencyMax } = settings
-  const found: Warning[] = []
+  const found: SettingsWarning[] = []
   if (electionTimeoutMin > electionTimeoutMax) {
     found.push({
       keys: ['electionTimeoutMin', 'electionTimeoutMax'],
@@ -29,12 +34,12 @@ function rangeWarnings(settings: Settings): Warning[] {
 }
 
 /** §5.6: broadcastTime ≪ electionTimeout, or no leader stays. */
-function electionWarnings(settings: Settings): Warning[] {
+function electionWarnings(settings: Settings): SettingsWarning[] {
   const { electionTimeoutMin: shortest, heartbeatInterval: heartbeat } = settings
   const longest = Math.max(shortest, settings.electionTimeoutMax)
-  const latency = slowest(settings)
+  const latency = maxLatency(settings)
   const jitter = latency - settings.latencyMin
-  const found: Warning[] = []
+  const found: SettingsWarning[] = []
   if (heartbeat >= shortest) {
     found.push({
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
@@ -68,10 +73,10 @@ function electionWarnings(settings: Settings): Warning[] {
   return found
 }
 
-function patienceWarnings(settings: Settings): Warning[] {
+function timeoutWarnings(settings: Settings): SettingsWarning[] {
   const { rpcTimeout, clientTimeout, clientPatience, diskLatency, sessions } = settings
-  const round = 2 * slowest(settings)
-  const found: Warning[] = []
+  const round = 2 * maxLatency(settings)
+  const found: SettingsWarning[] = []
   if (rpcTimeout < round + diskLatency) {
     found.push({
       keys: diskLatency > 0 ? ['rpcTimeout', 'latencyMax', 'diskLatency'] : ['rpcTimeout', 'latencyMax'],
@@ -93,7 +98,7 @@ function patienceWarnings(settings: Settings): Warning[] {
   return found
 }
 
-function lossWarnings({ loss }: Settings): Warning[] {
+function lossWarnings({ loss }: Settings): SettingsWarning[] {
   if (loss < 300_000) return []
   const keys = ['loss'] as const
   if (loss >= 1_000_000) {
@@ -107,6 +112,6 @@ function lossWarnings({ loss }: Settings): Warning[] {
   ]
 }
 
-const slowest = ({ latencyMin, latencyMax }: Settings): number => Math.max(latencyMin, latencyMax)
+const maxLatency = ({ latencyMin, latencyMax }: Settings): number => Math.max(latencyMin, latencyMax)
 
 const ms = (time: number): string => `${time / 1000} ms`

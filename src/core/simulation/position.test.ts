@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { fresh } from '../scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../scenario/fresh.ts'
 import { runTo } from './position.ts'
 import type { ScriptItem } from './script.ts'
 import { World } from './world.ts'
 
 const at = micros(1000)
 const heal: ScriptItem = { at, skip: 0, act: { kind: 'Heal' } }
-const setup = { ...fresh, script: [heal, heal, heal] }
+const setup = { ...DEFAULT_SCENARIO, script: [heal, heal, heal] }
 
 test.each([
   [999, null, 0],

@@ -1,13 +1,13 @@
-import type { Answered, Asked } from '../../analysis/ask/ask.ts'
+import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
 import type { RunDifferences } from '../../analysis/compare/course.ts'
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import type { EventCaption } from '../../content/counterexample/chain.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
-import type { Note, PropertyId, Violation } from '../../core/check/properties.ts'
+import type { CheckerNote, SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
 import type { Entry } from '../../core/raft/log.ts'
 import type { Role } from '../../core/raft/server.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import type { Operation } from '../../core/simulation/clients.ts'
 import type { Condition, FactRecord, MessageRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
@@ -34,7 +34,7 @@ export interface FrameSource {
   /** The event that gave a server the entry it has at `index` after `events` events; −1 if it had it from the start. */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /** The causal chain of the violation in an event, oldest first; empty if it is unknown. */
-  causes(request: { event: number }): { links: readonly EventCaption[]; stops: readonly Stop[] }
+  causes(request: { event: number }): { links: readonly EventCaption[]; stops: readonly TourStep[] }
 }
 
 /** A history that is computed from a scenario, so it can be edited and forked. `load` must be the first request. */
@@ -44,9 +44,9 @@ export interface SimulationSource extends FrameSource {
   /** The state hash at a position. On `later`, repeat the request to continue the computation. */
   hash(request: { position: Position }): { hash: number | 'later' }
   /** Who could win an election at a position: each server starts one in a fork of its own. */
-  winners(request: { position: Position }): { candidacies: readonly Candidacy[] }
+  winners(request: { position: Position }): { candidacies: readonly ElectionForecast[] }
   /** Answers a question by simulating forks of a position. */
-  futures(request: { position: Position; asked: Asked }): Answered
+  futures(request: { position: Position; asked: ClusterQuestion }): ClusterAnswer
   /** Where this history differs from that of another setup, up to a time. */
   differences(request: { from: Setup; until: Micros }): RunDifferences
 }
@@ -136,7 +136,7 @@ export interface Frame {
   /** Set if the run ends here for good. */
   readonly end: EndFrame | null
   /** The promise that was first broken in the last event; `null` if none was. */
-  readonly violation: Violation | null
+  readonly violation: SafetyViolation | null
   readonly safety: SafetyFrame
   readonly more: News
 }
@@ -146,9 +146,9 @@ export interface SafetyFrame {
   /** How many of Figure 3's properties hold. */
   readonly held: number
   /** What was broken or became impossible to tell, in the order of events. */
-  readonly notes: readonly Note[]
+  readonly notes: readonly CheckerNote[]
   /** Of what was broken, what was promised. */
-  readonly broken: readonly PropertyId[]
+  readonly broken: readonly SafetyPropertyId[]
   /** The events in which that was: behind each of them play stops. */
   readonly stops: readonly number[]
   /** The servers whose disks have failed them. */
@@ -159,7 +159,7 @@ export interface EndFrame {
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
-  readonly violation: Violation | null
+  readonly violation: SafetyViolation | null
 }
 
 export interface LinkFrame {

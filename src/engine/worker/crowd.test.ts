@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
 import { stateHash } from '../../core/simulation/state-hash.ts'
@@ -11,7 +11,7 @@ import { Session } from './session.ts'
 
 /** Nine servers that stand for election every millisecond, with messages that take up to a minute. */
 const storm: Scenario = {
-  ...fresh,
+  ...DEFAULT_SCENARIO,
   servers: 9,
   settings: {
     ...section5Defaults,

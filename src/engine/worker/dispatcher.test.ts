@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { FrameSource, Question } from '../protocol/protocol.ts'
 import type { SentReply } from '../protocol/wire.ts'
 import { createRequestDispatcher } from './dispatcher.ts'
@@ -12,7 +12,7 @@ async function repliesTo(source: FrameSource, ...questions: Question[]): Promise
   return replies
 }
 
-const load = { kind: 'load', scenario: fresh, epoch: 7 } as const
+const load = { kind: 'load', scenario: DEFAULT_SCENARIO, epoch: 7 } as const
 const lines = { kind: 'lines', events: 1, around: 0 } as const
 
 test('every request gets one reply, even if its method throws or is missing', async () => {

@@ -1,4 +1,4 @@
-import { cutsOf, linksOf } from '../../analysis/queries/world.ts'
+import { listCutLinks, listLinkOverrides } from '../../analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros } from '../../core/base/ids.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type { ClientFrame, Frame, LogWindow, News } from '../protocol/protocol.ts'
@@ -35,8 +35,8 @@ export function frameOf(
     servers: world.hosts.map((host) => serverFrame(host, world, flights, { first, columns: window.columns })),
     flights,
     flightCount: world.network.flights.size,
-    cuts: cutsOf(world),
-    links: linksOf(world),
+    cuts: listCutLinks(world),
+    links: listLinkOverrides(world),
     clients: world.clients.map(clientFrame),
     settings: world.settings,
     firstLogIndex: first,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, millis, type ServerId, serverId } from '../../core/base/ids.ts'
-import { Judges } from '../../core/check/judges.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { RunChecker } from '../../core/check/judges.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { History } from '../../core/simulation/history.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { originOf } from './origin.ts'
@@ -11,13 +11,13 @@ const script: readonly ScriptItem[] = [
   { at: millis(4000), skip: 0, act: { kind: 'Crash', server: S2 } },
   { at: millis(9000), skip: 0, act: { kind: 'Restart', server: S2 } },
 ]
-const settings = { ...fresh.settings, clientRate: 20, loss: 20_000 }
+const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20, loss: 20_000 }
 const EVENTS = 9000
 
 /** Nearly all facts of this history are forgotten. */
 const historyOf = (snapshotAt: number) => {
-  const setup = { ...fresh, script, settings: { ...settings, snapshotAt } }
-  const history = new History(setup, (world) => new Judges(world), { keyframes: 400_000, records: 200 })
+  const setup = { ...DEFAULT_SCENARIO, script, settings: { ...settings, snapshotAt } }
+  const history = new History(setup, (world) => new RunChecker(world), { keyframes: 400_000, records: 200 })
   history.seek(EVENTS)
   return history
 }
@@ -55,10 +55,10 @@ describe('the event in which a server got', () => {
   })
 
   test('what was on its disk at the start is none', () => {
-    const log = [{ term: fresh.seed as never, command: { kind: 'Get', key: 'x' } as const }]
-    const disk = { currentTerm: fresh.seed as never, votedFor: null, log }
-    const setup = { ...fresh, servers: 1, initial: [disk] }
-    const started = new History(setup, (world) => new Judges(world))
+    const log = [{ term: DEFAULT_SCENARIO.seed as never, command: { kind: 'Get', key: 'x' } as const }]
+    const disk = { currentTerm: DEFAULT_SCENARIO.seed as never, votedFor: null, log }
+    const setup = { ...DEFAULT_SCENARIO, servers: 1, initial: [disk] }
+    const started = new History(setup, (world) => new RunChecker(world))
     started.seek(10)
     expect(originOf(started, 10, serverId(1), logIndex(1))).toBe(-1)
   })

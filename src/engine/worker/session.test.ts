@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '../../core/base/ids.ts'
-import type { Violation } from '../../core/check/properties.ts'
-import { Watch } from '../../core/check/watch.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import type { SafetyViolation } from '../../core/check/properties.ts'
+import { SafetyChecker } from '../../core/check/watch.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { MessageRecord } from '../../core/simulation/columns.ts'
 import type { Flight } from '../../core/simulation/flight.ts'
@@ -120,9 +120,9 @@ class Page {
   /** The page shows and mirrors the same as a new simulation of the present scenario from its start. */
   check(): void {
     const { frame, mirror, scenario } = this
-    const known: History<Violation> | null = this.session['history']
+    const known: History<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
-    const straight = new History(scenario, (world) => new Watch(world))
+    const straight = new History(scenario, (world) => new SafetyChecker(world))
     expect(straight.seek(frame.events)).toBe(frame.events)
     expect(this.hash({ kind: 'events', events: frame.events })).toBe(stateHash(straight.world))
     expect(frame.happened).toEqual(straight.happened)
@@ -166,7 +166,10 @@ function meddle(seed: number, budget?: Budget): void {
   const chance = () => dice.below(2) * 50_000
   const settings = { ...section5Defaults, clientRate: 20, loss: chance(), duplicate: chance() }
   const servers = 2 + dice.below(4)
-  const page = new Page({ ...fresh, seed, servers, settings: { ...settings, reorder: chance() } }, budget)
+  const page = new Page(
+    { ...DEFAULT_SCENARIO, seed, servers, settings: { ...settings, reorder: chance() } },
+    budget,
+  )
   for (let step = 0; step < STEPS; step++) {
     dice.pick(DEEDS)(page, dice)
     page.check()
@@ -228,7 +231,7 @@ describe('whatever is looked at and edited in whatever order, the page has what 
 
 describe('what such walks have found', () => {
   const S2 = serverId(2)
-  const steady = { ...fresh, settings: { ...section5Defaults, clientRate: 20 } }
+  const steady = { ...DEFAULT_SCENARIO, settings: { ...section5Defaults, clientRate: 20 } }
 
   /** A page at a moment when a message that would arrive is on its way to S2. */
   function withMessageToS2(): { page: Page; message: Flight } {
@@ -267,7 +270,7 @@ test('on a long way the page is told less often, but soon for the first time', (
   let now = 0
   // Each look at the clock takes a millisecond.
   const session = new Session(() => now++)
-  session.load({ scenario: fresh, epoch: 1 })
+  session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {
     const before = now

@@ -1,7 +1,7 @@
-import { answerTo, Moment } from '../../analysis/ask/ask.ts'
-import { differencesUntil } from '../../analysis/compare/course.ts'
-import { whoCanWin } from '../../analysis/search/elections.ts'
-import { Judges } from '../../core/check/judges.ts'
+import { answerClusterQuestion, Moment } from '../../analysis/ask/ask.ts'
+import { compareRunsUntil } from '../../analysis/compare/course.ts'
+import { forecastElections } from '../../analysis/search/elections.ts'
+import { RunChecker } from '../../core/check/judges.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type Budget, History } from '../../core/simulation/history.ts'
 import type { Position } from '../../core/simulation/position.ts'
@@ -48,7 +48,7 @@ export class Session implements SimulationSource {
       this.history.rebase(scenario)
       this.telling.takeBack(this.history.count)
     } else {
-      this.history = new History(scenario, (world) => new Judges(world), this.budget)
+      this.history = new History(scenario, (world) => new RunChecker(world), this.budget)
     }
     this.hashes.clear()
     this.scenario = scenario
@@ -111,16 +111,19 @@ export class Session implements SimulationSource {
 
   winners({ position }: RequestParams['winners']): Answers['winners'] {
     const { setup, state } = this.snapshotAt(position)
-    return { candidacies: whoCanWin(setup, state) }
+    return { candidacies: forecastElections(setup, state) }
   }
 
   futures({ position, asked }: RequestParams['futures']): Answers['futures'] {
     const { setup, state } = this.snapshotAt(position)
-    return answerTo(new Moment(setup, state, position.kind === 'time' ? position.at : state.now), asked)
+    return answerClusterQuestion(
+      new Moment(setup, state, position.kind === 'time' ? position.at : state.now),
+      asked,
+    )
   }
 
   differences({ from, until }: RequestParams['differences']): Answers['differences'] {
-    return differencesUntil(from, this.present().world.setup, until)
+    return compareRunsUntil(from, this.present().world.setup, until)
   }
 
   private snapshotAt(position: Position) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { Mirror } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { Session } from './session.ts'
@@ -9,7 +9,7 @@ function longRun() {
   const session = new Session(() => 0, { keyframes: 400_000, records: 300 })
   const records = new Mirror()
   session.load({
-    scenario: { ...fresh, settings: { ...fresh.settings, clientRate: 20 } },
+    scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
     epoch: 1,
   })
   const show = (events: number, have = records.have()): Frame => {

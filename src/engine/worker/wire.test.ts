@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { at } from '../../core/simulation/testing/test-kit.ts'
 import type { Frame, Reply } from '../protocol/protocol.ts'
 import type { Delivery } from '../protocol/sent-once.ts'
@@ -10,7 +10,7 @@ import { cloneAndFreezeInterned } from './testing/test-port.ts'
 
 describe('frames that cross to the page', () => {
   const session = new Session()
-  beforeEach(() => void session.load({ scenario: fresh, epoch: 1 }))
+  beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
   const frameAt = (ms: number): Reply => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
     const answer = session.frame({
@@ -34,8 +34,8 @@ describe('frames that cross to the page', () => {
   })
 
   test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
-    const settings = { ...fresh.settings, clientRate: 200 }
-    session.load({ scenario: { ...fresh, settings }, epoch: 2 })
+    const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
+    session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
     const [sender, receiver] = [new Sender(), new Receiver()]
     let kept = 0
     const crossed = (ms: number) => {
@@ -67,10 +67,15 @@ describe('frames that cross to the page', () => {
 
   test('arrive as they were while clients act, servers pause, and the cluster is replaced by another', () => {
     const [sender, receiver] = [new Sender(), new Receiver()]
-    const settings = { ...fresh.settings, clientRate: 50, snapshotAt: 5, diskLatency: micros(3000) }
+    const settings = {
+      ...DEFAULT_SCENARIO.settings,
+      clientRate: 50,
+      snapshotAt: 5,
+      diskLatency: micros(3000),
+    }
     const script = [at(400, { kind: 'Pause', server: 2 }), at(600, { kind: 'Resume', server: 2 })]
     for (const servers of [5, 3, 7]) {
-      session.load({ scenario: { ...fresh, servers, settings, script }, epoch: servers })
+      session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {
         const reply = frameAt(ms % 800)
         expect(receiver.unpack(cloneAndFreezeInterned(sender.pack(reply)))).toEqual(reply)

@@ -1,5 +1,5 @@
 import { Check, Play, X } from 'lucide-react'
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import {
   describeCommitAnswer,
   describeElectionWinners,
@@ -62,7 +62,7 @@ function Words({ words, answer }: WordsProps) {
   )
 }
 
-function Winners({ candidacies }: { candidacies: readonly Candidacy[] }) {
+function Winners({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
   const run = useRun()
   const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
   return (

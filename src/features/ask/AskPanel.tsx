@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import type { EntryName } from '../../analysis/queries/entry.ts'
+import type { LogEntryRef } from '../../analysis/queries/entry.ts'
 import { commandText } from '../../core/raft/format-command.ts'
 import type { Entry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
@@ -60,7 +60,7 @@ function Question({
   children,
 }: {
   topic: Topic
-  entry: EntryName | null
+  entry: LogEntryRef | null
   children: ReactNode
 }) {
   const run = useRun()
@@ -124,7 +124,7 @@ const usualEntry = ({ committed, servers }: Frame, entries: readonly Entry[]): E
   entries.at(-1) ??
   null
 
-const hasIt = ({ entries }: ServerFrame, one: EntryName): boolean =>
+const hasIt = ({ entries }: ServerFrame, one: LogEntryRef): boolean =>
   entries.some((other) => isSame(other, one))
 
-const isSame = (a: EntryName, b: EntryName | null): boolean => a.index === b?.index && a.term === b.term
+const isSame = (a: LogEntryRef, b: LogEntryRef | null): boolean => a.index === b?.index && a.term === b.term

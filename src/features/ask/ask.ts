@@ -1,7 +1,7 @@
-import type { Answered, Asked } from '../../analysis/ask/ask.ts'
-import type { Played } from '../../analysis/ask/future.ts'
-import type { EntryName } from '../../analysis/queries/entry.ts'
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
+import type { FutureScript } from '../../analysis/ask/future.ts'
+import type { LogEntryRef } from '../../analysis/queries/entry.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import { nameOf, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
@@ -13,13 +13,14 @@ import { activeComparison, isPresenting, page, startComparison } from '../../ser
 /** What can be asked of any cluster, and what can be asked about one of its entries. */
 export type Topic = 'winners' | 'progress' | 'loss' | 'commit'
 
-export type Answer = Answered | { readonly kind: 'winners'; readonly candidacies: readonly Candidacy[] }
+export type Answer =
+  ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
 /** What the viewer asks about the moment on the screen. */
 export interface Asking {
   readonly topic: Topic | null
   /** `null` until the viewer chooses one. */
-  readonly entry: EntryName | null
+  readonly entry: LogEntryRef | null
   /** `null` while futures are tried. */
   readonly answer: Answer | null
   /** The answer is about this moment: behind so many events of this scenario. */
@@ -37,7 +38,7 @@ export const isAsking = (): boolean => {
 }
 
 /** Asks about another entry; what was asked about the one before is asked again. */
-export function chooseEntry(run: Run, { index, term }: EntryName): void {
+export function chooseEntry(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
   const asking = askingOf(run)
   asking.setState({ entry })
@@ -48,7 +49,7 @@ export function chooseEntry(run: Run, { index, term }: EntryName): void {
 export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: null, answer: null })
 
 /** Stops time, and has the cluster answer. */
-export async function ask(run: Run, topic: Topic, entry: EntryName | null): Promise<void> {
+export async function ask(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<void> {
   pause(run)
   const asking = askingOf(run)
   asking.setState({ topic, answer: null, scenario: null })
@@ -62,7 +63,7 @@ export async function ask(run: Run, topic: Topic, entry: EntryName | null): Prom
     asking.setState({ answer })
 }
 
-async function answerOf(run: Run, topic: Topic, entry: EntryName | null): Promise<Answer | null> {
+async function answerOf(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<Answer | null> {
   const position = positionOf(viewNow(run))
   if (topic === 'winners') {
     const found = await run.ask({ kind: 'winners', position })
@@ -72,11 +73,11 @@ async function answerOf(run: Run, topic: Topic, entry: EntryName | null): Promis
   return entry && futures(run, { kind: topic, entry })
 }
 
-const futures = (run: Run, asked: Asked): Promise<Answered | null> =>
+const futures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
   run.ask({ kind: 'futures', position: positionOf(viewNow(run)), asked })
 
 /** Plays a future beside the cluster as it is. */
-export function watch(run: Run, { script, until }: Played, title: string): void {
+export function watch(run: Run, { script, until }: FutureScript, title: string): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
   const past = scenario.script.slice(0, frame.scriptDone)

@@ -1,7 +1,7 @@
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
-import type { PropertyId } from '../../core/check/properties.ts'
+import type { SafetyPropertyId } from '../../core/check/properties.ts'
 import { brokenNow } from '../../services/actions/unsafe.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -12,7 +12,7 @@ import { Outcome } from './Outcome.tsx'
 import { useFinder } from './use-finder.ts'
 import './find.css'
 
-const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
+const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const OTHERS = IDS.filter((id) => !PROMISES.includes(id))
 
@@ -112,7 +112,7 @@ interface LookForProps {
 
 function LookFor({ value, anyBroken, fixed, onChange }: LookForProps) {
   const id = useId()
-  const options = (ids: readonly PropertyId[]) =>
+  const options = (ids: readonly SafetyPropertyId[]) =>
     ids.map((one) => (
       <option key={one} value={one}>
         {SAFETY_PROPERTY_TEXT[one].name}

@@ -1,6 +1,6 @@
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { unreachable } from '../../core/base/assert.ts'
-import type { PropertyId } from '../../core/check/properties.ts'
+import type { SafetyPropertyId } from '../../core/check/properties.ts'
 import type { Finder } from './find.ts'
 import { useFinder } from './use-finder.ts'
 import { counted, triedText } from './words.ts'
@@ -27,7 +27,7 @@ export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boo
 function LooksFor({ kind, looksFor }: Finder) {
   if (kind === 'idle' || looksFor === null) return null
   const names = looksFor.map((one) =>
-    one in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[one as PropertyId].name : one,
+    one in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[one as SafetyPropertyId].name : one,
   )
   return <p className="find-looks">Looks for a breach of {names.join(' or ')}.</p>
 }

@@ -1,11 +1,11 @@
 import { createStore } from 'zustand/vanilla'
-import type { FoundKind } from '../../analysis/search/finding.ts'
+import type { SearchFindingKind } from '../../analysis/search/finding.ts'
 import type { CounterexampleScenario } from '../../content/counterexample/found-scenario.ts'
 import { pluralize } from '../../content/narration/sentence.ts'
 import { describeSettingsChange } from '../../content/narration/settings.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
-import { differences } from '../../core/scenario/differences.ts'
+import { diffSettings } from '../../core/scenario/differences.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
@@ -16,7 +16,7 @@ import { openAnother } from '../../services/persistence/current.ts'
 import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
-export type Wanted = FoundKind | 'best' | 'any'
+export type Wanted = SearchFindingKind | 'best' | 'any'
 
 /** What a search has tried so far. */
 export interface Tried {
@@ -45,7 +45,7 @@ export interface Finder {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
   readonly subject: Subject | null
   /** What it looks for; `null` for anything that is promised. */
-  readonly looksFor: readonly FoundKind[] | null
+  readonly looksFor: readonly SearchFindingKind[] | null
   readonly tried: Tried
   readonly found: Found | null
   /** How many workers were started, and why some are lost. */
@@ -242,7 +242,7 @@ function subjectNow(run: Run, wanted: Wanted): Subject {
 
 /** `no-op off, 3 servers` */
 function differenceText({ servers, settings }: Subject, found: CounterexampleScenario['scenario']): string {
-  const other = differences(settings, found.settings)
+  const other = diffSettings(settings, found.settings)
   const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
   const size = found.servers === 1 ? 'one server' : `${found.servers} servers`
   return [...changed, ...(found.servers === servers ? [] : [size])].join(', ')

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { leadersOf } from '../../analysis/queries/cluster.ts'
+import { listLeaders } from '../../analysis/queries/cluster.ts'
 import { commandText } from '../../core/raft/format-command.ts'
 import type { Entry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
@@ -54,7 +54,7 @@ export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayou
   const { column, columns, width, height } = layout
   const first = Math.max(1, Math.max(...servers.map(({ lastIndex }) => lastIndex)) - columns + 1)
   const view = { column, columns, first }
-  const leader = leadersOf(servers)[0] ?? null
+  const leader = listLeaders(servers)[0] ?? null
   return (
     <svg className="logs-picture" width={width} height={height}>
       <title>Logs</title>

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { speedText } from '../../ui/components/format.ts'
 import { lengthOf } from './film.ts'
@@ -63,7 +63,7 @@ export function SpanFields({ span, onChange }: { span: Span; onChange: (span: Sp
             value={span.slowdown}
             onChange={({ currentTarget }) => onChange({ ...span, slowdown: Number(currentTarget.value) })}
           >
-            {[...new Set([...SLOWDOWNS, span.slowdown])]
+            {[...new Set([...PLAYBACK_SLOWDOWNS, span.slowdown])]
               .sort((a, b) => a - b)
               .map((slowdown) => (
                 <option key={slowdown} value={slowdown}>

@@ -1,4 +1,4 @@
-import { configurationSource } from '../../analysis/queries/cluster.ts'
+import { findConfigurationSource } from '../../analysis/queries/cluster.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { ClientGlyphs } from '../../ui/cluster/stage/Clients.tsx'
 import { ClusterDiagram } from '../../ui/cluster/stage/Cluster.tsx'
@@ -17,7 +17,7 @@ interface Props {
 
 /** The servers as on the page, without what is selected or pointed at. What moves between them comes before the roles. */
 export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlack }: Props) {
-  const speaker = configurationSource(servers)
+  const speaker = findConfigurationSource(servers)
   return (
     <>
       <ClusterDiagram

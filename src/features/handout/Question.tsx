@@ -1,10 +1,10 @@
-import type { Question } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/stops.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
 import { serverName } from '../../ui/components/format.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
 
 interface Props {
-  readonly question: Question
+  readonly question: TourQuestion
   readonly servers: readonly ServerFrame[]
 }
 
@@ -34,7 +34,7 @@ export function QuestionOnPaper({ question, servers }: Props) {
   )
 }
 
-function optionsOf(question: Question, servers: readonly ServerFrame[]): readonly string[] {
+function optionsOf(question: TourQuestion, servers: readonly ServerFrame[]): readonly string[] {
   if (question.kind === 'choice') return question.options.map(({ text }) => text)
   if (question.kind === 'number' || question.kind === 'what if') return []
   return servers.filter(({ state }) => state !== 'down').map(({ id }) => serverName(id))

@@ -1,6 +1,6 @@
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
-import type { Question } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/stops.ts'
 import { serverName } from '../../ui/components/format.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
 import { Still } from './Still.tsx'
@@ -37,7 +37,7 @@ export function Solution({ stop: { question }, candidacies, tried }: Pictured) {
   )
 }
 
-function rightIn(question: Question, candidacies: readonly Candidacy[]): string {
+function rightIn(question: TourQuestion, candidacies: readonly ElectionForecast[]): string {
   switch (question.kind) {
     case 'choice':
       return question.right === null ? '' : (question.options[question.right]?.text ?? '')
@@ -56,10 +56,10 @@ function rightIn(question: Question, candidacies: readonly Candidacy[]): string 
 const namesOf = (servers: readonly number[]): string =>
   servers.length === 0 ? 'None of them' : servers.map(serverName).join(', ')
 
-type Choice = Extract<Question, { readonly kind: 'choice' }>
+type Choice = Extract<TourQuestion, { readonly kind: 'choice' }>
 
 /** Where an answer stays open, all options have the same reply. */
-const reasonIn = (question: Question): string =>
+const reasonIn = (question: TourQuestion): string =>
   question.kind === 'choice'
     ? (question.options[question.right ?? 0]?.reply ?? '')
     : 'reply' in question

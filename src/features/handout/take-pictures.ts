@@ -1,19 +1,19 @@
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import { logIndex } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { act } from '../../services/actions/edit.ts'
 import { positionOf } from '../../services/tour/tour.ts'
 
 /** A stop as it goes on paper. */
 export interface Pictured {
-  readonly stop: Stop
+  readonly stop: TourStep
   /** The moment, at rest, for the views that draw a run. */
   readonly still: Run
   readonly hasLogs: boolean
   /** Who can win an election, where that is asked. */
-  readonly candidacies: readonly Candidacy[] | null
+  readonly candidacies: readonly ElectionForecast[] | null
   /** What comes of what the question wants to be done. */
   readonly tried: Run | null
 }
@@ -55,10 +55,10 @@ async function tryOut(run: Run, scenario: Scenario, question: WhatIf): Promise<R
   return still
 }
 
-type WhatIf = Extract<NonNullable<Stop['question']>, { readonly kind: 'what if' }>
+type WhatIf = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
 
 /** A run that is only looked at: it has no worker, and the one moment. */
-function stillOf({ state, player }: Run, scenario: Scenario, stop: Stop | null): Run {
+function stillOf({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
   const { frame } = state.getState()
   if (frame === null) throw new Error('the simulation has failed')
   const still = new Run({ ...scenario, stops: stop === null ? [] : [stop] }, true)

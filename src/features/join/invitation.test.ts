@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { type Invitation, invitationTo } from './invitation.ts'
 
 const invited = async (address: string): Promise<Invitation> => {
@@ -30,13 +30,13 @@ test('to a stop of the library', async () => {
 })
 
 test('to a scenario’s link, with a story and without', async () => {
-  const told = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? fresh
-  expect(await invited(await encodeLink({ ...told, name: 'My talk' }, null))).toMatchObject({
+  const told = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? DEFAULT_SCENARIO
+  expect(await invited(await encodeScenarioLink({ ...told, name: 'My talk' }, null))).toMatchObject({
     title: 'My talk',
     step: { at: 1, of: 5 },
     start: null,
   })
-  const plain = await invited(await encodeLink({ ...fresh, name: '' }, null))
+  const plain = await invited(await encodeScenarioLink({ ...DEFAULT_SCENARIO, name: '' }, null))
   expect(plain).toMatchObject({ title: 'A Raft cluster', step: null })
   expect(plain.about[1]).toContain('cluster of 5 servers')
 })

@@ -1,8 +1,8 @@
 import { Download, Printer, Redo2, Undo2 } from 'lucide-react'
 import { useEffect, useId } from 'react'
 import { useStore } from 'zustand'
-import { type Lecture, LONGEST_ABOUT } from '../../core/scenario/lecture.ts'
-import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+import { type Lecture, MAX_LECTURE_DESCRIPTION_LENGTH } from '../../core/scenario/lecture.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
 import { changeLecture, lectures, stepHistory, watchLectures } from '../../services/lectures/lectures.ts'
 import { sizeOf } from '../../services/lectures/programme.ts'
@@ -121,7 +121,7 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
       <input
         id={`${field} name`}
         className="field"
-        maxLength={LONGEST_NAME}
+        maxLength={MAX_SCENARIO_NAME_LENGTH}
         autoComplete="off"
         placeholder="Distributed systems, week 5"
         value={name}
@@ -132,10 +132,14 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
         id={`${field} about`}
         className="field"
         rows={2}
-        maxLength={LONGEST_ABOUT}
+        maxLength={MAX_LECTURE_DESCRIPTION_LENGTH}
         value={about}
         onChange={({ currentTarget }) =>
-          changeLecture(id, { about: typedLines(currentTarget.value, LONGEST_ABOUT) }, 'about')
+          changeLecture(
+            id,
+            { about: typedLines(currentTarget.value, MAX_LECTURE_DESCRIPTION_LENGTH) },
+            'about',
+          )
         }
       />
     </div>

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, NotebookPen, X } from 'lucide-react'
 import { useId, useState } from 'react'
-import { type LecturePart, LONGEST_NOTES } from '../../core/scenario/lecture.ts'
+import { type LecturePart, MAX_LECTURE_NOTES_LENGTH } from '../../core/scenario/lecture.ts'
 import { changePart, movePart } from '../../services/lectures/lectures.ts'
 import { actOf, stopsIn } from '../../services/lectures/programme.ts'
 import { typedLines } from '../../services/persistence/names.ts'
@@ -69,12 +69,15 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
           id={field}
           className="field"
           rows={2}
-          maxLength={LONGEST_NOTES}
+          maxLength={MAX_LECTURE_NOTES_LENGTH}
           aria-label={`Notes for ‘${title}’`}
           placeholder="Only you see this, in the speaker’s window."
           value={part.notes}
           onChange={({ currentTarget }) =>
-            changePart(lecture, index, { ...part, notes: typedLines(currentTarget.value, LONGEST_NOTES) })
+            changePart(lecture, index, {
+              ...part,
+              notes: typedLines(currentTarget.value, MAX_LECTURE_NOTES_LENGTH),
+            })
           }
         />
       )}

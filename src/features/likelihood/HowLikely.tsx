@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Outcome } from '../../analysis/search/outcome.ts'
+import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped, msText } from '../../ui/components/format.ts'
@@ -11,7 +11,7 @@ import { TurnWords } from './TurnWords.tsx'
 import { useLikely } from './use-likely.ts'
 import './likely.css'
 
-const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as Outcome[]
+const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
 /** While the viewer steps through moments, not each of them is tried. */
 const STILL_MS = 250
 
@@ -34,7 +34,7 @@ export function HowLikely() {
           id="likely-outcome"
           className="panel-select small"
           value={outcome}
-          onChange={({ target }) => askOf(run, target.value as Outcome)}
+          onChange={({ target }) => askOf(run, target.value as SampledOutcome)}
         >
           {OUTCOMES.map((one) => (
             <option key={one} value={one}>

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import type { Point } from '../../analysis/search/curve.ts'
-import type { Outcome } from '../../analysis/search/outcome.ts'
+import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
+import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
@@ -98,7 +98,7 @@ function Plot() {
   )
 }
 
-const wordsOf = ({ share, tried, certain }: Point, outcome: Outcome): string =>
+const wordsOf = ({ share, tried, certain }: LikelihoodPoint, outcome: SampledOutcome): string =>
   certain
     ? 'it has come about'
     : `${formatProbability(share)} of ${tried} futures ${SAMPLED_OUTCOME_TEXT[outcome].predicate}`

@@ -1,5 +1,5 @@
 import { area, line } from 'd3'
-import type { Point } from '../../analysis/search/curve.ts'
+import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
@@ -42,7 +42,7 @@ export class CurvePlace {
     this.observer.disconnect()
   }
 
-  take(points: readonly Point[]): void {
+  take(points: readonly LikelihoodPoint[]): void {
     this.places = points.map(({ at, share, hits, tried, certain }) => {
       return { at, share, ...(certain ? { low: 1, high: 1 } : intervalOf(hits, tried)) }
     })

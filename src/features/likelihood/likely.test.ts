@@ -17,8 +17,8 @@ const canned = {
   do(job: FuturesJob): FuturesReport {
     const at = (events: number) => (events * 10_000) as Micros
     const happened = { events: 50, at: at(50), facts: [] }
-    const moments = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
-    if (job.kind === 'begin') return { kind: 'course', course: { moments, happened, horizon: at(150) } }
+    const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
+    if (job.kind === 'begin') return { kind: 'course', course: { positions, happened, horizon: at(150) } }
     const { events, count } = job.batch
     return {
       kind: 'tally',

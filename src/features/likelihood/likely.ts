@@ -1,9 +1,9 @@
 import { createStore } from 'zustand/vanilla'
-import type { Moment } from '../../analysis/search/course.ts'
-import { Curve, type Point } from '../../analysis/search/curve.ts'
-import type { Batch } from '../../analysis/search/futures.ts'
-import type { Outcome } from '../../analysis/search/outcome.ts'
-import { type Turn, turnOf } from '../../analysis/search/turn.ts'
+import type { SamplePosition } from '../../analysis/search/course.ts'
+import { LikelihoodCurve, type LikelihoodPoint } from '../../analysis/search/curve.ts'
+import type { SampleBatch } from '../../analysis/search/futures.ts'
+import type { SampledOutcome } from '../../analysis/search/outcome.ts'
+import { findTurningPoint, type LikelihoodTurningPoint } from '../../analysis/search/turn.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -15,11 +15,11 @@ import type { FuturesJob, FuturesReport } from './worker/futures-session.ts'
 
 /** What is known of how likely an outcome is, moment by moment. */
 export interface Likely {
-  readonly outcome: Outcome
+  readonly outcome: SampledOutcome
   /** `outdated`: the scenario was edited, and what was found is gone. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
-  readonly points: readonly Point[]
-  readonly turn: Turn | null
+  readonly points: readonly LikelihoodPoint[]
+  readonly turn: LikelihoodTurningPoint | null
   /** How many futures have been tried, and for how long, in real time. */
   readonly tried: number
   readonly seconds: number
@@ -65,13 +65,13 @@ class Trying {
   private readonly likely: ReturnType<typeof likelyOf>
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
-  private readonly given = new Map<number, Batch>()
+  private readonly given = new Map<number, SampleBatch>()
   private readonly pool: WorkerPool<FuturesJob>
-  private curve: Curve | null = null
+  private curve: LikelihoodCurve | null = null
   private telling: ReturnType<typeof setTimeout> | null = null
   private isOver = false
 
-  constructor(run: Run, setup: Scenario, outcome: Outcome) {
+  constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
     this.setup = setup
     this.likely = likelyOf(run)
     const until = Math.max(LEAST, run.records.knownTo, Math.floor(run.player.now)) as Micros
@@ -101,8 +101,8 @@ class Trying {
     )
   }
 
-  look(moment: Moment): void {
-    this.curve?.look(moment)
+  look(moment: SamplePosition): void {
+    this.curve?.sampleAt(moment)
     this.handOut()
   }
 
@@ -116,11 +116,11 @@ class Trying {
     switch (report.kind) {
       case 'course':
         if (this.curve === null) this.likely.setState({ horizon: report.course.horizon })
-        this.curve ??= new Curve(report.course)
+        this.curve ??= new LikelihoodCurve(report.course)
         break
       case 'tally':
         this.given.delete(who)
-        this.curve?.take(report.tally)
+        this.curve?.addResult(report.tally)
         break
       default:
         return unreachable(report)
@@ -134,7 +134,7 @@ class Trying {
     const batch = this.given.get(who)
     this.given.delete(who)
     this.idle.delete(who)
-    if (batch !== undefined) this.curve?.giveBack(batch)
+    if (batch !== undefined) this.curve?.requeue(batch)
     this.likely.setState({ failure: message })
     if (left === 0) this.isOver = true
     if (left === 0) this.likely.setState({ phase: 'failed' })
@@ -160,7 +160,7 @@ class Trying {
     const seconds = (performance.now() - this.startedAt) / 1000
     this.likely.setState(({ phase, seconds: before }) => ({
       points,
-      turn: curve.isWhole ? turnOf(points) : null,
+      turn: curve.isFirstPassDone ? findTurningPoint(points) : null,
       tried: curve.tried,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
@@ -200,7 +200,7 @@ export function forgetLikely(run: Run, phase: 'none' | 'outdated' = 'none'): voi
 }
 
 /** Asks of something else. What was found of the other is gone; while it is being looked for, this is instead. */
-export function askOf(run: Run, outcome: Outcome): void {
+export function askOf(run: Run, outcome: SampledOutcome): void {
   const { phase } = likelyOf(run).getState()
   likelyOf(run).setState({ outcome })
   if (phase === 'running' || phase === 'done') startLikely(run)
@@ -208,7 +208,7 @@ export function askOf(run: Run, outcome: Outcome): void {
 }
 
 /** Has one more moment tried, if futures are being tried at all. */
-export function lookAt(run: Run, moment: Moment): void {
+export function lookAt(run: Run, moment: SamplePosition): void {
   const { phase } = likelyOf(run).getState()
   if (phase === 'running' || phase === 'done') futuresOf(run).trying?.look(moment)
 }

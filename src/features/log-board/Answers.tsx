@@ -1,8 +1,8 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
-import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import type { Candidate } from '../../analysis/log-board/electable.ts'
-import type { Loss } from '../../analysis/log-board/lose.ts'
+import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { BoardElectionResult } from '../../analysis/log-board/electable.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import { buildBoardHistoryScenario, buildBoardStartScenario } from '../../content/log-board/scenarios.ts'
 import {
   describeBoardCandidate,
@@ -25,9 +25,9 @@ interface Props {
   /** The answers are about the logs before the last change. */
   readonly isLate: boolean
   /** The entry that is asked about. */
-  readonly cell: Cell | null
+  readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
-  readonly onLose: (start: Scenario, loss: Loss, cell: Cell) => void
+  readonly onLose: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
 }
 
 /** What follows from the logs. */
@@ -63,8 +63,8 @@ function Reachable({
   answer,
   onOpen,
 }: {
-  board: Board
-  answer: BoardAnswer
+  board: LogBoardState
+  answer: LogBoardAnalysis
   onOpen: Props['onOpen']
 }) {
   return (
@@ -74,10 +74,10 @@ function Reachable({
       </div>
       {answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onOpen(storyOf(buildBoardHistoryScenario(answer.played)))}>
+          <Button onClick={() => onOpen(storyOf(buildBoardHistoryScenario(answer.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button look="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.played))}>
+          <Button look="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
             Play on from here
           </Button>
         </div>
@@ -86,7 +86,7 @@ function Reachable({
   )
 }
 
-function Verdict({ answer }: { answer: BoardAnswer }) {
+function Verdict({ answer }: { answer: LogBoardAnalysis }) {
   if (answer.kind === 'possible')
     return (
       <>
@@ -120,7 +120,7 @@ function Verdict({ answer }: { answer: BoardAnswer }) {
   )
 }
 
-function Candidates({ candidates }: { candidates: readonly Candidate[] }) {
+function Candidates({ candidates }: { candidates: readonly BoardElectionResult[] }) {
   return (
     <section>
       <h2>
@@ -143,10 +143,10 @@ function Candidates({ candidates }: { candidates: readonly Candidate[] }) {
 }
 
 interface SafetyProps {
-  readonly board: Board
-  readonly cell: Cell
-  readonly answer: Exclude<BoardAnswer, { kind: 'impossible' }>
-  readonly loss: Loss | null
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell
+  readonly answer: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+  readonly loss: EntryLossPlan | null
   readonly onLose: Props['onLose']
 }
 
@@ -165,7 +165,7 @@ function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
       </p>
       {loss !== null && answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onLose(buildBoardStartScenario(board, answer.played), loss, cell)}>
+          <Button onClick={() => onLose(buildBoardStartScenario(board, answer.replay), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

@@ -1,17 +1,17 @@
 import { useId, useState } from 'react'
-import type { Board } from '../../analysis/log-board/board.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { formatBoard, parseBoard } from '../../content/log-board/parse.ts'
 import type { Change } from './use-board.ts'
 
 interface Typed {
   readonly text: string
   /** The board that it belongs to: with any other, it is out of date. */
-  readonly board: Board
+  readonly board: LogBoardState
   readonly problem: string | null
 }
 
 /** The same logs as text, a line a server: to type, to paste, and to copy. */
-export function AsText({ board, onChange }: { board: Board; onChange: Change }) {
+export function AsText({ board, onChange }: { board: LogBoardState; onChange: Change }) {
   const id = useId()
   const [typed, setTyped] = useState<Typed | null>(null)
   const mine = typed?.board === board ? typed : null

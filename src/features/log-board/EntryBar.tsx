@@ -1,6 +1,6 @@
 import { Trash2 } from 'lucide-react'
 import type { CSSProperties } from 'react'
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -9,8 +9,8 @@ import { withoutEntry, withTerm } from './change.ts'
 import type { Change } from './use-board.ts'
 
 interface Props {
-  readonly board: Board
-  readonly cell: Cell | null
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell | null
   readonly onChange: Change
 }
 
@@ -55,7 +55,7 @@ export function EntryBar({ board, cell, onChange }: Props) {
 }
 
 /** The terms on the board, and the next one; of many, those around the present one. */
-function choices(board: Board, term: number): readonly number[] {
+function choices(board: LogBoardState, term: number): readonly number[] {
   const latest = Math.min(
     MAX_BOARD_TERM,
     Math.max(FEWEST_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,

@@ -1,5 +1,5 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
-import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
 import { likelyTerm, withTerm, withUp } from './change.ts'
@@ -8,10 +8,10 @@ import type { Answered } from './use-answers.ts'
 import type { Change } from './use-board.ts'
 
 interface Props {
-  readonly board: Board
+  readonly board: LogBoardState
   readonly answered: Answered | null
-  readonly selected: Cell | null
-  readonly onSelect: (cell: Cell) => void
+  readonly selected: LogBoardCell | null
+  readonly onSelect: (cell: LogBoardCell) => void
   readonly onChange: Change
 }
 
@@ -78,7 +78,7 @@ export function Grid({ board, answered, selected, onSelect, onChange }: Props) {
 
 interface RowProps extends Props {
   readonly server: ServerId
-  readonly one: BoardServer
+  readonly one: LogBoardServer
   readonly onKeyDown: (event: KeyboardEvent) => void
 }
 
@@ -139,22 +139,22 @@ function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server,
   )
 }
 
-const idOf = ({ server, index }: Cell): string => `${server}/${index}`
+const idOf = ({ server, index }: LogBoardCell): string => `${server}/${index}`
 
-function cellAt(target: EventTarget): Cell | null {
+function cellAt(target: EventTarget): LogBoardCell | null {
   const id = target instanceof HTMLElement ? target.dataset['cell'] : undefined
   const [server, index] = id?.split('/').map(Number) ?? []
   return server === undefined || index === undefined ? null : { server: serverId(server), index }
 }
 
 /** The two cells that show why the logs are impossible. Index 0 is the server itself. */
-function guiltyCells(board: Board, answered: Answered | null): readonly Cell[] {
+function guiltyCells(board: LogBoardState, answered: Answered | null): readonly LogBoardCell[] {
   if (answered?.board !== board || answered.answer.kind !== 'impossible') return []
   return answered.answer.why.cells
 }
 
 /** What is known of an entry, also for the moment in which the answer is about the logs before. */
-function fateOf(answered: Answered | null, { server, index }: Cell, term: number | null) {
+function fateOf(answered: Answered | null, { server, index }: LogBoardCell, term: number | null) {
   if (answered === null || answered.answer.kind === 'impossible') return null
   if (answered.board[server - 1]?.log[index - 1] !== term) return null
   return answered.answer.fates[server - 1]?.[index - 1] ?? null

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import type { Fate } from '../../analysis/log-board/committed.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
 import { finish } from '../../services/persistence/progress.ts'
@@ -36,13 +36,13 @@ export function Puzzle({ logs }: { logs: string }) {
   )
 }
 
-function Questions({ logs, board: first, number }: { logs: string; board: Board; number: number }) {
+function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
   const [board] = useState(first)
   const open = useOpen()
   const { answered, lose } = useAnswers(board, open)
   const [given, setGiven] = useState(NOTHING)
   const [reasons, setReasons] = useState<readonly string[] | null>(null)
-  const [asked, setAsked] = useState<Cell | null>(null)
+  const [asked, setAsked] = useState<LogBoardCell | null>(null)
   const cell = asked ?? (answered === null ? null : cellOf(answered))
   const check = () => {
     if (answered === null) return
@@ -123,7 +123,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: Board;
 const focusOn = (heading: HTMLElement | null) => heading?.focus()
 
 /** The entry that is asked about: impossible logs have none, but that must not show. */
-function cellOf(answered: Answered): Cell | null {
+function cellOf(answered: Answered): LogBoardCell | null {
   const found = answered.answer.kind === 'impossible' ? null : entryToAsk(answered)
   return (
     found ??
@@ -132,8 +132,8 @@ function cellOf(answered: Answered): Cell | null {
 }
 
 interface FormProps {
-  readonly board: Board
-  readonly cell: Cell | null
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell | null
   readonly given: Given
   readonly onChange: (given: Given) => void
 }
@@ -165,7 +165,7 @@ function Form({ board, cell, given, onChange }: FormProps) {
           </Choice>
           {cell !== null && (
             <Choice title={`Entry ${cell.index} of ${nameOf(cell.server)} …`}>
-              {(Object.keys(FATE_WORDS) as Fate[]).map((one) => (
+              {(Object.keys(FATE_WORDS) as CommitStatus[]).map((one) => (
                 <Pick key={one} isOn={fate === one} onClick={() => onChange({ ...given, fate: one })}>
                   {FATE_WORDS[one]}
                 </Pick>

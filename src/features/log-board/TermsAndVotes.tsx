@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import type { Board, BoardServer } from '../../analysis/log-board/board.ts'
+import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { nameOf, serverId, type Term, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withVote } from './change.ts'
 import type { Change } from './use-board.ts'
 
 /** What else a server keeps on disk. Most questions leave it open. */
-export function TermsAndVotes({ board, onChange }: { board: Board; onChange: Change }) {
+export function TermsAndVotes({ board, onChange }: { board: LogBoardState; onChange: Change }) {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
   const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
   // From then on it is as the viewer leaves it.
@@ -57,5 +57,5 @@ export function TermsAndVotes({ board, onChange }: { board: Board; onChange: Cha
   )
 }
 
-const voteIn = (value: string): BoardServer['votedFor'] =>
+const voteIn = (value: string): LogBoardServer['votedFor'] =>
   value === '' ? null : value === 'nobody' ? value : serverId(Number(value))

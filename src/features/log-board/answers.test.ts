@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { answerBoard } from '../../analysis/log-board/answer.ts'
-import { findLoss } from '../../analysis/log-board/lose.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { buildBoardHistoryScenario } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { EXAMPLES } from './examples.ts'
 import { entryToAsk, holdersOf } from './question.ts'
 import { storyOf } from './story.ts'
@@ -14,9 +14,9 @@ function answersFor(address: string) {
   if (!read.ok) throw new Error(read.sentence)
   const { board } = read
   const losses = board.map(({ log }, s) =>
-    log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })),
+    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
-  return { board, answer: answerBoard(board), losses }
+  return { board, answer: analyzeLogBoard(board), losses }
 }
 
 test.for([
@@ -38,11 +38,11 @@ test.for(EXAMPLES)(
     const { answer } = answersFor(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (answer.kind !== 'possible') return
-    const story = storyOf(buildBoardHistoryScenario(answer.played))
-    expect(validate(story)).toEqual({ ok: true, scenario: story })
+    const story = storyOf(buildBoardHistoryScenario(answer.replay))
+    expect(validateScenario(story)).toEqual({ ok: true, scenario: story })
     expect(story.view.at).toBe(0)
     expect(story.stops.at(-1)?.text).toContain('These are your logs')
-    expect(story.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.played).view.at)
+    expect(story.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.replay).view.at)
     const times = story.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
@@ -50,7 +50,7 @@ test.for(EXAMPLES)(
 
 test('empty logs are a story of one stop', () => {
   const { answer } = answersFor('0.0.0')
-  expect(answer.kind === 'possible' && storyOf(buildBoardHistoryScenario(answer.played)).stops).toHaveLength(
+  expect(answer.kind === 'possible' && storyOf(buildBoardHistoryScenario(answer.replay)).stops).toHaveLength(
     1,
   )
 })

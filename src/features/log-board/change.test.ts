@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Board } from '../../analysis/log-board/board.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withoutEntry, withSize, withTerm, withVote } from './change.ts'
 import { afterKey } from './keys.ts'
 
-function boardAt(address: string): Board {
+function boardAt(address: string): LogBoardState {
   const read = decodeBoardFromUrl(address)
   if (!read.ok) throw new Error(read.sentence)
   return read.board
@@ -15,22 +15,26 @@ const at = (server: number, index: number) => ({ server: serverId(server), index
 const S2 = serverId(2)
 
 test.for([
-  ['an entry gets another term', (board: Board) => withTerm(board, at(2, 1), 3), '112.31.0'],
+  ['an entry gets another term', (board: LogBoardState) => withTerm(board, at(2, 1), 3), '112.31.0'],
   [
     'the cell after the last one begins an entry',
-    (board: Board) => withTerm(board, at(2, 3), 3),
+    (board: LogBoardState) => withTerm(board, at(2, 3), 3),
     '112.113.0',
   ],
-  ['no entry has a gap before it', (board: Board) => withTerm(board, at(2, 4), 3), '112.11.0'],
-  ['no term is below 1', (board: Board) => withTerm(board, at(2, 1), 0), '112.11.0'],
-  ['the entries after a removed one move up', (board: Board) => withoutEntry(board, at(1, 1)), '12.11.0'],
+  ['no entry has a gap before it', (board: LogBoardState) => withTerm(board, at(2, 4), 3), '112.11.0'],
+  ['no term is below 1', (board: LogBoardState) => withTerm(board, at(2, 1), 0), '112.11.0'],
+  [
+    'the entries after a removed one move up',
+    (board: LogBoardState) => withoutEntry(board, at(1, 1)),
+    '12.11.0',
+  ],
   [
     'the cell after the last one stands for the last',
-    (board: Board) => withoutEntry(board, at(2, 3)),
+    (board: LogBoardState) => withoutEntry(board, at(2, 3)),
     '112.1.0',
   ],
-  ['nothing is taken from an empty log', (board: Board) => withoutEntry(board, at(3, 1)), '112.11.0'],
-  ['new servers have empty logs', (board: Board) => withSize(board, 5), '112.11.0.0.0'],
+  ['nothing is taken from an empty log', (board: LogBoardState) => withoutEntry(board, at(3, 1)), '112.11.0'],
+  ['new servers have empty logs', (board: LogBoardState) => withSize(board, 5), '112.11.0.0.0'],
 ] as const)('%s', ([, change, address]) => {
   expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(address)
 })

@@ -1,16 +1,23 @@
-import type { Board, BoardServer, Cell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
 import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
 // What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.
 
-const EMPTY: BoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
+const EMPTY: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
-const withServer = (board: Board, server: ServerId, change: (one: BoardServer) => BoardServer): Board =>
-  board.map((one, s) => (s === server - 1 ? change(one) : one))
+const withServer = (
+  board: LogBoardState,
+  server: ServerId,
+  change: (one: LogBoardServer) => LogBoardServer,
+): LogBoardState => board.map((one, s) => (s === server - 1 ? change(one) : one))
 
 /** Sets an entry's term. The cell after the last entry begins a new one. */
-export function withTerm(board: Board, { server, index }: Cell, wanted: number): Board {
+export function withTerm(
+  board: LogBoardState,
+  { server, index }: LogBoardCell,
+  wanted: number,
+): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
   if (wanted < 1 || wanted > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
     return board
@@ -22,31 +29,39 @@ export function withTerm(board: Board, { server, index }: Cell, wanted: number):
 }
 
 /** Takes an entry away; the cell after the last entry stands for the last one. */
-export const withoutEntry = (board: Board, { server, index }: Cell): Board =>
+export const withoutEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (one) => ({
     ...one,
     log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
   }))
 
 /** The term that a new entry most likely has: that of the entry before it. */
-export const likelyTerm = (board: Board, server: ServerId): Term => board[server - 1]?.log.at(-1) ?? term(1)
+export const likelyTerm = (board: LogBoardState, server: ServerId): Term =>
+  board[server - 1]?.log.at(-1) ?? term(1)
 
-export const withUp = (board: Board, server: ServerId, up: boolean): Board =>
+export const withUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (one) => ({ ...one, up }))
 
 /** A vote belongs to a term, so it goes with it. */
-export const withCurrentTerm = (board: Board, server: ServerId, currentTerm: Term | null): Board =>
+export const withCurrentTerm = (
+  board: LogBoardState,
+  server: ServerId,
+  currentTerm: Term | null,
+): LogBoardState =>
   withServer(board, server, (one) => ({
     ...one,
     currentTerm,
     votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
   }))
 
-export const withVote = (board: Board, server: ServerId, votedFor: BoardServer['votedFor']): Board =>
-  withServer(board, server, (one) => ({ ...one, votedFor }))
+export const withVote = (
+  board: LogBoardState,
+  server: ServerId,
+  votedFor: LogBoardServer['votedFor'],
+): LogBoardState => withServer(board, server, (one) => ({ ...one, votedFor }))
 
 /** New servers have empty logs. Votes for a server that goes are left open. */
-export function withSize(board: Board, servers: number): Board {
+export function withSize(board: LogBoardState, servers: number): LogBoardState {
   const kept = board.slice(0, servers).map((one) => {
     const isGone = typeof one.votedFor === 'number' && one.votedFor > servers
     return isGone ? { ...one, votedFor: null } : one

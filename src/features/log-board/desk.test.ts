@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Board } from '../../analysis/log-board/board.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
 import { Desk } from './desk.ts'
 
-const boardOf = (entries: number): Board => [
+const boardOf = (entries: number): LogBoardState => [
   { log: Array(entries).fill(1), currentTerm: null, votedFor: null, up: true },
 ]
 const jobOf = (entries: number) => ({ kind: 'answer', board: boardOf(entries) }) as const

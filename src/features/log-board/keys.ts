@@ -1,9 +1,13 @@
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { withoutEntry, withTerm } from './change.ts'
 
 /** What a key does at a cell: it changes the logs, or leads to another cell. `null` if it means nothing here. */
-export function afterKey(key: string, board: Board, cell: Cell): { board: Board; cell: Cell } | null {
+export function afterKey(
+  key: string,
+  board: LogBoardState,
+  cell: LogBoardCell,
+): { board: LogBoardState; cell: LogBoardCell } | null {
   const { server, index } = cell
   const log = board[server - 1]?.log ?? []
   const term = log[index - 1]
@@ -22,9 +26,9 @@ export function afterKey(key: string, board: Board, cell: Cell): { board: Board;
   return moved === null ? null : { board, cell: moved }
 }
 
-function movedBy(key: string, board: Board, { server, index }: Cell): Cell | null {
+function movedBy(key: string, board: LogBoardState, { server, index }: LogBoardCell): LogBoardCell | null {
   // The cell after the last entry counts.
-  const within = (row: number, column: number): Cell | null => {
+  const within = (row: number, column: number): LogBoardCell | null => {
     const log = board[row - 1]?.log
     if (log === undefined) return null
     return { server: serverId(row), index: Math.max(1, Math.min(column, log.length + 1)) }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { answerBoard } from '../../analysis/log-board/answer.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { INKS, pictureOf } from './picture.ts'
 
@@ -9,7 +9,7 @@ const font = 'AAAA'
 function figure8() {
   const read = decodeBoardFromUrl('124.12.12.1.13d')
   if (!read.ok) throw new Error(read.sentence)
-  return { board: read.board, solution: answerBoard(read.board) }
+  return { board: read.board, solution: analyzeLogBoard(read.board) }
 }
 
 test('the picture has the colours of the page', () => {

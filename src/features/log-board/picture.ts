@@ -1,6 +1,6 @@
-import type { BoardAnswer } from '../../analysis/log-board/answer.ts'
-import type { Board } from '../../analysis/log-board/board.ts'
-import type { Fate } from '../../analysis/log-board/committed.ts'
+import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/board.ts'
 import { nameOf, serverId } from '../../core/base/ids.ts'
 
@@ -8,7 +8,7 @@ export interface Look {
   /** Terms have the colours that they have on the page in its light theme; else all is black on white. */
   readonly colored: boolean
   /** `null` for the logs alone. */
-  readonly solution: BoardAnswer | null
+  readonly solution: LogBoardAnalysis | null
   /** The page's font as base64, so that the picture looks the same everywhere. */
   readonly font: string
 }
@@ -38,7 +38,7 @@ export interface Picture {
 }
 
 /** Logs drawn as in Figure 7: a row for each server, a column for each index, and the terms in the cells. */
-export function pictureOf(board: Board, { colored, solution, font }: Look): Picture {
+export function pictureOf(board: LogBoardState, { colored, solution, font }: Look): Picture {
   const columns = Math.max(1, ...board.map(({ log }) => log.length))
   const inkOf = (term: number) => (colored ? (INKS[(term - 1) % INKS.length] as string) : BLACK)
   const fates = solution === null || solution.kind === 'impossible' ? null : solution.fates
@@ -90,7 +90,7 @@ export function pictureOf(board: Board, { colored, solution, font }: Look): Pict
 }
 
 /** As on the page: certainly committed entries are filled, others by half or not at all. Without a solution all look alike. */
-function cell(x: number, y: number, term: number, ink: string, fate: Fate | null): string {
+function cell(x: number, y: number, term: number, ink: string, fate: CommitStatus | null): string {
   const box = `x="${x + 1.5}" y="${y + 1.5}" width="${CELL - 3}" height="${CELL - 3}"`
   const [left, top, right, bottom] = [x + 1.5, y + 1.5, x + CELL - 1.5, y + CELL - 1.5]
   const tint = `fill="${ink}" fill-opacity="0.2"`
@@ -105,7 +105,7 @@ function cell(x: number, y: number, term: number, ink: string, fate: Fate | null
 }
 
 function keyAt(y: number): string[] {
-  const small = (x: number, fate: Fate) =>
+  const small = (x: number, fate: CommitStatus) =>
     `<g transform="translate(${x} ${y}) scale(0.45)">${cell(0, 0, 0, '#444', fate).replace(/<text.*/, '')}</g>`
   return [
     small(EDGE, 'yes') + text(EDGE + 24, y + 14, 'certainly committed', 'font-size="13"'),
@@ -114,7 +114,7 @@ function keyAt(y: number): string[] {
   ]
 }
 
-function wordsOf(answer: BoardAnswer): string[] {
+function wordsOf(answer: LogBoardAnalysis): string[] {
   if (answer.kind === 'possible') return ['A correct cluster can get here.']
   if (answer.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
   const { text: why, rule } = explainUnreachableLogs(answer.why)

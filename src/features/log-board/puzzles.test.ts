@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { answerBoard } from '../../analysis/log-board/answer.ts'
-import { findLoss } from '../../analysis/log-board/lose.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { PUZZLES } from './puzzles.ts'
@@ -13,9 +13,9 @@ function answersTo(logs: string) {
   if (!read.ok) throw new Error(read.sentence)
   const { board } = read
   const losses = board.map(({ log }, s) =>
-    log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })),
+    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
-  return { board, answer: answerBoard(board), losses }
+  return { board, answer: analyzeLogBoard(board), losses }
 }
 
 test('the puzzles are as the machine makes them, and none is easier than the one before', () => {

@@ -1,18 +1,18 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 
 const START = { at: 0 as Micros, skip: 0 }
 const PLAIN = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /** The run that leads to the logs, told from its start: it opens at rest, and its last stop is at the logs. */
 export function storyOf(run: Scenario): Scenario {
-  const first: Stop = {
+  const first: TourStep = {
     ...START,
     ...PLAIN,
     text: 'Every cluster starts with empty logs. **Watch how this one gets to yours.**',
   }
-  const last: Stop = { at: run.view.at, skip: run.view.skip, ...PLAIN, text: '**These are your logs.**' }
+  const last: TourStep = { at: run.view.at, skip: run.view.skip, ...PLAIN, text: '**These are your logs.**' }
   // What the last leader does may end just there.
   const led = run.stops.map((stop) =>
     stop.at === last.at ? { ...stop, text: `${stop.text} ${last.text}` } : stop,

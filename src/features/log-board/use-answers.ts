@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
-import type { Loss } from '../../analysis/log-board/lose.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { sayMissing } from '../../services/ui-state/page.ts'
 import { Desk } from './desk.ts'
@@ -8,11 +8,11 @@ import type { Answers } from './worker/board-messages.ts'
 
 /** Some logs, and what is known of them. */
 export interface Answered extends Answers {
-  readonly board: Board
+  readonly board: LogBoardState
 }
 
 /** The last answers: those about the board, or, for a moment, about the one before it. */
-export function useAnswers(board: Board, onLost: (run: Scenario) => void) {
+export function useAnswers(board: LogBoardState, onLost: (run: Scenario) => void) {
   const [answered, setAnswered] = useState<Answered | null>(null)
   const desk = useRef<Desk | null>(null)
   const tellLost = useRef(onLost)
@@ -27,7 +27,7 @@ export function useAnswers(board: Board, onLost: (run: Scenario) => void) {
     return () => opened.close()
   }, [])
   useEffect(() => desk.current?.ask({ kind: 'answer', board }), [board])
-  const lose = (start: Scenario, loss: Loss, cell: Cell) =>
+  const lose = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
     desk.current?.ask({ kind: 'lose', board, start, loss, cell })
   return { answered, lose }
 }

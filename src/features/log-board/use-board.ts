@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Board, Cell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
 import { parseBoard } from '../../content/log-board/parse.ts'
 import { replaceFragment } from '../../services/routing/navigation.ts'
@@ -9,13 +9,13 @@ import { FIRST } from './examples.ts'
 
 interface State {
   readonly route: Route
-  readonly board: Board
-  readonly selected: Cell | null
+  readonly board: LogBoardState
+  readonly selected: LogBoardCell | null
   /** What it was before each change, the latest last. */
-  readonly before: readonly Board[]
+  readonly before: readonly LogBoardState[]
 }
 
-export type Change = (board: Board, selected?: Cell | null) => void
+export type Change = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
 /** The logs on the board. The address has them too, so that it can be shared, and Back leads to those before. */
 export function useBoard(route: RouteOf<'board'>) {
@@ -26,7 +26,7 @@ export function useBoard(route: RouteOf<'board'>) {
     if (problem !== null) say(problem, 'bad')
   }, [problem])
   const { board, selected, before } = state
-  const show = (next: Partial<State> & { readonly board: Board }) => {
+  const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
     replaceFragment(`${BOARD_ADDRESS}/${encodeBoardForUrl(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
@@ -39,7 +39,7 @@ export function useBoard(route: RouteOf<'board'>) {
     board,
     selected,
     change,
-    select: (cell: Cell | null) => setState((one) => ({ ...one, selected: cell })),
+    select: (cell: LogBoardCell | null) => setState((one) => ({ ...one, selected: cell })),
     undo:
       last === undefined ? null : () => show({ board: last, selected: null, before: before.slice(0, -1) }),
   }

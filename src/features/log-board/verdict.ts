@@ -1,6 +1,6 @@
-import type { Cell } from '../../analysis/log-board/board.ts'
-import type { Fate } from '../../analysis/log-board/committed.ts'
-import type { Loss } from '../../analysis/log-board/lose.ts'
+import type { LogBoardCell } from '../../analysis/log-board/board.ts'
+import type { CommitStatus } from '../../analysis/log-board/committed.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import {
   describeBoardCandidate,
   describeEntrySafety,
@@ -15,26 +15,26 @@ import type { Answered } from './use-answers.ts'
 export interface Given {
   readonly can: boolean | null
   readonly winners: readonly ServerId[]
-  readonly fate: Fate | null
+  readonly fate: CommitStatus | null
 }
 
 export const NOTHING: Given = { can: null, winners: [], fate: null }
 
 /** If the logs are impossible, the rest needs no answer. */
-export const isComplete = ({ can, fate }: Given, cell: Cell | null): boolean =>
+export const isComplete = ({ can, fate }: Given, cell: LogBoardCell | null): boolean =>
   can === false || (can === true && (fate !== null || cell === null))
 
 /** Where the logs say something else than the reader, each with its reason. Nothing is left if all of it is right. */
 export function reasonsAgainst(
   { can, winners, fate }: Given,
   answered: Answered,
-  cell: Cell | null,
+  cell: LogBoardCell | null,
 ): string[] {
   const { answer, board, losses } = answered
   if (answer.kind === 'impossible')
     return can ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
   if (answer.kind === 'undecided') return []
-  if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.past)}`]
+  if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
   const aboutWinners = answer.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map((one) => `${nameOf(one.server)} ${describeBoardCandidate(one, board.length)}.`)
@@ -48,7 +48,12 @@ export function reasonsAgainst(
   ]
 }
 
-function whyFate(fate: Fate, holders: number, { board }: Answered, loss: Loss | null): string {
+function whyFate(
+  fate: CommitStatus,
+  holders: number,
+  { board }: Answered,
+  loss: EntryLossPlan | null,
+): string {
   if (fate === 'yes') return 'Every run that ends in these logs commits it.'
   if (fate === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
   if (loss === null) return 'No run that ends in these logs commits it.'

@@ -1,6 +1,6 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
-import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import { rename } from '../../services/actions/edit.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
 import { typedName } from '../../services/persistence/names.ts'
@@ -28,7 +28,7 @@ export function ThisScenario() {
       <input
         id={id}
         className="field"
-        maxLength={LONGEST_NAME}
+        maxLength={MAX_SCENARIO_NAME_LENGTH}
         autoComplete="off"
         placeholder="Unnamed"
         value={text ?? name}

@@ -1,6 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
-import type { SettingRow } from '../../core/scenario/setting-row.ts'
+import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -9,7 +9,7 @@ import { NumberSetting } from './NumberSetting.tsx'
 import { withUnit } from './setting-scale.ts'
 
 interface Props {
-  readonly row: SettingRow
+  readonly row: SettingDefinition
   readonly value: Settings[keyof Settings]
   readonly usual: Settings[keyof Settings]
   /** Nothing can be changed here. */
@@ -76,7 +76,7 @@ export const SettingField = memo(function SettingField(props: Props) {
 })
 
 /** What a setting is for, and where it is written about. */
-export function About({ id, about, rule }: { id?: string; about: string; rule: SettingRow['rule'] }) {
+export function About({ id, about, rule }: { id?: string; about: string; rule: SettingDefinition['rule'] }) {
   return (
     <p className="setting-about" id={id}>
       {about}
@@ -90,14 +90,14 @@ export function About({ id, about, rule }: { id?: string; about: string; rule: S
   )
 }
 
-function usualText(row: SettingRow, usual: Settings[keyof Settings]): string {
+function usualText(row: SettingDefinition, usual: Settings[keyof Settings]): string {
   if (row.kind === 'switch') return usual === true ? 'on' : 'off'
   if (row.kind !== 'choice') return withUnit(row, usual as number)
   return row.choices.find(({ value }) => value === usual)?.label ?? ''
 }
 
 interface ChoiceProps {
-  readonly row: Extract<SettingRow, { kind: 'choice' }>
+  readonly row: Extract<SettingDefinition, { kind: 'choice' }>
   readonly labelId: string
   readonly value: string
   readonly fixed: boolean

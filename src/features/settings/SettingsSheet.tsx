@@ -1,6 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
-import type { Warning } from '../../core/scenario/rule-warnings.ts'
+import type { SettingsWarning } from '../../core/scenario/rule-warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
   changeSettings,
@@ -155,10 +155,10 @@ const order = [...surroundings, ...rules].flatMap(({ rows }) => rows.map(({ key 
  * The setting that a warning stands under: the last of those that it is about, so that it pushes away no slider that is
  * being dragged.
  */
-const placeOf = ({ keys }: Warning): keyof Settings =>
+const placeOf = ({ keys }: SettingsWarning): keyof Settings =>
   order.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'
 
-function textUnder(key: keyof Settings, found: readonly Warning[]): string {
+function textUnder(key: keyof Settings, found: readonly SettingsWarning[]): string {
   return found
     .filter((warning) => placeOf(warning) === key)
     .map(({ sentence }) => sentence)
@@ -166,7 +166,7 @@ function textUnder(key: keyof Settings, found: readonly Warning[]): string {
 }
 
 interface FootProps {
-  readonly found: readonly Warning[]
+  readonly found: readonly SettingsWarning[]
   readonly calm: string
   readonly canReset: boolean
   readonly onReset: () => void

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import type { UnsafeWay } from '../../core/scenario/unsafe-ways.ts'
+import type { UnsafeRaftVariant } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, waysAmongOthers } from '../../services/actions/unsafe-ways.ts'
 import { Switch } from '../../ui/components/Switch.tsx'
@@ -25,7 +25,7 @@ export function UnsafeWays({ settings, clocks, unsafe, fixed, onCommit }: Props)
         broken={isBroken}
         unsafe={isBroken && unsafe.includes(way.key)}
         fixed={fixed}
-        onSwitch={(on) => onCommit(on ? way.broken : way.kept)}
+        onSwitch={(on) => onCommit(on ? way.unsafeSettings : way.safeSettings)}
       />
     )
   })
@@ -34,7 +34,7 @@ export function UnsafeWays({ settings, clocks, unsafe, fixed, onCommit }: Props)
 const UNCOUNTED = 'The paper’s figures have no sessions, so this alone does not count as a broken rule.'
 
 interface WayProps {
-  readonly way: UnsafeWay
+  readonly way: UnsafeRaftVariant
   readonly broken: boolean
   readonly unsafe: boolean
   readonly fixed: boolean
@@ -48,7 +48,7 @@ function Way({ way, broken, unsafe, fixed, onSwitch }: WayProps) {
       <div className="setting-name">
         <span id={id}>{way.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
-        {way.byClocks === undefined && (
+        {way.needsClockDrift === undefined && (
           <Switch labelId={id} value={broken} fixed={fixed} onCommit={onSwitch} />
         )}
       </div>

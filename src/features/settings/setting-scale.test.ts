@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { SETTINGS, settingRow } from '../../core/scenario/settings-table.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { getSettingDefinition, SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
 import { type NumberRow, shown, stepped, stopAt, stops, typed, withUnit } from './setting-scale.ts'
 
-const isNumber = (row: (typeof SETTINGS)[number]): row is NumberRow =>
+const isNumber = (row: (typeof SETTING_DEFINITIONS)[number]): row is NumberRow =>
   row.kind !== 'choice' && row.kind !== 'switch'
-const rows = SETTINGS.filter(isNumber)
-const latency = settingRow('latencyMin') as NumberRow
-const loss = settingRow('loss') as NumberRow
+const rows = SETTING_DEFINITIONS.filter(isNumber)
+const latency = getSettingDefinition('latencyMin') as NumberRow
+const loss = getSettingDefinition('loss') as NumberRow
 
 test.for(rows.map((row) => [row.key, row] as const))(
   '%s slides from end to end, and stops at what is usual',
@@ -15,7 +15,7 @@ test.for(rows.map((row) => [row.key, row] as const))(
     const all = stops(row)
     expect([all[0], all.at(-1)]).toEqual([row.min, row.max])
     expect(all).toEqual([...new Set(all)].toSorted((a, b) => a - b))
-    expect(all).toContain(fresh.settings[key as keyof typeof fresh.settings])
+    expect(all).toContain(DEFAULT_SCENARIO.settings[key as keyof typeof DEFAULT_SCENARIO.settings])
     for (const stop of all) expect(typed(row, shown(row, stop))).toBe(stop)
   },
 )

@@ -1,8 +1,8 @@
 import { minIndex } from 'd3'
-import type { SettingRow } from '../../core/scenario/setting-row.ts'
+import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 
 /** Settings with numbers, as people read, type and slide them. */
-export type NumberRow = Exclude<SettingRow, { kind: 'choice' | 'switch' }>
+export type NumberRow = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>
 
 const SCALES = { time: 1000, chance: 10_000, count: 1 } as const
 

@@ -1,7 +1,7 @@
 import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { nameOf, serverId } from '../../core/base/ids.ts'
-import type { Selection } from '../../core/scenario/scenario.ts'
+import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
 import { titleOf } from '../../services/persistence/names.ts'
@@ -136,7 +136,7 @@ function Contents() {
   )
 }
 
-function selectedText(selection: Selection | null): string {
+function selectedText(selection: ScenarioSelection | null): string {
   if (selection === null) return 'nothing'
   if (selection.kind === 'server') return nameOf(selection.server)
   const { from, to } = selection.message

@@ -1,6 +1,6 @@
 import { MousePointerClick, X } from 'lucide-react'
 import { serverId } from '../../core/base/ids.ts'
-import type { Stop, Target } from '../../core/scenario/stops.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
 import { takeTool } from '../../services/selection/tools.ts'
 import { pointAt } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -10,7 +10,7 @@ import { wishFor } from './focus.ts'
 import { nameOfTarget } from './stop-names.ts'
 
 /** What the stop rings on the stage and in the logs. It is clicked there; servers and links can be chosen here, too. */
-export function PointsAt({ stop }: { stop: Stop }) {
+export function PointsAt({ stop }: { stop: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const others = everyTarget(servers).filter((one) => !names(stop).includes(nameOfTarget(one)))
@@ -61,12 +61,14 @@ export function PointsAt({ stop }: { stop: Stop }) {
   )
 }
 
-const names = ({ targets }: Stop): readonly string[] => targets.map(nameOfTarget)
+const names = ({ targets }: TourStep): readonly string[] => targets.map(nameOfTarget)
 
-function everyTarget(servers: number): readonly Target[] {
+function everyTarget(servers: number): readonly HighlightTarget[] {
   const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
   return [
-    ...ids.map((server): Target => ({ kind: 'server', server })),
-    ...ids.flatMap((from) => ids.filter((to) => to > from).map((to): Target => ({ kind: 'link', from, to }))),
+    ...ids.map((server): HighlightTarget => ({ kind: 'server', server })),
+    ...ids.flatMap((from) =>
+      ids.filter((to) => to > from).map((to): HighlightTarget => ({ kind: 'link', from, to })),
+    ),
   ]
 }

@@ -1,6 +1,11 @@
 import { Check, Plus, X } from 'lucide-react'
 import { serverId } from '../../core/base/ids.ts'
-import { LONGEST_STOP_TEXT, MOST_OPTIONS, type Question, type Stop } from '../../core/scenario/stops.ts'
+import {
+  MAX_QUESTION_OPTIONS,
+  MAX_STEP_TEXT_LENGTH,
+  type TourQuestion,
+  type TourStep,
+} from '../../core/scenario/stops.ts'
 import { changeStop, FIRST_QUESTIONS } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
@@ -21,10 +26,10 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
 /** It begins with something that the cluster can do at this moment. */
 const WHAT_IF = 'what if'
 
-type Change = (question: Question, goesOn?: boolean) => void
+type Change = (question: TourQuestion, goesOn?: boolean) => void
 
 /** What the audience is asked at a stop, before it sees the answer. */
-export function QuestionFields({ index, stop: { at, question } }: { index: number; stop: Stop }) {
+export function QuestionFields({ index, stop: { at, question } }: { index: number; stop: TourStep }) {
   const run = useRun()
   const change: Change = (question, goesOn) => changeStop(run, index, { question }, goesOn)
   return (
@@ -53,7 +58,7 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
         <Typed
           label="The question"
           value={question.text}
-          most={LONGEST_STOP_TEXT}
+          most={MAX_STEP_TEXT_LENGTH}
           onWrite={(text, goesOn) => change({ ...question, text }, goesOn)}
         />
       )}
@@ -75,7 +80,7 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
         <Typed
           label="What you say after the answer"
           value={question.reply}
-          most={LONGEST_STOP_TEXT}
+          most={MAX_STEP_TEXT_LENGTH}
           rows={2}
           onWrite={(reply, goesOn) => change({ ...question, reply }, goesOn)}
         />
@@ -84,7 +89,7 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
   )
 }
 
-function Options({ question, change }: { question: Question & { kind: 'choice' }; change: Change }) {
+function Options({ question, change }: { question: TourQuestion & { kind: 'choice' }; change: Change }) {
   const { options, right } = question
   const put = (i: number, to: Partial<(typeof options)[number]>, goesOn: boolean) =>
     change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, goesOn)
@@ -100,7 +105,7 @@ function Options({ question, change }: { question: Question & { kind: 'choice' }
             <Typed
               label={`Answer ${i + 1}`}
               value={text}
-              most={LONGEST_STOP_TEXT}
+              most={MAX_STEP_TEXT_LENGTH}
               onWrite={(to, goesOn) => put(i, { text: to }, goesOn)}
             />
             <Button
@@ -115,7 +120,7 @@ function Options({ question, change }: { question: Question & { kind: 'choice' }
             <Typed
               label={`What you say to answer ${i + 1}`}
               value={reply}
-              most={LONGEST_STOP_TEXT}
+              most={MAX_STEP_TEXT_LENGTH}
               onWrite={(to, goesOn) => put(i, { reply: to }, goesOn)}
             />
           </li>
@@ -123,7 +128,11 @@ function Options({ question, change }: { question: Question & { kind: 'choice' }
       </ol>
       <Button
         look="quiet"
-        whyNot={options.length === MOST_OPTIONS ? `A question has at most ${MOST_OPTIONS} answers.` : null}
+        whyNot={
+          options.length === MAX_QUESTION_OPTIONS
+            ? `A question has at most ${MAX_QUESTION_OPTIONS} answers.`
+            : null
+        }
         onClick={() => change({ ...question, options: [...options, { text: '', reply: '' }] })}
       >
         <Plus aria-hidden="true" /> Another answer
@@ -132,7 +141,13 @@ function Options({ question, change }: { question: Question & { kind: 'choice' }
   )
 }
 
-function RightServers({ question, change }: { question: Question & { kind: 'servers' }; change: Change }) {
+function RightServers({
+  question,
+  change,
+}: {
+  question: TourQuestion & { kind: 'servers' }
+  change: Change
+}) {
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const { right } = question
   const turn = (id: number) => {

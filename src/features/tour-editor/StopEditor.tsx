@@ -1,6 +1,11 @@
 import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
-import { LONGEST_NOTES, LONGEST_STOP_TEXT, type Shown, type Stop } from '../../core/scenario/stops.ts'
+import {
+  MAX_STEP_NOTES_LENGTH,
+  MAX_STEP_TEXT_LENGTH,
+  type TourPanelId,
+  type TourStep,
+} from '../../core/scenario/stops.ts'
 import { changeStop, deleteStop, moveStopHere, reorderStop } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -12,7 +17,7 @@ import { Typed } from './Typed.tsx'
 
 interface Props {
   readonly index: number
-  readonly stop: Stop
+  readonly stop: TourStep
   /** How many stops the story has. */
   readonly count: number
 }
@@ -28,7 +33,7 @@ export function StopEditor({ index, stop, count }: Props) {
       <Typed
         label="What the audience reads"
         value={stop.text}
-        most={LONGEST_STOP_TEXT}
+        most={MAX_STEP_TEXT_LENGTH}
         rows={3}
         help="Words between ** and ** are bold."
         onWrite={write('text')}
@@ -38,7 +43,7 @@ export function StopEditor({ index, stop, count }: Props) {
       <Typed
         label="Notes for you"
         value={stop.notes}
-        most={LONGEST_NOTES}
+        most={MAX_STEP_NOTES_LENGTH}
         rows={2}
         help="Only the speaker sees them. A link does not have them; a file does."
         onWrite={write('notes')}
@@ -49,13 +54,13 @@ export function StopEditor({ index, stop, count }: Props) {
   )
 }
 
-const BESIDE: readonly { readonly what: Shown; readonly name: string }[] = [
+const BESIDE: readonly { readonly what: TourPanelId; readonly name: string }[] = [
   { what: 'logs', name: 'Logs' },
   { what: 'timeline', name: 'Timeline' },
 ]
 
 /** What is shown beside the servers. */
-function Beside({ index, shows }: { index: number; shows: Stop['shows'] }) {
+function Beside({ index, shows }: { index: number; shows: TourStep['shows'] }) {
   const run = useRun()
   return (
     <fieldset className="stop-beside">

@@ -2,7 +2,7 @@ import { currentLeader } from '../../analysis/queries/cluster.ts'
 import { describeIntervention } from '../../content/narration/acts.ts'
 import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { type Micros, millis, nameOf } from '../../core/base/ids.ts'
-import type { Question } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
@@ -10,7 +10,7 @@ import { listPossibleServerInterventions } from '../../ui/cluster/actions/server
 import { durationText } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
-type WhatIf = Extract<Question, { kind: 'what if' }>
+type WhatIf = Extract<TourQuestion, { kind: 'what if' }>
 
 /** For how long the two runs are shown, in ms. */
 const TIMES = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
@@ -19,7 +19,7 @@ interface Props {
   /** When the stop is. */
   readonly at: Micros
   readonly question: WhatIf
-  readonly change: (question: Question) => void
+  readonly change: (question: TourQuestion) => void
 }
 
 /** What is done in the run beside the story's, and up to when both are shown. */

@@ -1,14 +1,14 @@
-import type { Stop, Target } from '../../core/scenario/stops.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
 import { serverName } from '../../ui/components/format.ts'
 
 /** What a stop is called in a list: how its words begin. */
-export function nameOfStop({ text, question }: Stop): string {
+export function nameOfStop({ text, question }: TourStep): string {
   const words = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
   return words.split('\n', 1)[0] ?? words
 }
 
 /** What a stop points at, in a few words. */
-export function nameOfTarget(target: Target): string {
+export function nameOfTarget(target: HighlightTarget): string {
   switch (target.kind) {
     case 'server':
       return serverName(target.server)

@@ -1,4 +1,4 @@
-import type { Aspect, Difference } from '../../analysis/compare/moment.ts'
+import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/moment.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
 import { isSameMessageId } from '../../ui/cluster/selectors/is-selected.ts'
 import { messageProgressAt } from '../../ui/cluster/stage/flights.ts'
@@ -37,7 +37,7 @@ function ServerMark({
   layout,
 }: {
   id: number
-  aspects: readonly Aspect[]
+  aspects: readonly ServerDiffField[]
   layout: StageLayout
 }) {
   const place = layout.servers[id - 1]
@@ -80,7 +80,7 @@ const Sign = ({ title }: { title: string }) => (
 )
 
 /** A line below the entries that the other run has not, or has otherwise. */
-function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Difference['entries'] }) {
+function EntryMarks({ layout, entries }: { layout: StageLayout; entries: ClusterStateDiff['entries'] }) {
   const servers = useRunState(({ frame }) => frame?.servers)
   return servers?.map(({ id, tail, lastIndex, snapshot }) => {
     const place = layout.servers[id - 1]
@@ -103,7 +103,7 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Differe
 }
 
 /** Rings around messages that are in flight here alone, while time stands still. */
-function Messages({ layout, names }: { layout: StageLayout; names: Difference['messages'][0] }) {
+function Messages({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
   return flights

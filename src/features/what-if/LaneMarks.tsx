@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import type { Stretch } from '../../analysis/compare/lanes.ts'
+import type { StatusDiffInterval } from '../../analysis/compare/lanes.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { presentationMinFontSize } from '../../ui/cluster/stage/geometry.ts'
@@ -45,7 +45,9 @@ export function LaneMarks() {
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)
   // A server that only the other run has, has no lane here.
-  const stretches = (JSON.parse(text) as readonly Stretch[]).filter(({ server }) => server <= servers)
+  const stretches = (JSON.parse(text) as readonly StatusDiffInterval[]).filter(
+    ({ server }) => server <= servers,
+  )
   return (
     <div className="what-if-lanes" ref={box}>
       {stretches.map(({ server, from, to }) => (

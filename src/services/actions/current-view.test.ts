@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { viewAt, viewNow } from '../../engine/client/run/current-view.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
@@ -12,7 +12,7 @@ const selection = { kind: 'server', server: serverId(3) } as const
 /** Only what a view is made from. */
 const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
   frame: frame as Frame | null,
-  scenario: fresh,
+  scenario: DEFAULT_SCENARIO,
   selection,
   slowdown: 50,
 })
@@ -27,7 +27,7 @@ test('at an event’s very time a moment is also how many events of that time ar
 })
 
 test('before anything is shown it is where the scenario opens', () => {
-  expect(viewAt(0, state(null))).toEqual({ ...fresh.view, selection, slowdown: 50 })
+  expect(viewAt(0, state(null))).toEqual({ ...DEFAULT_SCENARIO.view, selection, slowdown: 50 })
 })
 
 test('a selected server that nothing adds any more is not kept', () => {
@@ -35,14 +35,14 @@ test('a selected server that nothing adds any more is not kept', () => {
   const at = { ...state(frame(1200, 2)), selection: six }
   expect(viewAt(1200, at).selection).toBeNull()
   const act = { kind: 'ChangeMembers', add: [serverId(6)], remove: [] } as const
-  const scenario = { ...fresh, script: [{ at: millis(1), skip: 0, act }] }
+  const scenario = { ...DEFAULT_SCENARIO, script: [{ at: millis(1), skip: 0, act }] }
   expect(viewAt(1200, { ...at, scenario }).selection).toEqual(six)
 })
 
 test('a scenario left while it is being opened opens at its moment again; a moment never reached is not kept', async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0)
-  const view = { ...fresh.view, at: millis(60_000) }
-  const [run, port] = [new Run({ ...fresh, view }), new SlowPort()]
+  const view = { ...DEFAULT_SCENARIO.view, at: millis(60_000) }
+  const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new SlowPort()]
   run.start(() => port)
   while (run.state.getState().frame === null) await port.answer()
   expect(run.player.goal).not.toBeNull()

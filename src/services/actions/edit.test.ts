@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { Watch } from '../../core/check/watch.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { SafetyChecker } from '../../core/check/watch.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { History } from '../../core/simulation/history.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
@@ -36,7 +36,12 @@ async function perform(intervention: Intervention): Promise<void> {
 
 const crash = (server: number): Intervention => ({ kind: 'Crash', server: serverId(server) })
 const restart = (server: number): Intervention => ({ kind: 'Restart', server: serverId(server) })
-const other: Scenario = { ...fresh, seed: 99, name: 'Other', view: { ...fresh.view, at: millis(250) } }
+const other: Scenario = {
+  ...DEFAULT_SCENARIO,
+  seed: 99,
+  name: 'Other',
+  view: { ...DEFAULT_SCENARIO.view, at: millis(250) },
+}
 
 const script = () => run.state.getState().scenario.script
 const frame = (): Frame => {
@@ -49,7 +54,7 @@ const shown = () => ({ ...frame(), epoch: null, more: null, now: run.player.now 
 
 /** The page shows the same as a new simulation of the present scenario up to this moment. */
 function expectTrueRecords(): void {
-  const history = new History(run.state.getState().scenario, (world) => new Watch(world))
+  const history = new History(run.state.getState().scenario, (world) => new SafetyChecker(world))
   while (history.world.nextAt() <= run.records.knownTo && history.end === null)
     history.seek(history.count + 1)
   expect(run.records.messages).toEqual(history.recording.messages)
@@ -65,7 +70,7 @@ beforeEach(async () => {
     port = new SlowPort()
     return port
   })
-  void run.open(fresh)
+  void run.open(DEFAULT_SCENARIO)
   run.state.setState({ slowdown: 1 })
   await port.answerAll()
 })
@@ -165,7 +170,10 @@ describe('acts asked for faster than they are shown', () => {
     undo(run)
     await port.answerAll()
     expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
-    expect(run.state.getState().scenario).toMatchObject({ name: fresh.name, script: [{ act: crash(1) }] })
+    expect(run.state.getState().scenario).toMatchObject({
+      name: DEFAULT_SCENARIO.name,
+      script: [{ act: crash(1) }],
+    })
   })
 
   test('one still waiting when another scenario is opened is dropped', async () => {
@@ -214,7 +222,7 @@ describe('undo and redo', () => {
         await port.answerAll()
         expect(shown()).toEqual(seen)
       }
-      expect(run.state.getState()).toMatchObject({ undoable: [], scenario: fresh })
+      expect(run.state.getState()).toMatchObject({ undoable: [], scenario: DEFAULT_SCENARIO })
       expect(run.state.getState().redoable).not.toEqual([])
       for (const seen of after) {
         redo(run)
@@ -276,10 +284,10 @@ describe('undo and redo', () => {
 })
 
 test('a recorded run ignores edits', () => {
-  const recorded = new Run(fresh, true)
+  const recorded = new Run(DEFAULT_SCENARIO, true)
   recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
   expect(recorded.isPresent({ ...frame(), epoch: 0 })).toBe(true)
   act(recorded, crash(1))
   rename(recorded, 'Renamed')
-  expect(recorded.state.getState().scenario).toBe(fresh)
+  expect(recorded.state.getState().scenario).toBe(DEFAULT_SCENARIO)
 })

@@ -1,7 +1,7 @@
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '../../core/base/ids.ts'
-import { MOST_SCRIPT_LINES, type Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import { MAX_SCRIPT_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import { type Edit, type Moment, type Step, take } from '../../engine/client/run/edits.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -20,9 +20,9 @@ export function act(run: Run, intervention: Intervention): void {
   if (frame === null || !canEdit(run)) return
   if (!run.isPresent(frame)) return run.afterLastEdit(() => act(run, intervention))
   if (frame.end !== null) return
-  if (frame.scriptDone >= MOST_SCRIPT_LINES) {
+  if (frame.scriptDone >= MAX_SCRIPT_LENGTH) {
     return say(
-      `A script holds at most ${MOST_SCRIPT_LINES} interventions: go on from an earlier moment.`,
+      `A script holds at most ${MAX_SCRIPT_LENGTH} interventions: go on from an earlier moment.`,
       'bad',
     )
   }
@@ -49,7 +49,10 @@ const behind = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
 /** Later stops tell what would have happened without the intervention; one at this very moment still shows it before that. */
-function stopsUntil(stops: readonly Stop[], { at, skip }: { at: Micros; skip: number }): readonly Stop[] {
+function stopsUntil(
+  stops: readonly TourStep[],
+  { at, skip }: { at: Micros; skip: number },
+): readonly TourStep[] {
   return stops
     .filter((stop) => stop.at < at || (stop.at === at && (stop.skip ?? skip) <= skip))
     .map((stop) => (stop.at === at && stop.skip === null ? { ...stop, skip } : stop))

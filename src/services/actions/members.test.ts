@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { firstFrame } from '../../engine/worker/testing/first-frame.ts'
@@ -10,7 +10,7 @@ import { heirsOf, whyNoTransfer } from './servers.ts'
 const ids = (...all: number[]): ServerId[] => all.map(serverId)
 
 function frameOf(servers: number, membership: Settings['membership'] = 'single'): Frame {
-  const frame = firstFrame({ ...fresh, servers })
+  const frame = firstFrame({ ...DEFAULT_SCENARIO, servers })
   return { ...frame, settings: { ...frame.settings, membership } }
 }
 

@@ -1,5 +1,5 @@
 import { type LogIndex, type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
-import { SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { say } from '../ui-state/page.ts'
@@ -30,8 +30,8 @@ export function setSlowdown(run: Run, slowdown: number): void {
 /** One step slower (+1) or faster (−1). */
 export function changeSpeed(run: Run, by: 1 | -1): void {
   const { slowdown } = run.state.getState()
-  const at = SLOWDOWNS.findIndex((step) => step >= slowdown)
-  const next = SLOWDOWNS[Math.max(0, Math.min(SLOWDOWNS.length - 1, at + by))]
+  const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
+  const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
   if (next !== undefined) setSlowdown(run, next)
 }
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { presentScenario, settledScenario } from '../../engine/client/run/current-view.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -51,9 +51,9 @@ function playUntilAsked(): void {
 
 /** Two minutes in, with a client: more than one answer can simulate, and more records than one can hold. */
 const far: Scenario = {
-  ...fresh,
-  settings: { ...fresh.settings, clientRate: 20 },
-  view: { ...fresh.view, at: millis(120_000) },
+  ...DEFAULT_SCENARIO,
+  settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
+  view: { ...DEFAULT_SCENARIO.view, at: millis(120_000) },
 }
 
 /** A leader that is cut off answers a get from its own store, after another has taken over. */
@@ -75,7 +75,7 @@ beforeEach(async () => {
     port = new SlowPort()
     return port
   })
-  void run.open(fresh)
+  void run.open(DEFAULT_SCENARIO)
   run.state.setState({ slowdown: 1 })
   await answerAll()
 })

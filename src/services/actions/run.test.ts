@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { report } from '../../engine/client/run/report.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
@@ -20,7 +20,7 @@ function paint(time: number): void {
 }
 
 async function started(): Promise<{ run: Run; port: SlowPort }> {
-  const [run, port] = [new Run(fresh), new SlowPort()]
+  const [run, port] = [new Run(DEFAULT_SCENARIO), new SlowPort()]
   run.state.setState({ playing: false })
   run.player.start()
   onTestFinished(() => run.close())
@@ -98,7 +98,7 @@ test('a paused run requests one frame per change, and resumes without a jump', a
 test('the watchdog detects a silent worker without any animation frames', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())
-  const run = new Run(fresh)
+  const run = new Run(DEFAULT_SCENARIO)
   run.player.start()
   run.start(() => new SlowPort())
   vi.advanceTimersByTime(9000)

@@ -1,19 +1,19 @@
-import { fresh } from '../../core/scenario/fresh.ts'
-import type { Warning } from '../../core/scenario/rule-warnings.ts'
-import type { SettingGroup, SettingKey, SettingRow } from '../../core/scenario/setting-row.ts'
-import { SETTINGS } from '../../core/scenario/settings-table.ts'
-import { warnings } from '../../core/scenario/warnings.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import type { SettingsWarning } from '../../core/scenario/rule-warnings.ts'
+import type { SettingDefinition, SettingGroup, SettingKey } from '../../core/scenario/setting-row.ts'
+import { SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
+import { findSettingsWarnings } from '../../core/scenario/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { act } from './edit.ts'
 
 export interface Group {
   readonly name: SettingGroup
-  readonly rows: readonly SettingRow[]
+  readonly rows: readonly SettingDefinition[]
 }
 
 const groupsOf = (...names: readonly SettingGroup[]): readonly Group[] =>
-  names.map((name) => ({ name, rows: SETTINGS.filter(({ group }) => group === name) }))
+  names.map((name) => ({ name, rows: SETTING_DEFINITIONS.filter(({ group }) => group === name) }))
 
 /** Where and how fast the cluster runs. */
 export const surroundings = groupsOf('Timing', 'Network', 'Clients')
@@ -31,10 +31,10 @@ export const rules = groupsOf(
 )
 
 /** What is usual. */
-export const usualSettings: Settings = fresh.settings
+export const usualSettings: Settings = DEFAULT_SCENARIO.settings
 
-export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly Warning[] =>
-  warnings(settings, clocks)
+export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly SettingsWarning[] =>
+  findSettingsWarnings(settings, clocks)
 
 /** The settings in which `wanted` differs from `present`. */
 export function changesTo(present: Settings, wanted: Partial<Settings>): Partial<Settings> {

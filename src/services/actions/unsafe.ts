@@ -1,15 +1,18 @@
-import { brokenWays, unsafeRules } from '../../core/scenario/unsafe-ways.ts'
+import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '../../core/scenario/unsafe-ways.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 
 /** How many settings, at the moment on the screen, break what Raft promises. */
 export const unsafeCount = ({ frame, scenario }: RunState): number =>
-  unsafeRules(
+  findUnsafeSettingKeys(
     frame?.settings ?? scenario.settings,
     frame?.servers.map(({ clockRate }) => clockRate),
   ).length
 
 /** What the broken rules at the moment on the screen are called, a line each. */
 export const brokenNow = ({ frame, scenario }: RunState): string =>
-  brokenWays(frame?.settings ?? scenario.settings, frame?.servers.map(({ clockRate }) => clockRate) ?? [])
+  listActiveUnsafeVariants(
+    frame?.settings ?? scenario.settings,
+    frame?.servers.map(({ clockRate }) => clockRate) ?? [],
+  )
     .map(({ label }) => label)
     .join('\n')

@@ -1,11 +1,11 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { decodeLecture } from '../../core/scenario/lecture-link.ts'
+import { decodeLectureLink } from '../../core/scenario/lecture-link.ts'
 import { lectures, readLectures } from './lectures.ts'
 
 /** A lecture by its id in this browser, or by what a link holds of it; or a sentence about why there is none. */
 export async function findLecture(of: string): Promise<Lecture | string> {
   if (/^l\d/.test(of) && of.includes('.')) {
-    const read = await decodeLecture(of)
+    const read = await decodeLectureLink(of)
     return read.ok ? read.lecture : read.sentence
   }
   await readLectures()

@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
 
 /** One undo or redo step: replaces `count` parts at `start` with those in `file`, and takes its name and description. */
 export interface LecturePatch {
@@ -17,12 +17,12 @@ export function diffLectures(from: Lecture, to: Lecture): LecturePatch {
   let tail = 0
   while (start + tail < shorter && from.parts.at(-1 - tail) === to.parts.at(-1 - tail)) tail++
   const parts = to.parts.slice(start, to.parts.length - tail)
-  return { start, count: from.parts.length - start - tail, file: toLectureFile({ ...to, parts }) }
+  return { start, count: from.parts.length - start - tail, file: serializeLecture({ ...to, parts }) }
 }
 
 /** Returns the patched lecture, or `null` if the patch is damaged. */
 export function applyPatch(lecture: Lecture, { start, count, file }: LecturePatch): Lecture | null {
-  const read = fromLectureFile(file)
+  const read = parseLectureFile(file)
   return read.ok
     ? { ...read.lecture, parts: lecture.parts.toSpliced(start, count, ...read.lecture.parts) }
     : null

@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { fromLectureFile, toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
 import { Repository } from '../persistence/repository.ts'
 import { type LecturePatch, readPatches } from './history.ts'
 
@@ -31,13 +31,13 @@ export interface LectureRecord {
 /** Serializes a lecture for storage. */
 export const toRecord = ({ lecture, ...rest }: KeptLecture): LectureRecord => ({
   ...rest,
-  file: toLectureFile(lecture),
+  file: serializeLecture(lecture),
 })
 
 /** Parses a stored lecture; `null` if its file is unreadable. */
 export function fromRecord(record: LectureRecord): KeptLecture | null {
   const { id, savedAt, file, undo, redo } = record
-  const read = fromLectureFile(file)
+  const read = parseLectureFile(file)
   if (!read.ok) return null
   return {
     id,
@@ -62,7 +62,7 @@ function isLectureRecord(value: unknown): value is LectureRecord {
     Number.isFinite(savedAt) &&
     Object.values(version ?? {}).every(Number.isFinite) &&
     typeof file === 'string' &&
-    fromLectureFile(file).ok
+    parseLectureFile(file).ok
   )
 }
 

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { type Lecture, MOST_PARTS } from '../../core/scenario/lecture.ts'
-import { toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { type Lecture, MAX_LECTURE_PARTS } from '../../core/scenario/lecture.ts'
+import { serializeLecture } from '../../core/scenario/lecture-file.ts'
 import { page } from '../ui-state/page.ts'
 import { lectureShelf } from './kept-lectures.ts'
 import {
@@ -68,10 +68,10 @@ test('what is taken out or deleted can be put back', async () => {
 
 test('a lecture takes no more parts than can be read again', async () => {
   const id = addLecture({ ...lecture, parts: [] })
-  for (let i = 0; i <= MOST_PARTS; i++) addPart(id, part(`p${i}`))
+  for (let i = 0; i <= MAX_LECTURE_PARTS; i++) addPart(id, part(`p${i}`))
   expect(page.getState().notice?.text).toBe('A lecture has at most 40 parts.')
   await reload()
-  expect(kept(id)?.lecture.parts).toHaveLength(MOST_PARTS)
+  expect(kept(id)?.lecture.parts).toHaveLength(MAX_LECTURE_PARTS)
 })
 
 test('the first part does not move up, nor the last one down', () => {
@@ -116,7 +116,7 @@ test('typing in a stale tab makes exactly one copy', async () => {
 })
 
 test('an unversioned lecture can be edited, and an unversioned write is not overwritten', async () => {
-  const record = { id: 'old', savedAt: 1, file: toLectureFile(lecture) }
+  const record = { id: 'old', savedAt: 1, file: serializeLecture(lecture) }
   await lectureShelf.putAside(record)
   await reload()
   changeLecture('old', { name: 'Mine' })
@@ -153,12 +153,12 @@ test('every kind of change can be undone and redone across reloads', async () =>
 })
 
 test('putting a part back cannot make the lecture too long to be read', async () => {
-  const id = addLecture({ ...lecture, parts: Array(MOST_PARTS).fill(part('a')) })
+  const id = addLecture({ ...lecture, parts: Array(MAX_LECTURE_PARTS).fill(part('a')) })
   changePart(id, 0, null)
   addPart(id, part('b'))
   undo()
   await reload()
-  expect(kept(id)?.lecture.parts).toHaveLength(MOST_PARTS)
+  expect(kept(id)?.lecture.parts).toHaveLength(MAX_LECTURE_PARTS)
 })
 
 test('a damaged lecture is reported and never overwritten', async () => {

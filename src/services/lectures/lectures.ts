@@ -1,6 +1,11 @@
-import { LONGEST_FILE } from '../../core/scenario/file.ts'
-import { type Lecture, type LecturePart, LONGEST_NOTES, MOST_PARTS } from '../../core/scenario/lecture.ts'
-import { toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { MAX_SCENARIO_FILE_LENGTH } from '../../core/scenario/file.ts'
+import {
+  type Lecture,
+  type LecturePart,
+  MAX_LECTURE_NOTES_LENGTH,
+  MAX_LECTURE_PARTS,
+} from '../../core/scenario/lecture.ts'
+import { serializeLecture } from '../../core/scenario/lecture-file.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
 import { newId } from '../persistence/chance.ts'
 import type { Contents, Unreadable } from '../persistence/repository.ts'
@@ -118,7 +123,7 @@ export function stepHistory(id: string, direction: 'undo' | 'redo'): void {
 }
 
 /** In characters: what may still be written into a lecture that has all its parts. */
-const ROOM_FOR_WORDS = 2 * MOST_PARTS * LONGEST_NOTES
+const ROOM_FOR_WORDS = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
 
 /** Changes one part; `null` takes it out, which can be undone. */
 export function changePart(id: string, index: number, part: LecturePart | null): void {
@@ -134,8 +139,11 @@ export function changePart(id: string, index: number, part: LecturePart | null):
 /** Refuses what would make the lecture too large to be read again. */
 export function addPart(id: string, part: LecturePart, index = partsOf(id).length): void {
   const parts = partsOf(id).toSpliced(index, 0, part)
-  if (parts.length > MOST_PARTS) say(`A lecture has at most ${MOST_PARTS} parts.`, 'bad')
-  else if (toLectureFile({ name: '', about: '', parts }).length > LONGEST_FILE - ROOM_FOR_WORDS)
+  if (parts.length > MAX_LECTURE_PARTS) say(`A lecture has at most ${MAX_LECTURE_PARTS} parts.`, 'bad')
+  else if (
+    serializeLecture({ name: '', about: '', parts }).length >
+    MAX_SCENARIO_FILE_LENGTH - ROOM_FOR_WORDS
+  )
     say('This scenario is too large for the lecture.', 'bad')
   else changeLecture(id, { parts })
 }

@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { toLectureFile } from '../../core/scenario/lecture-file.ts'
+import { serializeLecture } from '../../core/scenario/lecture-file.ts'
 import { download } from '../persistence/files.ts'
 import { fileName } from '../persistence/names.ts'
 import { say } from '../ui-state/page.ts'
@@ -7,6 +7,6 @@ import { say } from '../ui-state/page.ts'
 /** Downloads a lecture as a file, including the speaker's notes. */
 export function saveLecture(lecture: Lecture): void {
   const name = fileName(lecture.name === '' ? 'lecture' : lecture.name)
-  download(name, toLectureFile(lecture))
+  download(name, serializeLecture(lecture))
   say(`Saved as ${name}`)
 }

@@ -1,4 +1,4 @@
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { viewNow } from '../../engine/client/run/current-view.ts'
 import type { Edits } from '../../engine/client/run/edits.ts'
@@ -42,7 +42,7 @@ const keptOf = perRun(
 export const idOf = (run: Run): string => keptOf(run).id
 
 /** The scenario that the page opens with. */
-export const openFresh = (run: Run): Promise<void> => openAnother(run, fresh)
+export const openFresh = (run: Run): Promise<void> => openAnother(run, DEFAULT_SCENARIO)
 
 /** Opens another scenario. What the viewer has changed in the present one stays under Scenarios. */
 export function openAnother(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {

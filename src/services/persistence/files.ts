@@ -1,4 +1,4 @@
-import { toFile } from '../../core/scenario/file.ts'
+import { serializeScenario } from '../../core/scenario/file.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { presentScenario, settledScenario } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -20,7 +20,7 @@ export async function saveToFile(run: Run): Promise<void> {
 
 export function saveAsFile(scenario: Scenario): void {
   const name = fileName(scenario.name)
-  download(name, toFile(scenario))
+  download(name, serializeScenario(scenario))
   say(`Saved as ${name}`)
 }
 

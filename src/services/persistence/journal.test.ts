@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type Change, type Edits, noEdits, type Step, take } from '../../engine/client/run/edits.ts'
 import { readJournal } from './journal.ts'
@@ -23,8 +23,8 @@ function crash(server: number, ms: number, done: number, length = done): Change 
   }
 }
 
-const played = (steps: readonly Step[]): Edits => steps.reduce(take, noEdits(fresh))
-const opened = compactFile(fresh)
+const played = (steps: readonly Step[]): Edits => steps.reduce(take, noEdits(DEFAULT_SCENARIO))
+const opened = compactFile(DEFAULT_SCENARIO)
 
 const STEPS: readonly Step[] = [
   crash(1, 100, 0),
@@ -39,7 +39,7 @@ const STEPS: readonly Step[] = [
 test('a journal that is read leads where its steps have led, with all that can be undone and redone', () => {
   for (let length = 0; length <= STEPS.length; length++) {
     const edits = played(STEPS.slice(0, length))
-    const read = readJournal(journalOf(opened, edits.steps), fresh.view)
+    const read = readJournal(journalOf(opened, edits.steps), DEFAULT_SCENARIO.view)
     expect(read).toEqual({ ok: true, edits })
   }
 })
@@ -51,7 +51,7 @@ test('what an edit in the past cut off is back with one undo', () => {
 })
 
 test('it opens where the viewer was', () => {
-  const view = { ...fresh.view, at: millis(123), slowdown: 50 }
+  const view = { ...DEFAULT_SCENARIO.view, at: millis(123), slowdown: 50 }
   const read = readJournal(journalOf(opened, STEPS), view)
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })
@@ -59,7 +59,10 @@ test('it opens where the viewer was', () => {
 test('a journal from before stops had notes is still read', () => {
   const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
   const patches = [{ op: 'replace' as const, path: ['stops'], value: [stop] }]
-  const read = readJournal(journalOf(opened, [{ patches, before: at(0), after: at(0) }]), fresh.view)
+  const read = readJournal(
+    journalOf(opened, [{ patches, before: at(0), after: at(0) }]),
+    DEFAULT_SCENARIO.view,
+  )
   expect(read.ok && read.edits.scenario.stops).toEqual([{ ...stop, notes: '' }])
 })
 
@@ -92,12 +95,18 @@ describe('nothing unsound is read:', () => {
   ])('%s', ([, steps]) => {
     const first = steps.length === 0 ? '{}' : opened
     const text = journalOf(first, steps as readonly Step[])
-    expect(readJournal(text, fresh.view)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
+    expect(readJournal(text, DEFAULT_SCENARIO.view)).toMatchObject({
+      ok: false,
+      sentence: expect.stringMatching(/\.$/),
+    })
     expect({}).not.toHaveProperty('polluted')
   })
 
   test('a selection that does not exist', () => {
-    const view: Scenario['view'] = { ...fresh.view, selection: { kind: 'server', server: serverId(9) } }
+    const view: Scenario['view'] = {
+      ...DEFAULT_SCENARIO.view,
+      selection: { kind: 'server', server: serverId(9) },
+    }
     expect(readJournal(opened, view).ok).toBe(false)
   })
 })

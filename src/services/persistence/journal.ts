@@ -1,7 +1,7 @@
-import { fromFile, withNotes } from '../../core/scenario/file.ts'
-import { count, moment } from '../../core/scenario/intervention.ts'
-import type { Scenario, View } from '../../core/scenario/scenario.ts'
-import { type Checked, validate } from '../../core/scenario/validate.ts'
+import { parseScenarioFile, withDefaultStepNotes } from '../../core/scenario/file.ts'
+import { countCodec, timestampCodec } from '../../core/scenario/intervention.ts'
+import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
+import { type ScenarioValidationResult, validateScenario } from '../../core/scenario/validate.ts'
 import { type Edits, type Moment, noEdits, type Step, take } from '../../engine/client/run/edits.ts'
 
 /** A journal that was read, or what is wrong with it, in a sentence for the person whose it is. */
@@ -12,9 +12,9 @@ export type Read =
  * Takes the steps of a journal once more; the scenario then opens where `view` says. Nothing in it reaches the simulator
  * unchecked, undone scenarios included.
  */
-export function readJournal(text: string, view: View): Read {
+export function readJournal(text: string, view: ScenarioViewState): Read {
   const [file = '', ...lines] = text.split('\n')
-  const opened = fromFile(file)
+  const opened = parseScenarioFile(file)
   if (!opened.ok) return opened
   let edits = noEdits(opened.scenario)
   const scenarios = [edits.scenario]
@@ -39,18 +39,18 @@ function stepFrom(edits: Edits, line: string): Edits | null {
 
 function completed(edits: Edits): Edits {
   const { scenario } = edits
-  const stops = withNotes(scenario.stops) as Scenario['stops']
+  const stops = withDefaultStepNotes(scenario.stops) as Scenario['stops']
   return stops === scenario.stops ? edits : { ...edits, scenario: { ...scenario, stops } }
 }
 
 /** A scenario that the next one only adds interventions to is sound if that is: most need no look of their own. */
-function firstWrong(scenarios: readonly Scenario[]): Extract<Checked, { ok: false }> | null {
+function firstWrong(scenarios: readonly Scenario[]): Extract<ScenarioValidationResult, { ok: false }> | null {
   const seen = new Set<Scenario>()
   for (const [i, scenario] of scenarios.entries()) {
     const next = scenarios[i + 1]
     if (seen.has(scenario) || (next !== undefined && onlyAdds(scenario, next))) continue
     seen.add(scenario)
-    const checked = validate(scenario)
+    const checked = validateScenario(scenario)
     if (!checked.ok) return checked
   }
   return null
@@ -75,5 +75,5 @@ function isStep(value: unknown): value is Step {
 
 function isMoment(value: unknown): value is Moment {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
-  return moment.faultIn(at) === null && (skip === null || count.faultIn(skip) === null)
+  return timestampCodec.validate(at) === null && (skip === null || countCodec.validate(skip) === null)
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { libraryGroups, newCluster, seedFrom } from './library.ts'
 
 test('every built-in scenario is in one group', () => {
@@ -11,7 +11,7 @@ test('every built-in scenario is in one group', () => {
 
 test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('a new cluster of %d can be shared', (servers) => {
   const scenario = newCluster(servers, 0xffff_ffff)
-  expect(validate(scenario)).toEqual({ ok: true, scenario })
+  expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
 })
 
 test.for([

@@ -1,6 +1,6 @@
 import { LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 
 interface LibraryGroup {
@@ -25,7 +25,12 @@ export function nextInLibrary(name: string): LibraryEntry | null {
 
 /** A cluster with the usual settings and nothing in its script. */
 export function newCluster(servers: number, seed: number): Scenario {
-  return { ...fresh, name: servers === 1 ? 'A single server' : `A cluster of ${servers}`, servers, seed }
+  return {
+    ...DEFAULT_SCENARIO,
+    name: servers === 1 ? 'A single server' : `A cluster of ${servers}`,
+    servers,
+    seed,
+  }
 }
 
 /** The seed that the viewer typed; `null` if it is not one. */

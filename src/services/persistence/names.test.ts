@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { fileName, titleOf, typedName } from './names.ts'
 
 test('whatever is typed becomes a name that links and files hold', () => {
@@ -9,8 +9,8 @@ test('whatever is typed becomes a name that links and files hold', () => {
   const odd = fc.constantFrom('\u202e', '\u2028', '\n', '\0', '\ud83d', '👩‍👩‍👧', ' ')
   fc.assert(
     fc.property(fc.array(fc.oneof(anything, odd)), (parts) => {
-      const scenario = { ...fresh, name: typedName(parts.join('')) }
-      expect(validate(scenario)).toEqual({ ok: true, scenario })
+      const scenario = { ...DEFAULT_SCENARIO, name: typedName(parts.join('')) }
+      expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
     }),
   )
 })

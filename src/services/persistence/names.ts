@@ -1,11 +1,11 @@
 import { cleanName, revealed } from '../../core/base/visible.ts'
-import { LONGEST_NAME } from '../../core/scenario/scenario.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 
 /** What a scenario without a name is called. */
 export const titleOf = (name: string): string => (name === '' ? 'Unnamed' : name)
 
 /** What the viewer typed, as a name that links and files can hold. */
-export const typedName = (text: string): string => cleanName(text.slice(0, LONGEST_NAME))
+export const typedName = (text: string): string => cleanName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
 
 /** What the viewer typed or pasted, as a text of several lines that links and files can hold. */
 export const typedLines = (text: string, most: number): string =>

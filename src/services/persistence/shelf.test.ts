@@ -1,8 +1,8 @@
 import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { fromFile } from '../../core/scenario/file.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { parseScenarioFile } from '../../core/scenario/file.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { Database } from './database.ts'
 import { compactFile, Shelf, type Work } from './shelf.ts'
 
@@ -24,7 +24,7 @@ const work = (id: string, journal = 'a'): Work => ({
   savedAt: ++time,
   link: null,
   left: false,
-  view: fresh.view,
+  view: DEFAULT_SCENARIO.view,
   journal,
 })
 
@@ -136,7 +136,7 @@ describe('what cannot be read', () => {
 })
 
 test('a journal without a step is a file like any other', () => {
-  expect(fromFile(compactFile(fresh))).toEqual({ ok: true, scenario: fresh })
+  expect(parseScenarioFile(compactFile(DEFAULT_SCENARIO))).toEqual({ ok: true, scenario: DEFAULT_SCENARIO })
 })
 
 test('undoing a deletion restores the edits that another tab had made', async () => {

@@ -1,5 +1,9 @@
 import { MOST_SERVERS } from '../../core/base/ids.ts'
-import { LONGEST_NAME, type Scenario, type View } from '../../core/scenario/scenario.ts'
+import {
+  MAX_SCENARIO_NAME_LENGTH,
+  type Scenario,
+  type ScenarioViewState,
+} from '../../core/scenario/scenario.ts'
 import type { Step } from '../../engine/client/run/edits.ts'
 import { Repository } from './repository.ts'
 
@@ -17,7 +21,7 @@ export interface Work {
   /** It was left for another scenario, so the next visit does not begin with it. */
   readonly left: boolean
   /** Where the viewer was. */
-  readonly view: View
+  readonly view: ScenarioViewState
   /** See `journalOf`. */
   readonly journal: string
 }
@@ -58,7 +62,7 @@ export function isWork(value: unknown): value is Work {
   const { id, name, servers, acts, savedAt, link, left, view, journal } = value as Record<string, unknown>
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
-    (name as string).length <= LONGEST_NAME &&
+    (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
     isWholeFrom(1, MOST_SERVERS, servers) &&
     isWholeFrom(0, Infinity, acts) &&
     isWholeFrom(0, LATEST_DATE, savedAt) &&

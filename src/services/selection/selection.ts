@@ -1,5 +1,5 @@
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import type { Selection } from '../../core/scenario/scenario.ts'
+import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { pointAt } from '../tour/stops.ts'
 import { openPanel } from '../ui-state/page.ts'
@@ -10,7 +10,7 @@ export function selectedServer(run: Run): ServerId | null {
 }
 
 /** Replaces the selection without opening its panel; null clears it. */
-export function setSelection(run: Run, selection: Selection | null): void {
+export function setSelection(run: Run, selection: ScenarioSelection | null): void {
   run.state.setState({ selection })
 }
 
@@ -19,7 +19,7 @@ export function select(run: Run, id: number | null): void {
 }
 
 /** Selects a server or a message, and opens its panel; or has the open stop point at it. */
-export function inspect(run: Run, selection: Selection): void {
+export function inspect(run: Run, selection: ScenarioSelection): void {
   if (run.state.getState().tool === 'point') return pointAt(run, selection)
   run.state.setState({ selection })
   openPanel(selection.kind)

@@ -1,5 +1,5 @@
-import { encodeLecture } from '../../core/scenario/lecture-link.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
+import { encodeLectureLink } from '../../core/scenario/lecture-link.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { settledScenario } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { findLecture } from '../lectures/find-lecture.ts'
@@ -29,7 +29,7 @@ export async function meetAt(run: Run): Promise<Meeting> {
   const scenario = await settledScenario(run)
   const short = await shortAddress(scenario)
   if (short !== null) return { to: short, original: null }
-  return { to: await encodeLink(scenario, null), original: addressOfOriginal(scenario) }
+  return { to: await encodeScenarioLink(scenario, null), original: addressOfOriginal(scenario) }
 }
 
 /** In characters: with more, those in the last rows could not scan it. */
@@ -38,7 +38,7 @@ const LONGEST_LECTURE = 400
 /** The same stop of the whole lecture; or of its present part alone, where the lecture is too long for a code. */
 async function addressInLecture(run: Run, of: string, stop: number): Promise<string> {
   const lecture = await findLecture(of)
-  const whole = typeof lecture === 'string' ? null : talkAddress(await encodeLecture(lecture), stop)
+  const whole = typeof lecture === 'string' ? null : talkAddress(await encodeLectureLink(lecture), stop)
   if (whole !== null && whole.length <= LONGEST_LECTURE) return whole
   const { legs, index, scenes } = tourOf(run).getState()
   const leg = legs[index]
@@ -46,7 +46,8 @@ async function addressInLecture(run: Run, of: string, stop: number): Promise<str
   if (leg === undefined || scenario === undefined) return currentFragment()
   const { act } = leg
   const { at, skip } = leg.stop
-  if (act.address === null) return encodeLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)
+  if (act.address === null)
+    return encodeScenarioLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)
   return `${act.address}/${index - legs.findIndex((one) => one.act === act) + 1}`
 }
 

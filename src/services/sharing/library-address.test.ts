@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis } from '../../core/base/ids.ts'
-import { fromFile, toFile } from '../../core/scenario/file.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
+import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { parseScenarioLink, scenarioAddress } from '../routing/routes.ts'
 import { addressOfOriginal, loadScenario, shortAddress } from './library-address.ts'
@@ -38,7 +38,7 @@ test('between two stops, the address is that of the one before', async () => {
 })
 
 test('what was kept and read again is still the library’s', async () => {
-  const read = fromFile(toFile(crash))
+  const read = parseScenarioFile(serializeScenario(crash))
   expect(read.ok && (await shortAddress(read.scenario))).toBe('#/scenario/leader-crash')
 })
 
@@ -67,7 +67,7 @@ test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/
 )
 
 test('a link is read as ever', async () => {
-  expect((await scenarioAt(await encodeLink(crash, null))).name).toBe(crash.name)
+  expect((await scenarioAt(await encodeScenarioLink(crash, null))).name).toBe(crash.name)
 })
 
 test('an oversized address is rejected without backtracking', async () => {

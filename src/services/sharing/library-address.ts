@@ -1,11 +1,11 @@
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { type Decoded, decodeLink, encodeLink } from '../../core/scenario/link.ts'
+import { decodeScenarioLink, encodeScenarioLink, type LinkDecodeResult } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type ScenarioSource, scenarioAddress } from '../routing/routes.ts'
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
-export async function loadScenario(source: ScenarioSource): Promise<Decoded> {
-  if (source.kind === 'encoded') return decodeLink(source.fragment)
+export async function loadScenario(source: ScenarioSource): Promise<LinkDecodeResult> {
+  if (source.kind === 'encoded') return decodeScenarioLink(source.fragment)
   const { id, stop } = source
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) return { ok: false, problem: 'not a scenario', sentence: NONE }
@@ -28,7 +28,7 @@ export async function shortAddress(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   if (found === undefined || stops.length === 0) return null
-  const links = [found.scenario, scenario].map((one) => encodeLink({ ...one, view }, null))
+  const links = [found.scenario, scenario].map((one) => encodeScenarioLink({ ...one, view }, null))
   const [original, present] = await Promise.all(links)
   if (original !== present) return null
   return scenarioAddress(

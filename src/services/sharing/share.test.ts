@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { decodeLink, encodeLink } from '../../core/scenario/link.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
@@ -33,9 +33,9 @@ async function answerUntil<T>(done: Promise<T>): Promise<T> {
 }
 
 const far: Scenario = {
-  ...fresh,
-  settings: { ...fresh.settings, clientRate: 20 },
-  view: { ...fresh.view, at: millis(120_000) },
+  ...DEFAULT_SCENARIO,
+  settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
+  view: { ...DEFAULT_SCENARIO.view, at: millis(120_000) },
 }
 
 beforeEach(async () => {
@@ -51,7 +51,7 @@ beforeEach(async () => {
 test('a link is made to what is on the screen once the last wish is there, and opens there', async () => {
   goToTime(run, millis(300))
   const link = await answerUntil(makeLink(run))
-  const decoded = await decodeLink(link?.address.replace(/^.*#/, '#') ?? '')
+  const decoded = await decodeScenarioLink(link?.address.replace(/^.*#/, '#') ?? '')
   expect(decoded).toMatchObject({ ok: true, scenario: { view: { at: 300_000 } } })
   goToStart(run)
   await port.answerAll()
@@ -62,7 +62,7 @@ test('a link is made to what is on the screen once the last wish is there, and o
 })
 
 test('a far link whose history differs says so when it is there', async () => {
-  await openLink(run, parseScenarioLink(await encodeLink(far, 12345)))
+  await openLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   await port.answerAll()
   await vi.waitFor(async () => {
     await port.answerAll()
@@ -72,7 +72,7 @@ test('a far link whose history differs says so when it is there', async () => {
 })
 
 test('whoever leaves a far link before it is there stays where they went, and hears nothing of it', async () => {
-  await openLink(run, parseScenarioLink(await encodeLink(far, 12345)))
+  await openLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   for (let i = 0; i < 3; i++) await port.answer()
   expect(run.state.getState().frame?.time).toBeLessThan(120_000_000)
   goToStart(run)

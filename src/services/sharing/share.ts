@@ -1,4 +1,4 @@
-import { encodeLink, fitsLink, LINK_BUDGET } from '../../core/scenario/link.ts'
+import { encodeScenarioLink, fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { settledScenario } from '../../engine/client/run/current-view.ts'
 import { positionOf, type Run } from '../../engine/client/run/run.ts'
@@ -22,8 +22,8 @@ export interface Link {
 export async function makeLink(run: Run): Promise<Link> {
   const scenario = await settledScenario(run)
   const stateHash = await hashOf(run, scenario)
-  const address = fullAddress(await encodeLink(scenario, stateHash))
-  return { address, fits: fitsLink(address), budget: LINK_BUDGET }
+  const address = fullAddress(await encodeScenarioLink(scenario, stateHash))
+  return { address, fits: fitsShareUrlLimit(address), budget: MAX_SHARE_URL_LENGTH }
 }
 
 /** The state hash at the moment that a scenario opens at; `null` if the worker cannot tell. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { ENGINE } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { ENGINE_VERSION } from '../../core/scenario/scenario.ts'
 import { strayedText } from './strayed.ts'
 
-const scenario = { ...fresh, view: { ...fresh.view, at: millis(1842.6) } }
-const older = { ...scenario, engine: ENGINE - 1 }
+const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(1842.6) } }
+const older = { ...scenario, engine: ENGINE_VERSION - 1 }
 
 test('the same history is nothing to speak of, whichever engine', () => {
   expect([strayedText(scenario, 7, 7), strayedText(older, 7, 7)]).toEqual([null, null])

@@ -1,4 +1,4 @@
-import { ENGINE, type Scenario } from '../../core/scenario/scenario.ts'
+import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 
 /**
@@ -11,12 +11,12 @@ export function strayedText(
   here: number | null,
 ): string | null {
   const known = there !== null && here !== null
-  if (known ? there === here : engine === ENGINE) return null
+  if (known ? there === here : engine === ENGINE_VERSION) return null
   const at = `${view.at / 1000} ms`
-  const older = `the link was made with an older engine (${engine}; this is ${ENGINE})`
+  const older = `the link was made with an older engine (${engine}; this is ${ENGINE_VERSION})`
   if (!known) return `This scenario may replay differently here: ${older}.`
   const differs = `This scenario replays differently here: by ${at} its history is not the one the link was made from`
-  return engine < ENGINE ? `${differs}, since ${older}.` : `${differs}.`
+  return engine < ENGINE_VERSION ? `${differs}, since ${older}.` : `${differs}.`
 }
 
 /** Shows the warning that a link replayed differently than for its author; null dismisses it. */

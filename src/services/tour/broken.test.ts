@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { firstFrame } from '../../engine/worker/testing/first-frame.ts'
@@ -12,7 +12,7 @@ const run = new Run()
 /** Puts a moment on the screen, and tells of which moments it says what was broken. */
 function broken(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
   const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
-  const frame: Frame = { ...firstFrame(fresh), epoch, events, end }
+  const frame: Frame = { ...firstFrame(DEFAULT_SCENARIO), epoch, events, end }
   run.state.setState({ frame, playing })
   return brokenOnes(run, frame).map((one) => one.events)
 }
@@ -36,9 +36,9 @@ test('an edit makes another history', () => {
 
 test('what nobody has promised stays back on the way to something else', () => {
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
-  const frame: Frame = { ...firstFrame(fresh), time: millis(6), events: 7, violation }
+  const frame: Frame = { ...firstFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
   const tourTo = (ms: number) => ({
-    legs: [{ scene: 0, act: { title: '', notes: '', address: null }, stop: { at: millis(ms) } as Stop }],
+    legs: [{ scene: 0, act: { title: '', notes: '', address: null }, stop: { at: millis(ms) } as TourStep }],
   })
   expect(isTold(frame, { legs: [] })).toBe(true)
   expect(isTold(frame, tourTo(6))).toBe(true)

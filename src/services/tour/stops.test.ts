@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import type { Target } from '../../core/scenario/stops.ts'
-import { validate } from '../../core/scenario/validate.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { holdFrames } from '../../engine/client/run/testing/test-frames.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
@@ -61,7 +61,7 @@ test('stops are told in the order of their moments, however they were added', as
   ])
   expect(openStop(run)).toBe(1)
   expect(isAtStop(run, tourOf(run).getState())).toBe(true)
-  expect(validate(run.state.getState().scenario)).toMatchObject({ ok: true })
+  expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
 })
 
 test('typing is one step, and undo leads to the stop', async () => {
@@ -83,7 +83,7 @@ test('a journal holds what was typed, as one step', async () => {
   changeStop(run, 0, { notes: 'Ask' })
   changeStop(run, 0, { notes: 'Ask them.' }, true)
   const { steps, undoable, scenario } = run.state.getState()
-  const read = readJournal(journalOf(compactFile(fresh), steps), fresh.view)
+  const read = readJournal(journalOf(compactFile(DEFAULT_SCENARIO), steps), DEFAULT_SCENARIO.view)
   if (!read.ok) throw new Error(read.sentence)
   expect(read.edits.scenario.stops).toEqual(scenario.stops)
   expect(read.edits.undoable).toHaveLength(undoable.length)
@@ -120,7 +120,7 @@ test('a stop is told earlier, moved to another moment, and deleted', async () =>
 test('a stop points at what was clicked, and lets go of what is clicked again', async () => {
   await addAt(100, '')
   const message = { from: 1, to: 2, n: 1, copy: 0 }
-  const targets: readonly Target[] = [
+  const targets: readonly HighlightTarget[] = [
     { kind: 'server', server: serverId(2) },
     { kind: 'entry', server: serverId(2), index: logIndex(1) },
     { kind: 'message', message },
@@ -164,7 +164,7 @@ test('a story has a hundred stops at most, and says so', async () => {
   await addAt(100, '')
   const [stop] = stops()
   if (stop === undefined) throw new Error('there is no stop')
-  const scenario = { ...fresh, stops: Array.from({ length: 100 }, () => stop) }
+  const scenario = { ...DEFAULT_SCENARIO, stops: Array.from({ length: 100 }, () => stop) }
   void run.open(scenario)
   await port.answerAll()
   addStop(run)
@@ -176,6 +176,6 @@ test('each question is sound as it begins', async () => {
   await addAt(100, '')
   for (const question of Object.values(FIRST_QUESTIONS)) {
     changeStop(run, 0, { question })
-    expect(validate(run.state.getState().scenario)).toMatchObject({ ok: true })
+    expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
   }
 })

@@ -1,6 +1,12 @@
 import type { Draft } from 'immer'
 import type { Micros } from '../../core/base/ids.ts'
-import { MOST_STOPS, MOST_TARGETS, type Question, type Stop, type Target } from '../../core/scenario/stops.ts'
+import {
+  type HighlightTarget,
+  MAX_HIGHLIGHT_TARGETS,
+  MAX_TOUR_STEPS,
+  type TourQuestion,
+  type TourStep,
+} from '../../core/scenario/stops.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { change } from '../actions/edit.ts'
 import { pause } from '../actions/navigate.ts'
@@ -8,28 +14,28 @@ import { say } from '../ui-state/page.ts'
 import { openStory, tourOf } from './tour.ts'
 
 /** What a new stop begins with. */
-export type FirstWords = Pick<Stop, 'text' | 'targets'>
+export type FirstWords = Pick<TourStep, 'text' | 'targets'>
 
 /** Adds a stop at the moment on the screen, behind those that are told before it. */
 export function addStop(run: Run, words: FirstWords = { text: '', targets: [] }): void {
   const { frame, scenario } = run.state.getState()
   if (frame === null) return
   if (!run.isPresent(frame)) return run.afterLastEdit(() => addStop(run, words))
-  if (scenario.stops.length >= MOST_STOPS)
-    return say(`A story has at most ${MOST_STOPS} stops. Delete one first.`, 'bad')
+  if (scenario.stops.length >= MAX_TOUR_STEPS)
+    return say(`A story has at most ${MAX_TOUR_STEPS} stops. Delete one first.`, 'bad')
   pause(run)
   const moment = momentNow(run)
   const place = scenario.stops.findLastIndex(({ at }) => at <= moment.at) + 1
-  const stop: Stop = { ...moment, ...words, shows: ['logs'], question: null, notes: '' }
-  change(run, moment, moment, ({ stops }) => void stops.splice(place, 0, stop as Draft<Stop>))
+  const stop: TourStep = { ...moment, ...words, shows: ['logs'], question: null, notes: '' }
+  change(run, moment, moment, ({ stops }) => void stops.splice(place, 0, stop as Draft<TourStep>))
   openStory(run, place)
 }
 
 /** Changes what a stop says or shows. `goesOn`: it is typed still, so that one undo takes back all of it. */
-export function changeStop(run: Run, index: number, to: Partial<Stop>, goesOn = false): void {
+export function changeStop(run: Run, index: number, to: Partial<TourStep>, goesOn = false): void {
   const stop = run.state.getState().scenario.stops[index]
   if (stop === undefined || JSON.stringify({ ...stop, ...to }) === JSON.stringify(stop)) return
-  const recipe = ({ stops }: { stops: Draft<Stop>[] }) => void Object.assign(stops[index] ?? {}, to)
+  const recipe = ({ stops }: { stops: Draft<TourStep>[] }) => void Object.assign(stops[index] ?? {}, to)
   // If the viewer has gone elsewhere in the meantime, the page stays there.
   change(run, stop, stop, recipe, run.player.goal ?? { kind: 'time', ...momentNow(run) }, goesOn)
 }
@@ -70,12 +76,13 @@ export function deleteStop(run: Run, index: number): void {
 }
 
 /** Has the open stop point at something, or lets it go if it did already. */
-export function pointAt(run: Run, target: Target): void {
+export function pointAt(run: Run, target: HighlightTarget): void {
   const index = openStop(run)
   const targets = run.state.getState().scenario.stops[index]?.targets
   if (targets === undefined) return
   const left = targets.filter((one) => !isSame(one, target))
-  if (left.length === MOST_TARGETS) return say(`A stop points at no more than ${MOST_TARGETS} things.`, 'bad')
+  if (left.length === MAX_HIGHLIGHT_TARGETS)
+    return say(`A stop points at no more than ${MAX_HIGHLIGHT_TARGETS} things.`, 'bad')
   changeStop(run, index, { targets: left.length < targets.length ? left : [...targets, target] })
 }
 
@@ -87,7 +94,9 @@ export function openStop(run: Run): number {
 }
 
 /** How each kind of question begins; its author changes the words. */
-export const FIRST_QUESTIONS: Readonly<Record<Exclude<Question['kind'], 'do' | 'what if'>, Question>> = {
+export const FIRST_QUESTIONS: Readonly<
+  Record<Exclude<TourQuestion['kind'], 'do' | 'what if'>, TourQuestion>
+> = {
   choice: {
     kind: 'choice',
     text: 'What do you think?',
@@ -110,4 +119,5 @@ function momentNow({ player, state }: Run): { readonly at: Micros; readonly skip
 }
 
 const FIELDS = ['kind', 'server', 'index', 'from', 'to', 'message', 'n', 'copy']
-const isSame = (a: Target, b: Target): boolean => JSON.stringify(a, FIELDS) === JSON.stringify(b, FIELDS)
+const isSame = (a: HighlightTarget, b: HighlightTarget): boolean =>
+  JSON.stringify(a, FIELDS) === JSON.stringify(b, FIELDS)

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { holdFrames, tick } from '../../engine/client/run/testing/test-frames.ts'
 import { SlowPort } from '../../engine/worker/testing/test-port.ts'
@@ -26,7 +26,7 @@ import {
 
 holdFrames()
 
-const stopAt = (ms: number, more: Partial<Stop> = {}): Stop => ({
+const stopAt = (ms: number, more: Partial<TourStep> = {}): TourStep => ({
   at: millis(ms),
   skip: null,
   text: `At ${ms}.`,
@@ -37,9 +37,9 @@ const stopAt = (ms: number, more: Partial<Stop> = {}): Stop => ({
   ...more,
 })
 const story: Scenario = {
-  ...fresh,
+  ...DEFAULT_SCENARIO,
   name: 'A story',
-  view: { ...fresh.view, at: millis(100) },
+  view: { ...DEFAULT_SCENARIO.view, at: millis(100) },
   stops: [stopAt(100), stopAt(160), stopAt(400)],
 }
 
@@ -160,7 +160,7 @@ describe('a scenario with stops', () => {
     expect(tourOf(run).getState().index).toBe(-1)
     void run.open(story)
     expect(tourOf(run).getState().index).toBe(0)
-    void run.open(fresh)
+    void run.open(DEFAULT_SCENARIO)
     expect(tourOf(run).getState().index).toBe(-1)
     await settle()
   })
@@ -253,7 +253,7 @@ describe('what a lecturer tries before an audience', () => {
   test('is no longer only tried once another scenario is opened', async () => {
     act(run, crash)
     await settle()
-    void run.open(fresh)
+    void run.open(DEFAULT_SCENARIO)
     await settle()
     expect([isTrying(), tourOf(run).getState().legs]).toEqual([false, []])
   })
@@ -275,7 +275,7 @@ test('several scenes are one tour: the next goes on from where it is still the s
 })
 
 test('how a broken promise came about is a tour through the same run', async () => {
-  const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? fresh
+  const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? DEFAULT_SCENARIO
   void run.open({ ...found, stops: [], view: { ...found.view, at: millis(300) } })
   await settle()
   const { frame, scenario } = run.state.getState()

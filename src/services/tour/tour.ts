@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla'
-import type { Candidacy } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Stop } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/stops.ts'
 import type { Moment } from '../../engine/client/run/edits.ts'
 import { perRun, type Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
@@ -25,7 +25,7 @@ export interface Tour {
   /** The answer has been shown. */
   readonly isAnswered: boolean
   /** What became of each server's election, where the cluster answers; `null` before it has. */
-  readonly candidacies: readonly Candidacy[] | null
+  readonly candidacies: readonly ElectionForecast[] | null
   /** The viewer wanted to go on after the last stop. */
   readonly isOver: boolean
 }
@@ -34,7 +34,7 @@ export interface Tour {
 export interface Leg {
   readonly scene: number
   readonly act: Act
-  readonly stop: Stop
+  readonly stop: TourStep
 }
 
 /** What is told in one go: a lesson, or a scenario's own story. */
@@ -254,7 +254,7 @@ function isSceneOpen(run: Run, { scene }: Leg): boolean {
   return opened?.scene === scene && opened.scenario === run.state.getState().scenario
 }
 
-function open(run: Run, { scene }: Leg, moment: Pick<Stop, 'at' | 'skip'>): Promise<void> {
+function open(run: Run, { scene }: Leg, moment: Pick<TourStep, 'at' | 'skip'>): Promise<void> {
   const tour = tourOf(run)
   const whole = tour.getState().scenes[scene]
   if (whole === undefined) return Promise.resolve()
@@ -284,8 +284,12 @@ function sameUntil(a: Scenario, b: Scenario): number {
 const timeFor = (micros: number): number =>
   Math.max(SHORTEST_MS, Math.min(LONGEST_MS, (micros / 1000) * MS_PER_MS))
 
-const momentOf = ({ at, skip }: Stop) => ({ at, skip })
-export const positionOf = ({ at, skip }: Stop): Position & { kind: 'time' } => ({ kind: 'time', at, skip })
+const momentOf = ({ at, skip }: TourStep) => ({ at, skip })
+export const positionOf = ({ at, skip }: TourStep): Position & { kind: 'time' } => ({
+  kind: 'time',
+  at,
+  skip,
+})
 
 /** The act that a tour has come to. */
 export const actIn = ({ legs, index }: Tour): Act => legs[index]?.act ?? NO_ACT

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import type { Micros } from '../../core/base/ids.ts'
-import type { Scenario, View } from '../../core/scenario/scenario.ts'
+import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
 import type { Edits } from '../../engine/client/run/edits.ts'
@@ -35,7 +35,7 @@ export interface Comparison {
     readonly opened: string
     readonly edits: Edits
     /** Where the comparison started. */
-    readonly begun: View
+    readonly begun: ScenarioViewState
   }
 }
 

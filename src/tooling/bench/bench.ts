@@ -9,8 +9,8 @@ import { rolldown } from 'rolldown'
 import { preview } from 'vite'
 import { launchOptions } from '../../../e2e/launch.mjs'
 import { type Micros, millis } from '../../core/base/ids.ts'
-import { fresh } from '../../core/scenario/fresh.ts'
-import { encodeLink } from '../../core/scenario/link.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -32,7 +32,7 @@ Exits with status 1 if a budget is missed. Relative budgets are checked only wit
 
 const EVENT_COUNT = 1_000_000
 /** Five servers and a client that sends 20 commands per second. */
-const STEADY: Scenario = { ...fresh, seed: 7, settings: { ...section5Defaults, clientRate: 20 } }
+const STEADY: Scenario = { ...DEFAULT_SCENARIO, seed: 7, settings: { ...section5Defaults, clientRate: 20 } }
 /** Nine servers with about 200 messages in flight. */
 const CROWDED: Scenario = {
   ...STEADY,
@@ -169,7 +169,10 @@ async function playFrom(
   // A build refuses links from a newer engine and warns about older ones, so use its own version.
   const core = await importCore<Record<string, number>>(folder, 'scenario/scenario.ts')
   const engine = core['ENGINE'] ?? scenario.engine
-  const fragment = await encodeLink({ ...scenario, engine, view: { ...scenario.view, at, skip: null } }, null)
+  const fragment = await encodeScenarioLink(
+    { ...scenario, engine, view: { ...scenario.view, at, skip: null } },
+    null,
+  )
   await startPlayback(page, url + fragment, at / 1000)
 }
 

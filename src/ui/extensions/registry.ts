@@ -5,7 +5,7 @@
 
 import type { LucideIcon } from 'lucide-react'
 import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
-import type { EntryName } from '../../analysis/queries/entry.ts'
+import type { LogEntryRef } from '../../analysis/queries/entry.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
@@ -23,7 +23,7 @@ export interface Feature {
   /** Extra items for a server's menu and inspector. */
   readonly serverActions?: (run: Run, server: ServerFrame) => readonly ServerAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
-  readonly onLogEntryClick?: (run: Run, entry: EntryName) => boolean
+  readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
   /** Reopens what was open at this URL before a reload, once its run is loaded. Returns whether there was anything. */
   readonly restoreSession?: () => boolean
 }

@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
-import type { Question } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/stops.ts'
 import { choose, rightServers } from '../../services/tour/questions.ts'
 import { serverName } from '../components/format.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
@@ -8,7 +8,7 @@ import { useTour } from '../hooks/use-tour.ts'
 import { Marked } from './Marked.tsx'
 
 /** The question of a stop, with what can be chosen, and then the answer with its reason. */
-export function Ask({ question }: { question: Question }) {
+export function Ask({ question }: { question: TourQuestion }) {
   const isAnswered = useTour((tour) => tour.isAnswered)
   const isTried = question.kind === 'winners' && isAnswered
   return (
@@ -25,7 +25,7 @@ export function Ask({ question }: { question: Question }) {
   )
 }
 
-function Options({ question: { options, right } }: { question: Question & { kind: 'choice' } }) {
+function Options({ question: { options, right } }: { question: TourQuestion & { kind: 'choice' } }) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosen[0] ?? -1)
   const isAnswered = useTour((tour) => tour.isAnswered)

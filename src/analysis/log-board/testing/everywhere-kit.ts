@@ -1,10 +1,16 @@
 import { serverId, type Term } from '../../../core/base/ids.ts'
-import type { Board } from '../board.ts'
-import { fatesOf } from '../committed.ts'
-import { findPast } from '../past.ts'
-import { boardKey, fatesIn, isNewer, logsUpTo, partsTaken } from './test-kit.ts'
+import type { LogBoardState } from '../board.ts'
+import { computeCommitStatuses } from '../committed.ts'
+import { findBoardHistory } from '../past.ts'
+import {
+  boardKey,
+  enumerateLogs,
+  expectedCommitStatuses,
+  isMoreUpToDateLog,
+  possibleFollowerLogs,
+} from './test-kit.ts'
 
-interface One {
+interface ModelServer {
   readonly log: string
   readonly currentTerm: number
   readonly votedFor: number | null
@@ -14,7 +20,7 @@ interface One {
 }
 
 /** All that was sent in one term, and can still arrive. */
-interface Sent {
+interface TermMessages {
   readonly leader: number | null
   /** The leader's log, of which any part is on its way. */
   readonly log: string
@@ -26,8 +32,8 @@ interface Sent {
 }
 
 interface State {
-  readonly servers: readonly One[]
-  readonly sent: readonly Sent[]
+  readonly servers: readonly ModelServer[]
+  readonly sent: readonly TermMessages[]
   readonly committed: string
 }
 
@@ -35,16 +41,26 @@ interface State {
  * Every state that servers can reach that move on one by one, with all messages that can come late, twice or never. It knows
  * only the rules of Figure 2. `disagreements` in `test-kit.ts` goes term by term and leaves votes out; this is slower.
  */
-function* everywhere(servers: number, mostEntries: number, lastTerm: number): Generator<State> {
+function* reachableStates(servers: number, maxEntries: number, lastTerm: number): Generator<State> {
   const each = <T>(one: T) => Array.from({ length: servers }, () => one)
-  const begun: One = { log: '', currentTerm: 0, votedFor: null, role: 'follower', hasAsked: false }
-  const silent: Sent = { leader: null, log: '', asked: each(null), votes: each([]), stored: each(0) }
-  const start = { servers: each(begun), sent: Array(lastTerm + 1).fill(silent) as Sent[], committed: '' }
+  const initialServer: ModelServer = {
+    log: '',
+    currentTerm: 0,
+    votedFor: null,
+    role: 'follower',
+    hasAsked: false,
+  }
+  const silent: TermMessages = { leader: null, log: '', asked: each(null), votes: each([]), stored: each(0) }
+  const start = {
+    servers: each(initialServer),
+    sent: Array(lastTerm + 1).fill(silent) as TermMessages[],
+    committed: '',
+  }
   const known = new Set([JSON.stringify(start)])
   const todo: State[] = [start]
   for (let state = todo.pop(); state !== undefined; state = todo.pop()) {
     yield state
-    for (const next of after(state, mostEntries, lastTerm)) {
+    for (const next of successors(state, maxEntries, lastTerm)) {
       // What all have left behind changes nothing any more.
       const earliest = Math.min(...next.servers.map((one) => one.currentTerm))
       const made = { ...next, sent: next.sent.map((one, term) => (term < earliest ? silent : one)) }
@@ -55,22 +71,22 @@ function* everywhere(servers: number, mostEntries: number, lastTerm: number): Ge
   }
 }
 
-function* after(state: State, mostEntries: number, lastTerm: number): Generator<State> {
+function* successors(state: State, maxEntries: number, lastTerm: number): Generator<State> {
   const { servers } = state
   for (const [i, one] of servers.entries()) {
     const now = one.currentTerm
     if (now < lastTerm) {
       const asks = { ...one, currentTerm: now + 1, votedFor: i, role: 'candidate', hasAsked: true } as const
       const next = withServer(state, i, asks)
-      const { asked, votes } = next.sent[now + 1] as Sent
+      const { asked, votes } = next.sent[now + 1] as TermMessages
       yield withSent(next, now + 1, { asked: asked.with(i, one.log), votes: votes.with(i, [i]) })
     }
     for (const other of servers)
       if (one.hasAsked && other.currentTerm > now) yield withServer(state, i, inTerm(one, other.currentTerm))
-    const { votes, stored } = state.sent[now] as Sent
+    const { votes, stored } = state.sent[now] as TermMessages
     if (one.role === 'candidate' && (votes[i] as readonly number[]).length * 2 > servers.length)
       yield withSent(withServer(state, i, { ...one, role: 'leader' }), now, { leader: i, log: one.log })
-    if (one.role === 'leader' && one.log.length < mostEntries) {
+    if (one.role === 'leader' && one.log.length < maxEntries) {
       const log = `${one.log}${now}`
       const next = withServer(state, i, { ...one, log })
       yield withSent(next, now, { log, stored: stored.with(i, log.length) })
@@ -82,7 +98,7 @@ function* after(state: State, mostEntries: number, lastTerm: number): Generator<
       const one = inTerm(server, term)
       for (const [candidate, its] of asked.entries()) {
         if (its === null || candidate === i) continue
-        const isGranted = (one.votedFor ?? candidate) === candidate && !isNewer(one.log, its)
+        const isGranted = (one.votedFor ?? candidate) === candidate && !isMoreUpToDateLog(one.log, its)
         if (!isGranted) yield withServer(state, i, one)
         else {
           const all = [...new Set([...(votes[candidate] as readonly number[]), i])].sort()
@@ -92,7 +108,7 @@ function* after(state: State, mostEntries: number, lastTerm: number): Generator<
         }
       }
       if (leader === null || leader === i) continue
-      for (const part of [one.log, ...partsTaken(one.log, log)]) {
+      for (const part of [one.log, ...possibleFollowerLogs(one.log, log)]) {
         const next = withServer(state, i, { ...one, role: 'follower', log: part })
         const length = part.endsWith(`${term}`) ? part.length : 0
         yield withSent(next, term, { stored: stored.with(i, Math.max(length, stored[i] as number)) })
@@ -100,16 +116,16 @@ function* after(state: State, mostEntries: number, lastTerm: number): Generator<
     }
 }
 
-const inTerm = (one: One, term: number): One =>
+const inTerm = (one: ModelServer, term: number): ModelServer =>
   one.currentTerm === term ? one : { ...one, currentTerm: term, votedFor: null, role: 'follower' }
 
-const withServer = (state: State, i: number, one: One): State => ({
+const withServer = (state: State, i: number, one: ModelServer): State => ({
   ...state,
   servers: state.servers.with(i, one),
 })
 
-function withSent(state: State, term: number, change: Partial<Sent>): State {
-  const sent = { ...(state.sent[term] as Sent), ...change }
+function withSent(state: State, term: number, change: Partial<TermMessages>): State {
+  const sent = { ...(state.sent[term] as TermMessages), ...change }
   const lengths = sent.stored.toSorted((a, b) => b - a)
   // The leader has stored the most.
   const common = sent.log.slice(0, lengths[Math.floor(lengths.length / 2)])
@@ -118,43 +134,43 @@ function withSent(state: State, term: number, change: Partial<Sent>): State {
 }
 
 /** Compares the search with `everywhere` on every board of a size on which all terms and votes are given. */
-export function disagreementsWithVotes(servers: number, mostEntries: number, lastTerm: number): string[] {
+export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()
-  for (const { servers: all, committed } of everywhere(servers, mostEntries, lastTerm)) {
-    const address = boardKey(all.map(shownOf))
-    reached.set(address, (reached.get(address) ?? new Set()).add(committed))
+  for (const { servers: all, committed } of reachableStates(servers, maxEntries, lastTerm)) {
+    const key = boardKey(all.map(toBoardServer))
+    reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
-  const shown = logsUpTo(mostEntries, lastTerm).flatMap((log) =>
+  const shown = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
     Array.from({ length: lastTerm + 1 }, (_, currentTerm) => currentTerm)
       .filter((currentTerm) => currentTerm >= Number(log.at(-1) ?? 0))
       .flatMap((currentTerm) =>
         [null, ...Array(currentTerm === 0 ? 0 : servers).keys()].map((votedFor) =>
-          shownOf({ log, currentTerm, votedFor }),
+          toBoardServer({ log, currentTerm, votedFor }),
         ),
       ),
   )
   const wrong: string[] = []
-  for (let boards: Board[] = [[]], i = 0; i <= servers; i++) {
+  for (let boards: LogBoardState[] = [[]], i = 0; i <= servers; i++) {
     if (i < servers) boards = boards.flatMap((board) => shown.map((one) => [...board, one]))
     else
       for (const board of boards) {
-        const address = boardKey(board)
-        const expected = fatesIn(
+        const key = boardKey(board)
+        const expected = expectedCommitStatuses(
           board.map(({ log }) => log.join('')),
-          reached.get(address),
+          reached.get(key),
         )
-        const found = findPast(board) === null ? null : fatesOf(board)
-        if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(address)
+        const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
+        if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
       }
   }
   return wrong
 }
 
-const shownOf = ({
+const toBoardServer = ({
   log,
   currentTerm,
   votedFor,
-}: Pick<One, 'log' | 'currentTerm' | 'votedFor'>): Board[number] => ({
+}: Pick<ModelServer, 'log' | 'currentTerm' | 'votedFor'>): LogBoardState[number] => ({
   log: Array.from(log, Number) as Term[],
   currentTerm: currentTerm as Term,
   votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),

@@ -3,12 +3,15 @@ import { drawBetween, Purpose } from '../../../core/base/random.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import { section5Defaults } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
-import type { Board } from '../board.ts'
-import { type Fate, fatesOf } from '../committed.ts'
-import { findPast } from '../past.ts'
+import type { LogBoardState } from '../board.ts'
+import { type CommitStatus, computeCommitStatuses } from '../committed.ts'
+import { findBoardHistory } from '../past.ts'
 
 /** A log as the terms of its entries: `112`. Where no term is given, the server can be in any. */
-export const boardOf = (logs: readonly string[], currentTerms: readonly (number | null)[] = []): Board =>
+export const boardFromLogs = (
+  logs: readonly string[],
+  currentTerms: readonly (number | null)[] = [],
+): LogBoardState =>
   logs.map((log, s) => ({
     log: Array.from(log, (digit) => term(Number(digit))),
     currentTerm: (currentTerms[s] ?? null) as Term | null,
@@ -23,31 +26,35 @@ interface Reached {
 }
 
 /** Compares the search with `explore` on every board of a size. `until` has the last term of each server, the earliest first. */
-export function disagreements(until: readonly number[], mostEntries: number, lastWritten: number): string[] {
+export function compareWithTermModel(
+  until: readonly number[],
+  maxEntries: number,
+  lastWritten: number,
+): string[] {
   const reached = new Map<string, Set<string>>()
-  for (const { logs, committed } of explore(until, mostEntries, lastWritten)) {
-    const key = inOrder(logs, until).join()
+  for (const { logs, committed } of explore(until, maxEntries, lastWritten)) {
+    const key = canonicalOrder(logs, until).join()
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
-  const all = logsUpTo(mostEntries, lastWritten)
+  const all = enumerateLogs(maxEntries, lastWritten)
   const wrong: string[] = []
-  for (const logs of combinations(
+  for (const logs of logCombinations(
     until.map((last) => all.filter((log) => Number(log.at(-1) ?? 0) <= last)),
   )) {
     const key = logs.join()
-    if (key !== inOrder(logs, until).join()) continue
-    const expected = fatesIn(logs, reached.get(key))
-    const board = boardOf(logs, until)
-    const found = findPast(board) === null ? null : fatesOf(board)
+    if (key !== canonicalOrder(logs, until).join()) continue
+    const expected = expectedCommitStatuses(logs, reached.get(key))
+    const board = boardFromLogs(logs, until)
+    const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
     if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
   }
   return wrong
 }
 
-export function fatesIn(
+export function expectedCommitStatuses(
   logs: readonly string[],
   committed: ReadonlySet<string> | undefined,
-): Fate[][] | null {
+): CommitStatus[][] | null {
   if (committed === undefined) return null
   return logs.map((log) =>
     Array.from(log, (_, i) => {
@@ -61,41 +68,41 @@ export function fatesIn(
  * Every state that a correct cluster can reach, found by trying everything, term after term: any leader with a majority,
  * any number of entries, any part of its log to any follower. It shares no code with the search that it checks.
  */
-function explore(until: readonly number[], mostEntries: number, lastWritten: number): Reached[] {
+function explore(until: readonly number[], maxEntries: number, lastWritten: number): Reached[] {
   const start: Reached = { logs: until.map(() => ''), committed: '' }
   const all = new Map([[keyOf(start, until), start]])
   for (let now = 1; now <= Math.max(...until); now++)
     for (const state of [...all.values()])
-      for (const next of after(state, now, until, now <= lastWritten ? mostEntries : 0))
+      for (const next of successors(state, now, until, now <= lastWritten ? maxEntries : 0))
         all.set(keyOf(next, until), next)
   return [...all.values()]
 }
 
 const keyOf = ({ logs, committed }: Reached, until: readonly number[]): string =>
-  `${inOrder(logs, until)} ${committed}`
+  `${canonicalOrder(logs, until)} ${committed}`
 
 /** Servers with the same last term can trade places. */
-function inOrder(logs: readonly string[], until: readonly number[]): string[] {
+function canonicalOrder(logs: readonly string[], until: readonly number[]): string[] {
   return [...new Set(until)].flatMap((last) => logs.filter((_, s) => until[s] === last).sort())
 }
 
-function* after(
+function* successors(
   state: Reached,
   now: number,
   until: readonly number[],
-  mostEntries: number,
+  maxEntries: number,
 ): Generator<Reached> {
   const { logs } = state
   const isThere = until.map((last) => last >= now)
   for (const [leader, base] of logs.entries()) {
-    const votes = logs.filter((log, s) => isThere[s] && !isNewer(log, base)).length
+    const votes = logs.filter((log, s) => isThere[s] && !isMoreUpToDateLog(log, base)).length
     if (!isThere[leader] || votes * 2 <= logs.length) continue
-    for (let log = base; log === base || log.length <= mostEntries; log += now) {
+    for (let log = base; log === base || log.length <= maxEntries; log += now) {
       const choices = logs.map((old, s) => {
         if (s === leader) return [log]
-        return isThere[s] ? [old, ...partsTaken(old, log)] : [old]
+        return isThere[s] ? [old, ...possibleFollowerLogs(old, log)] : [old]
       })
-      for (const made of combinations(choices)) {
+      for (const made of logCombinations(choices)) {
         const committed = committedIn(made, log, now)
         yield { logs: made, committed: committed || state.committed }
       }
@@ -104,13 +111,13 @@ function* after(
 }
 
 /** §5.4.1 */
-export function isNewer(a: string, b: string): boolean {
+export function isMoreUpToDateLog(a: string, b: string): boolean {
   const [x, y] = [a.at(-1) ?? '0', b.at(-1) ?? '0']
   return x > y || (x === y && a.length > b.length)
 }
 
 /** §5.3: what a follower's log can become. Entries that agree with it change nothing. */
-export const partsTaken = (old: string, log: string): string[] =>
+export const possibleFollowerLogs = (old: string, log: string): string[] =>
   Array.from(log, (_, i) => log.slice(0, i + 1)).filter((part) => !old.startsWith(part))
 
 /** §5.4.2: the longest part of the leader's log that ends in its own term and is on a majority. */
@@ -120,23 +127,23 @@ function committedIn(logs: readonly string[], log: string, now: number): string 
   return ''
 }
 
-export function* combinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
+export function* logCombinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []
-  for (const one of first) for (const others of combinations(rest)) yield [one, ...others]
+  for (const one of first) for (const others of logCombinations(rest)) yield [one, ...others]
 }
 
 /** Every log with so many entries, of terms that never fall. */
-export function logsUpTo(mostEntries: number, lastTerm: number): string[] {
+export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
   const all = ['']
   for (const log of all)
-    for (let next = Number(log.at(-1) ?? 1); log.length < mostEntries && next <= lastTerm; next++)
+    for (let next = Number(log.at(-1) ?? 1); log.length < maxEntries && next <= lastTerm; next++)
       all.push(`${log}${next}`)
   return all
 }
 
 /** What is on the disks of a cluster. */
-export const boardIn = (world: World): Board =>
+export const boardFromWorld = (world: World): LogBoardState =>
   world.hosts.map(({ disk: { log, currentTerm, votedFor }, up }) => ({
     log: log.buffer.slice(0, log.length).map((entry) => entry.term),
     currentTerm,
@@ -145,7 +152,7 @@ export const boardIn = (world: World): Board =>
   }))
 
 /** A cluster with crashes, partitions and elections at random, and a bad network. */
-export function troubled(seed: number): World {
+export function createFaultyWorld(seed: number): World {
   const pick = (what: number, n: number, low: number, high: number) =>
     drawBetween(seed, Purpose.Search, what, n, low, high)
   const servers = pick(0, 0, 2, 5)
@@ -170,5 +177,5 @@ export function troubled(seed: number): World {
 }
 
 /** A string that is equal for equal boards, for use as a map key and in failure messages. */
-export const boardKey = (board: Board): string =>
+export const boardKey = (board: LogBoardState): string =>
   JSON.stringify(board.map(({ log, currentTerm, votedFor, up }) => [log, currentTerm, votedFor, up]))

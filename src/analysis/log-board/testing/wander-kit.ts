@@ -1,17 +1,17 @@
 import { serverId, type Term, term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
-import { answerBoard } from '../answer.ts'
-import type { Board } from '../board.ts'
-import { sharedLength } from '../past.ts'
+import { analyzeLogBoard } from '../answer.ts'
+import type { LogBoardState } from '../board.ts'
+import { commonPrefixLength } from '../past.ts'
 import { boardKey } from './test-kit.ts'
 
-interface Wandered {
-  readonly board: Board
+interface WalkResult {
+  readonly board: LogBoardState
   /** The longest log that was ever committed. */
   readonly committed: readonly Term[]
 }
 
-interface One {
+interface ModelServer {
   log: Term[]
   currentTerm: number
   votedFor: number | null
@@ -27,10 +27,10 @@ type Request =
  * Where a correct cluster comes to by chance, with any delays and losses. It knows only the rules of Figure 2, and shares
  * nothing with the search that it checks. Most steps are elections, so that the logs differ much.
  */
-export function wander(seed: number, servers: number, mostEntries: number, lastTerm: number): Wandered {
+export function randomWalk(seed: number, servers: number, maxEntries: number, lastTerm: number): WalkResult {
   let draws = 0
-  const upTo = (most: number) => drawBetween(seed, Purpose.Search, 1, draws++, 0, most)
-  const all: One[] = Array.from({ length: servers }, () => ({
+  const upTo = (max: number) => drawBetween(seed, Purpose.Search, 1, draws++, 0, max)
+  const all: ModelServer[] = Array.from({ length: servers }, () => ({
     log: [],
     currentTerm: 0,
     votedFor: null,
@@ -38,14 +38,14 @@ export function wander(seed: number, servers: number, mostEntries: number, lastT
   }))
   const sent: Request[] = []
   const votes = new Map<string, Set<number>>()
-  const meet = (one: One, now: number) => {
+  const observeTerm = (one: ModelServer, now: number) => {
     if (now > one.currentTerm) Object.assign(one, { currentTerm: now, votedFor: null, isLeader: false })
   }
   // For each term, what each server has stored while it was in it.
   const stored = new Map<number, (readonly Term[])[]>()
   let committed: readonly Term[] = []
   const store = (who: number) => {
-    const { log, currentTerm } = all[who] as One
+    const { log, currentTerm } = all[who] as ModelServer
     if (log.at(-1) !== currentTerm) return
     const parts = stored.get(currentTerm) ?? all.map(() => [])
     parts[who] = log
@@ -54,11 +54,11 @@ export function wander(seed: number, servers: number, mostEntries: number, lastT
     if (common.length > committed.length) committed = common
   }
   const deliver = (request: Request, to: number) => {
-    const one = all[to] as One
-    const sender = all[request.from] as One
+    const one = all[to] as ModelServer
+    const sender = all[request.from] as ModelServer
     if (to === request.from) return
-    meet(one, request.term)
-    if (upTo(3) === 0) meet(sender, one.currentTerm)
+    observeTerm(one, request.term)
+    if (upTo(3) === 0) observeTerm(sender, one.currentTerm)
     if (one.currentTerm > request.term) return
     if (request.kind === 'vote') {
       if ((one.votedFor ?? request.from) !== request.from || isNewer(one.log, request.log)) return
@@ -76,12 +76,12 @@ export function wander(seed: number, servers: number, mostEntries: number, lastT
   const steps = 10 + upTo(60)
   for (let i = 0; i < steps; i++) {
     const who = upTo(servers - 1)
-    const one = all[who] as One
+    const one = all[who] as ModelServer
     const kind = upTo(9)
     // It crashes and restarts.
     if (kind === 9) one.isLeader = false
     if (one.isLeader && kind < 5) {
-      if (one.log.length < mostEntries && upTo(1) === 0) one.log = [...one.log, term(one.currentTerm)]
+      if (one.log.length < maxEntries && upTo(1) === 0) one.log = [...one.log, term(one.currentTerm)]
       store(who)
       sent.push({ kind: 'append', from: who, term: one.currentTerm, log: one.log })
     } else if (kind < 2 && !one.isLeader && one.currentTerm < lastTerm) {
@@ -92,7 +92,7 @@ export function wander(seed: number, servers: number, mostEntries: number, lastT
     const request = sent[sent.length - 1 - (upTo(2) > 0 ? upTo(2) : upTo(Math.max(0, sent.length - 1)))]
     if (request !== undefined) deliver(request, upTo(servers - 1))
   }
-  const board: Board = all.map(({ log, currentTerm, votedFor }) => ({
+  const board: LogBoardState = all.map(({ log, currentTerm, votedFor }) => ({
     log,
     currentTerm: currentTerm as Term,
     votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
@@ -107,16 +107,16 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
 }
 
 /** What the board gets wrong about where clusters with these seeds wander to: none of it may be impossible. */
-export function mistakesAbout(seeds: readonly number[]): string[] {
+export function compareWithRandomWalks(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
-    const { board, committed } = wander(seed, serversFor(seed), 8, 6)
-    const answer = answerBoard(board)
-    const place = `seed ${seed}, ${boardKey(board)}`
-    if (answer.kind !== 'possible') return [`${place}: ${answer.kind}`]
+    const { board, committed } = randomWalk(seed, serversFor(seed), 8, 6)
+    const answer = analyzeLogBoard(board)
+    const label = `seed ${seed}, ${boardKey(board)}`
+    if (answer.kind !== 'possible') return [`${label}: ${answer.kind}`]
     return answer.fates.flatMap((fates, s) =>
       fates.flatMap((fate, i) => {
-        const isCommitted = sharedLength(board[s]?.log ?? [], committed) > i
-        return fate === (isCommitted ? 'no' : 'yes') ? [`${place}: S${s + 1}, entry ${i + 1}: ${fate}`] : []
+        const isCommitted = commonPrefixLength(board[s]?.log ?? [], committed) > i
+        return fate === (isCommitted ? 'no' : 'yes') ? [`${label}: S${s + 1}, entry ${i + 1}: ${fate}`] : []
       }),
     )
   })
@@ -124,4 +124,5 @@ export function mistakesAbout(seeds: readonly number[]): string[] {
 
 const serversFor = (seed: number): number => 2 + (seed % 4)
 
-export const boardOf = (seed: number): Board => wander(seed, serversFor(seed), 8, 6).board
+export const randomReachableBoard = (seed: number): LogBoardState =>
+  randomWalk(seed, serversFor(seed), 8, 6).board

@@ -1,5 +1,5 @@
-import type { PropertyId } from '../../../core/check/properties.ts'
-import { Watch } from '../../../core/check/watch.ts'
+import type { SafetyPropertyId } from '../../../core/check/properties.ts'
+import { SafetyChecker } from '../../../core/check/watch.ts'
 import type { TraceEvent } from '../event.ts'
 import type { Recording } from '../reading/reading.ts'
 import type { Said } from '../recorded.ts'
@@ -55,7 +55,7 @@ class Judge {
   private readonly majorities: MajorityJudge | null
   private readonly problems: Problem[] = []
   /** `null` once a promise is broken, after which the others mean nothing. */
-  private watch: Watch | null
+  private watch: SafetyChecker | null
 
   constructor(read: Recording) {
     const pairs = pairsIn(read.events)
@@ -69,7 +69,7 @@ class Judge {
     this.answers = new AnswerJudge(recording)
     this.applied = new AppliedJudge(recording, pairs)
     this.majorities = isWhole(recording) ? new MajorityJudge(recording, this.pairs) : null
-    this.watch = new Watch(this.cluster)
+    this.watch = new SafetyChecker(this.cluster)
   }
 
   *run(): Generator<void, Problem[]> {
@@ -156,8 +156,8 @@ class Judge {
   private watchFor(event: TraceEvent): void {
     const { watch, cluster } = this
     if (watch === null) return
-    const violation = watch.after(cluster)
-    for (const noted of watch.noted)
+    const violation = watch.afterEvent(cluster)
+    for (const noted of watch.notes)
       if (SEEN_IN_TRACES.has(noted.kind)) this.report(event, { kind: 'PromiseBroken', violation: noted })
     if (violation === null) return
     this.report(event, { kind: 'PromiseBroken', violation })
@@ -208,4 +208,4 @@ function promise(cluster: RecordedCluster, from: number, to: number, said: Said)
 }
 
 /** Those that a trace can show. It says nothing about disks and little about clients. */
-const SEEN_IN_TRACES: ReadonlySet<PropertyId> = new Set(['TermsRise', 'OneVote', 'IndexOrder'])
+const SEEN_IN_TRACES: ReadonlySet<SafetyPropertyId> = new Set(['TermsRise', 'OneVote', 'IndexOrder'])

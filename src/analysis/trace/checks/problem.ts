@@ -1,5 +1,5 @@
 import type { LogIndex, ServerId, Term } from '../../../core/base/ids.ts'
-import type { Violation } from '../../../core/check/properties.ts'
+import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { RaftFact } from '../../../core/raft/facts.ts'
 
 /** Something in a trace that Raft forbids. */
@@ -133,4 +133,4 @@ export type Finding =
       readonly theirs: string
     }
   /** A promise of Raft is broken, as the judges of a simulated run see it. */
-  | { readonly kind: 'PromiseBroken'; readonly violation: Violation }
+  | { readonly kind: 'PromiseBroken'; readonly violation: SafetyViolation }

@@ -1,12 +1,12 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
-import type { Watched } from '../../../core/check/watch.ts'
+import type { CheckableWorld } from '../../../core/check/watch.ts'
 import { emptyPersistent, firstConfiguration } from '../../../core/raft/server.ts'
 import { createHost, type Host, idleDisk } from '../../../core/simulation/host.ts'
 import type { State, TraceEvent } from '../event.ts'
 import type { Recording } from '../reading/reading.ts'
 
 /** The servers of a trace as they are after each event, in the form that the judges of a simulated run know. */
-export class RecordedCluster implements Watched {
+export class RecordedCluster implements CheckableWorld {
   readonly hosts: readonly Host[]
   readonly ids: readonly ServerId[]
   readonly setup: { readonly servers: number }

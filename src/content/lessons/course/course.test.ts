@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { whoCanWin } from '../../../analysis/search/elections.ts'
+import { forecastElections } from '../../../analysis/search/elections.ts'
 import { logIndex, type ServerId } from '../../../core/base/ids.ts'
-import { Judges } from '../../../core/check/judges.ts'
+import { RunChecker } from '../../../core/check/judges.ts'
 import { entryAt, firstIndex, lastIndex, termAt } from '../../../core/raft/log.ts'
-import type { Stop, Target } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget, TourStep } from '../../../core/scenario/stops.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 import type { LessonScene, StepClaims } from '../lesson.ts'
@@ -11,15 +11,15 @@ import { RAFT_FAQ } from '../questions.ts'
 import { COURSE } from './course.ts'
 
 /** The world at a stop, and which promises have been broken by then. */
-function runToStep({ scenario }: LessonScene, stop: Stop): { world: World; broken: string[] } {
+function runToStep({ scenario }: LessonScene, stop: TourStep): { world: World; broken: string[] } {
   const world = new World(scenario)
-  const checker = new Judges(world)
+  const checker = new RunChecker(world)
   const broken = new Set<string>()
   const advance = world.advance.bind(world)
   world.advance = () => {
     const isOn = advance()
-    const violation = checker.after(world)
-    for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.noted]) broken.add(kind)
+    const violation = checker.afterEvent(world)
+    for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.notes]) broken.add(kind)
     return isOn
   }
   runTo(world, stop.at, stop.skip)
@@ -59,7 +59,9 @@ function findFalseClaims(
     },
     logs: () => pick(claims.logs, (id) => termsOf(world, id)),
     winners: () =>
-      whoCanWin(scene.scenario, world.snapshot()).flatMap(({ server, wins }) => (wins ? [server] : [])),
+      forecastElections(scene.scenario, world.snapshot()).flatMap(({ server, wins }) =>
+        wins ? [server] : [],
+      ),
     data: () => claims.data?.map(([id, key]) => [id, key, hosts[id - 1]?.server.store.get(key) ?? null]),
     violations: () => broken,
     // It is so elsewhere.
@@ -75,7 +77,7 @@ const pick = <T>(wanted: object | undefined, of: (id: number) => T): Record<stri
   Object.fromEntries(Object.keys(wanted ?? {}).map((id) => [id, of(Number(id))]))
 
 /** Whether what a stop points at is there. */
-function targetExists(target: Target, world: World): boolean {
+function targetExists(target: HighlightTarget, world: World): boolean {
   switch (target.kind) {
     case 'server':
       return target.server <= world.hosts.length

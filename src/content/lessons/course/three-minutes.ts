@@ -1,6 +1,6 @@
-import { fresh } from '../../../core/scenario/fresh.ts'
-import { at, crash, put, tell } from '../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../core/scenario/target-builders.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import { atMillis, clientRequest, crashServer, putCommand } from '../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../core/scenario/target-builders.ts'
 import { actionPrompt, type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../lesson.ts'
 
 export const raftInThreeMinutesLesson: Lesson = {
@@ -15,18 +15,18 @@ export const raftInThreeMinutesLesson: Lesson = {
   scenes: [
     lessonScene(
       {
-        seed: fresh.seed,
-        settings: { ...fresh.settings, noOp: false },
-        script: [at(260, tell(3, put('x', '7'))), at(360, crash(3))],
+        seed: DEFAULT_SCENARIO.seed,
+        settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
+        script: [atMillis(260, clientRequest(3, putCommand('x', '7'))), atMillis(360, crashServer(3))],
       },
       lessonStep(1, 'Five servers keep **the same list**. If one crashes, the others still have it.'),
       lessonStep(
         151,
         'They need one **leader**. Each ring shows how long a server still waits. S3’s ring runs out first.',
-        { targets: servers(3), claims: { leaders: [], terms: { 3: 0 } } },
+        { targets: highlightServers(3), claims: { leaders: [], terms: { 3: 0 } } },
       ),
       lessonStep(160, 'So S3 asks the others: may I lead? Each server has **one vote**.', {
-        targets: servers(3),
+        targets: highlightServers(3),
         question: multipleChoiceQuestion(
           'How many of the five votes does S3 need?',
           ['2', 'With two votes each, two servers could win at the same time.'],
@@ -39,7 +39,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         201,
         'S3 has three votes, so **it leads**. Its messages refill the other rings, so the others wait.',
         {
-          targets: servers(3),
+          targets: highlightServers(3),
           claims: { leaders: [3] },
         },
       ),
@@ -56,7 +56,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         355,
         'x←7 means: x becomes 7. The leader has copied its new entry to a majority, so it is **committed**: it can no longer be lost.',
         {
-          targets: entry(1),
+          targets: highlightEntry(1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'What happens to x = 7 if the leader crashes?',
@@ -67,7 +67,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         },
       ),
       lessonStep(359, 'Without a leader, the other four will hear nothing. Their rings will run out.', {
-        targets: servers(3),
+        targets: highlightServers(3),
         shows: ['logs'],
         question: actionPrompt('Crash the leader.', 'Crash S3', 3),
         claims: { leaders: [3] },
@@ -76,7 +76,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         590,
         'S2 leads now, and **x = 7 is in its log**. That is Raft: one leader, majorities, and equal logs.',
         {
-          targets: [...servers(2), ...entry(1)],
+          targets: [...highlightServers(2), ...highlightEntry(1)],
           shows: ['logs'],
           claims: { leaders: [2], down: [3], committed: 1, data: [[2, 'x', '7']] },
         },

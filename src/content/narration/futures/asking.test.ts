@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CommitAnswer } from '../../../analysis/ask/commit.ts'
-import type { Help } from '../../../analysis/ask/help.ts'
-import type { LossAnswer } from '../../../analysis/ask/loss.ts'
+import type { RemedyStep } from '../../../analysis/ask/help.ts'
+import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
 import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import {
@@ -18,11 +18,11 @@ const entry = { index: logIndex(2), term: term(2) }
 const future = { script: [], until: 0 as Micros }
 const after = 48_200 as Micros
 
-const loss: LossAnswer = {
+const loss: EntryLossAnswer = {
   kind: 'loss',
   entry,
   fate: 'open',
-  isPromised: true,
+  rulesIntact: true,
   holders: ids(1, 2, 3),
   servers: 5,
   isEverywhere: false,
@@ -33,7 +33,7 @@ const loss: LossAnswer = {
 test('only what is committed is said to be safe', () => {
   expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
   expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
-  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', isPromised: false }))).toMatch(
+  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', rulesIntact: false }))).toMatch(
     /^No such future/,
   )
   const found = { future, leader: serverId(5), term: term(5) }
@@ -48,13 +48,13 @@ const commit: CommitAnswer = {
   kind: 'commit',
   entry,
   fate: 'open',
-  isPromised: true,
+  rulesIntact: true,
   knownBy: [],
   stored: twoOfFive,
   obstacles: [],
   servers: 5,
   leader: { id: serverId(1), term: term(2), hasIt: true },
-  found: { help: [], instead: [], future, after },
+  found: { steps: [], alternatives: [], future, after },
   tried: 1,
 }
 
@@ -78,14 +78,17 @@ test('what must happen is said first, and then why', () => {
   }
   expect(
     text(
-      describeCommitAnswer({ ...old, found: { help: [{ kind: 'Command' }], instead: [], future, after } }),
+      describeCommitAnswer({
+        ...old,
+        found: { steps: [{ kind: 'Command' }], alternatives: [], future, after },
+      }),
     ),
   ).toBe(
     'One way: send a new command. It is then committed after 48.2 ms. Three of five servers have it on disk: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
   )
 })
 
-const back = (id: number): Help => ({ kind: 'Restart', server: serverId(id) })
+const back = (id: number): RemedyStep => ({ kind: 'Restart', server: serverId(id) })
 
 test('without a majority, what is missing is counted', () => {
   const progress: ProgressAnswer = {
@@ -93,7 +96,7 @@ test('without a majority, what is missing is counted', () => {
     isRuledOut: true,
     obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
     leader: null,
-    found: { help: [back(1)], instead: [[back(2)], [back(3)]], future, after },
+    found: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, after },
     tried: 2,
   }
   expect(text(describeProgressAnswer(progress))).toBe(

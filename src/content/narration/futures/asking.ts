@@ -1,10 +1,10 @@
 import type { CommitAnswer } from '../../../analysis/ask/commit.ts'
-import type { Help, Helped } from '../../../analysis/ask/help.ts'
-import type { LossAnswer } from '../../../analysis/ask/loss.ts'
+import type { Remedy, RemedyStep } from '../../../analysis/ask/help.ts'
+import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
 import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
-import type { EntryName } from '../../../analysis/queries/entry.ts'
-import type { Obstacle } from '../../../analysis/queries/obstacles.ts'
-import type { Candidacy } from '../../../analysis/search/elections.ts'
+import type { LogEntryRef } from '../../../analysis/queries/entry.ts'
+import type { CommitObstacle } from '../../../analysis/queries/obstacles.ts'
+import type { ElectionForecast } from '../../../analysis/search/elections.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import {
@@ -27,12 +27,12 @@ export interface ExplainedAnswer {
 }
 
 /** Can this entry still be lost? */
-export function describeEntryLossAnswer(loss: LossAnswer): ExplainedAnswer {
-  const { fate, isPromised, holders, servers, isEverywhere, found } = loss
-  if (fate === 'replaced' && !isPromised) return REPLACED_UNDER_BROKEN_RULE
+export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer {
+  const { fate, rulesIntact, holders, servers, isEverywhere, found } = loss
+  if (fate === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (fate === 'replaced')
     return explained('It is lost already.', ['Another entry is committed in its place.'], '§5.3')
-  if (fate === 'committed' && isPromised)
+  if (fate === 'committed' && rulesIntact)
     return explained(
       'No, it is committed.',
       [
@@ -49,7 +49,7 @@ export function describeEntryLossAnswer(loss: LossAnswer): ExplainedAnswer {
       : explained('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
   if (isEverywhere)
-    return isPromised
+    return rulesIntact
       ? explained(
           'No.',
           [`All ${pluralize(servers, 'server')} store it, so every new leader has it.`],
@@ -70,7 +70,7 @@ export function describeEntryLossAnswer(loss: LossAnswer): ExplainedAnswer {
 
 /** What must happen before this entry is committed? */
 export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
-  const { fate, isPromised, entry, knownBy, stored, servers, obstacles, leader, found } = commit
+  const { fate, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
   if (fate === 'committed')
     return knownBy.length > 0
       ? explained('Nothing: it is committed.', [], null)
@@ -80,14 +80,14 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
           '§5.4.2',
         )
   if (fate === 'replaced')
-    return isPromised
+    return rulesIntact
       ? explained('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
       : REPLACED_UNDER_BROKEN_RULE
   const count = `${capitalize(describeQuorumCount(stored, servers))} ${stored.count < 2 ? 'has' : 'have'} it on disk`
   const isOld =
     leader?.hasIt === true
       ? entry.term < leader.term
-      : found?.help.some(({ kind }) => kind === 'Command') === true
+      : found?.steps.some(({ kind }) => kind === 'Command') === true
   const why = [
     stored.count * 2 > stored.size
       ? `${count}: a majority.`
@@ -100,14 +100,14 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
   ]
   const rule = isOld ? '§5.4.2' : '§5.3'
   if (found === null) return explained('No future was found in which it is committed.', why, rule)
-  if (found.help.length === 0)
+  if (found.steps.length === 0)
     return explained(
       describeCommitWait(commit),
       [...why, `No help is needed: it is committed after ${describeDuration(found.after)}.`],
       rule,
     )
   return explained(
-    `One way: ${describeRemedy(found.help)}.`,
+    `One way: ${describeRemedy(found.steps)}.`,
     [`It is then committed after ${describeDuration(found.after)}.`, ...describeAlternatives(found), ...why],
     rule,
   )
@@ -132,7 +132,7 @@ export function describeProgressAnswer({
   found,
 }: ProgressAnswer): ExplainedAnswer {
   const causes = obstacles.map(describeObstacle)
-  if (found?.help.length === 0) {
+  if (found?.steps.length === 0) {
     const how =
       leader === null
         ? `A leader is elected, and a new command is committed after ${describeDuration(found.after)}.`
@@ -143,7 +143,7 @@ export function describeProgressAnswer({
     found === null
       ? ['No remedy was found.']
       : [
-          `One way out: ${describeRemedy(found.help)}.`,
+          `One way out: ${describeRemedy(found.steps)}.`,
           `A new command is then committed after ${describeDuration(found.after)}.`,
           ...describeAlternatives(found),
         ]
@@ -152,7 +152,7 @@ export function describeProgressAnswer({
     : explained('Left alone, it stalled in the future that was tried.', [...causes, ...remedies], null)
 }
 
-function describeObstacle(obstacle: Obstacle): string {
+function describeObstacle(obstacle: CommitObstacle): string {
   switch (obstacle.kind) {
     case 'TooFewRunning':
       return `${capitalize(describeQuorumShortage(obstacle.running, obstacle.servers))}.`
@@ -176,17 +176,17 @@ function describeObstacle(obstacle: Obstacle): string {
   }
 }
 
-const describeAlternatives = ({ instead }: Helped): readonly string[] =>
-  instead.length === 0 ? [] : [`You could instead ${instead.map(describeRemedy).join(', or ')}.`]
+const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
+  alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
 /** `heal the network and have S2 win an election`, in the order in which the steps were played. */
-function describeRemedy(help: readonly Help[]): string {
-  const phase = ({ kind }: Help) => ['Elect', 'Command'].indexOf(kind)
+function describeRemedy(help: readonly RemedyStep[]): string {
+  const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
   const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
   return formatList(steps)
 }
 
-function describeStep(step: Help): string {
+function describeStep(step: RemedyStep): string {
   switch (step.kind) {
     case 'Heal':
       return 'heal the network'
@@ -221,13 +221,13 @@ const explained = (answer: string, reasons: readonly string[], rule: string | nu
 })
 
 /** `entry 2 of term 3` */
-export const formatEntry = ({ index, term }: EntryName): string => `entry ${index} of term ${term}`
+export const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
 
 /** `4 futures tried` */
 export const formatFuturesTried = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`
 
 /** Who can win an election now? `S2, S3 and S5 can win.` */
-export function describeElectionWinners(candidacies: readonly Candidacy[]): string {
+export function describeElectionWinners(candidacies: readonly ElectionForecast[]): string {
   const winners = candidacies.filter(({ wins }) => wins).map(({ server }) => server)
   if (winners.length > 0) return `${formatNodeList(winners)} can win.`
   return candidacies.every(({ isRuledOut }) => isRuledOut)
@@ -236,7 +236,7 @@ export function describeElectionWinners(candidacies: readonly Candidacy[]): stri
 }
 
 /** What a future shows, as the title above it. */
-export function formatFutureTitle(answer: LossAnswer | CommitAnswer | ProgressAnswer): string {
+export function formatFutureTitle(answer: EntryLossAnswer | CommitAnswer | ProgressAnswer): string {
   switch (answer.kind) {
     case 'loss':
       return `How ${formatEntry(answer.entry)} can be lost`

@@ -1,10 +1,10 @@
-import type { Candidacy } from '../../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../../analysis/search/elections.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** How one server’s election came out, and why it was lost: `loses: S2 and S3 have newer logs`. */
-export function describeCandidacy(candidacy: Candidacy): string {
+export function describeCandidacy(candidacy: ElectionForecast): string {
   const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
   if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
   if (instead !== null) return NO_ELECTION_TEXT[instead]
@@ -26,7 +26,7 @@ export function describeCandidacy(candidacy: Candidacy): string {
   )
 }
 
-function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: Candidacy): string {
+function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
   if (reachesQuorum)
     return lacksCommitted
       ? 'still acts as leader, but it lacks a committed entry'
@@ -55,7 +55,9 @@ const formatSortedServers = (ids: readonly ServerId[]): string =>
   formatNodeList([...ids].sort((a, b) => a - b))
 
 /** A heading that counts the winners: `Two can win`. It says that none can win only if that is proven. */
-export function formatWinnersHeading(candidacies: readonly Pick<Candidacy, 'wins' | 'isRuledOut'>[]): string {
+export function formatWinnersHeading(
+  candidacies: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
+): string {
   const winners = candidacies.filter(({ wins }) => wins).length
   if (winners > 0) return `${['One', 'Two', 'Three', 'Four', 'Five'][winners - 1] ?? winners} can win`
   return candidacies.every(({ isRuledOut }) => isRuledOut)

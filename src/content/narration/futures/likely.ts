@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../analysis/search/outcome.ts'
+import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
 
 interface OutcomeText {
   /** As something to choose. */
@@ -9,7 +9,7 @@ interface OutcomeText {
   readonly predicate: string
 }
 
-export const SAMPLED_OUTCOME_TEXT: Readonly<Record<Outcome, OutcomeText>> = {
+export const SAMPLED_OUTCOME_TEXT: Readonly<Record<SampledOutcome, OutcomeText>> = {
   violation: {
     label: 'a violation',
     description:
@@ -57,7 +57,10 @@ const ceilPercent = (share: number): string => `${Math.ceil(100 * share)}\u202f%
 const floorPercent = (share: number): string => `${Math.floor(100 * share)}\u202f%`
 
 /** What is known of one moment, in two parts: how many of the futures, and what becomes of them. */
-export function describeOutcomeProbability(estimate: Estimate, outcome: Outcome): readonly [string, string] {
+export function describeOutcomeProbability(
+  estimate: Estimate,
+  outcome: SampledOutcome,
+): readonly [string, string] {
   const { tried, share } = estimate
   const many =
     share === 0

@@ -1,11 +1,11 @@
 import { type Address, nameOf } from '../../../core/base/ids.ts'
-import type { ClientOperation, Value } from '../../../core/check/client-operation.ts'
-import type { Evidence } from '../../../core/check/evidence.ts'
+import type { ClientOperation, RegisterValue } from '../../../core/check/client-operation.ts'
+import type { LinearizabilityEvidence } from '../../../core/check/evidence.ts'
 import { commandWords, resultText } from '../../../core/raft/format-command.ts'
 
 /** Two sentences about an impossible answer; `who` gave it. */
 export function describeLinearizabilityViolation(
-  { key, operation, found, possible, source }: Evidence,
+  { key, operation, found, possible, source }: LinearizabilityEvidence,
   who: string,
 ): [string, string] {
   const { command, answered } = operation
@@ -20,7 +20,7 @@ export function describeLinearizabilityViolation(
   ]
 }
 
-function describePossibleValues(key: string, possible: readonly Value[]): string {
+function describePossibleValues(key: string, possible: readonly RegisterValue[]): string {
   if (possible.length === 0) return `but no sequence of client commands could produce this value`
   const values = possible.slice(0, 3).map((value) => value ?? 'nothing')
   const more = possible.length > values.length ? ' or others' : ''

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { ClientOperation } from '../../../core/check/client-operation.ts'
-import { FIGURE_3, type Violation } from '../../../core/check/properties.ts'
+import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import type { Command } from '../../../core/raft/commands.ts'
 import { describeClientOperation } from './evidence.ts'
 import { describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
@@ -11,7 +11,7 @@ const where = { at: 5 as Micros, event: 1, servers: [serverId(2), serverId(4)] }
 
 test('the five properties of Figure 3 come first', () => {
   const sections = Object.entries(SAFETY_PROPERTY_TEXT).map(([id, { section }]) => ({ id, section }))
-  expect(sections.slice(0, 5).map(({ id }) => id)).toEqual(FIGURE_3)
+  expect(sections.slice(0, 5).map(({ id }) => id)).toEqual(FIGURE_3_PROPERTIES)
   expect(sections.findLastIndex(({ section }) => section === 'Fig. 3')).toBe(4)
 })
 
@@ -32,7 +32,7 @@ const stale: ClientOperation = {
   answered: { ...moment(6), result: { kind: 'Found', value: '1' } },
 }
 
-const linearizability = (possible: readonly string[], source: ClientOperation | null): Violation => ({
+const linearizability = (possible: readonly string[], source: ClientOperation | null): SafetyViolation => ({
   ...where,
   kind: 'Linearizability',
   evidence: {
@@ -46,7 +46,7 @@ const linearizability = (possible: readonly string[], source: ClientOperation | 
   },
 })
 
-const cases: readonly (readonly [Violation, string])[] = [
+const cases: readonly (readonly [SafetyViolation, string])[] = [
   [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 both led in term 3.'],
   [
     { ...where, kind: 'StateMachineSafety', index: logIndex(5), mine: term(3), theirs: term(4) },

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
-import type { PropertyId, Violation } from '../../../core/check/properties.ts'
+import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
 import type { Rule } from '../../../core/raft/facts.ts'
 import { commandWords } from '../../../core/raft/format-command.ts'
 import { formatNodeList, pluralForm } from '../sentence.ts'
@@ -14,7 +14,7 @@ export interface SafetyPropertyText {
 }
 
 /** Figure 3's five properties first, then what their proofs lean on. */
-export const SAFETY_PROPERTY_TEXT: Readonly<Record<PropertyId, SafetyPropertyText>> = {
+export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPropertyText>> = {
   ElectionSafety: {
     name: 'Election Safety',
     statement: 'A term has at most one leader.',
@@ -88,7 +88,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<PropertyId, SafetyPropertyTex
 }
 
 /** Two sentences about a broken promise: what was seen, with names, and why that must not be. */
-export function describeViolation(violation: Violation): readonly [string, string] {
+export function describeViolation(violation: SafetyViolation): readonly [string, string] {
   const { servers } = violation
   const who = serverNameAt(servers, 0)
   const other = serverNameAt(servers, 1)
@@ -195,7 +195,12 @@ export function describeViolation(violation: Violation): readonly [string, strin
   }
 }
 
-function describeHolders({ index, term, voters, holders }: Violation & { kind: 'CommittedStays' }): string {
+function describeHolders({
+  index,
+  term,
+  voters,
+  holders,
+}: SafetyViolation & { kind: 'CommittedStays' }): string {
   const entry = `committed entry ${index} of term ${term}`
   if (voters.length === 1)
     return `${formatNodeList(voters)}, the only member, no longer has ${entry} on disk.`

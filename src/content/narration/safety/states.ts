@@ -1,5 +1,10 @@
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
-import { isPromised, type Note, type PropertyId, type Violation } from '../../../core/check/properties.ts'
+import {
+  type CheckerNote,
+  type SafetyPropertyId,
+  type SafetyViolation,
+  violatesGuarantee,
+} from '../../../core/check/properties.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** Whether a promise holds at a moment; `note` says what was not judged, and why. */
@@ -17,20 +22,20 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 
 /** What was found up to a moment, and whose disks had failed by then. */
 interface CheckerResults {
-  readonly notes: readonly Note[]
+  readonly notes: readonly CheckerNote[]
   readonly faulty: readonly ServerId[]
 }
 
 export function getSafetyPropertyStatus(
-  id: PropertyId,
+  id: SafetyPropertyId,
   { notes, faulty }: CheckerResults,
 ): SafetyPropertyStatus {
-  const all = notes.filter((note): note is Violation => note.kind === id)
-  const broken = all.find(isPromised) ?? all[0]
+  const all = notes.filter((note): note is SafetyViolation => note.kind === id)
+  const broken = all.find(violatesGuarantee) ?? all[0]
   const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
   if (broken !== undefined) {
     const { at, event } = broken
-    const promised = isPromised(broken)
+    const promised = violatesGuarantee(broken)
     return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
   }
   const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
@@ -42,7 +47,7 @@ export function getSafetyPropertyStatus(
 const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
 
 /** A disk that fails is outside Raft's assumptions. */
-function describeDiskFaultCaveat(id: PropertyId, faulty: readonly ServerId[]): string | null {
+function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
   const disks =
     faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`
   switch (id) {

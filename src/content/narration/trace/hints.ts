@@ -1,5 +1,5 @@
 import type { Finding } from '../../../analysis/trace/checks/problem.ts'
-import type { PropertyId } from '../../../core/check/properties.ts'
+import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 
@@ -7,7 +7,7 @@ type HintKey =
   | Exclude<Finding['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>
   | VoteRefusal['kind']
   | AppendRefusal['kind']
-  | PropertyId
+  | SafetyPropertyId
 
 /** Where in a program to look, by what is wrong. */
 export const DEBUGGING_HINTS: Readonly<Record<HintKey, string>> = {

@@ -6,7 +6,7 @@ import { stateHash } from '../../simulation/state-hash.ts'
 import { World } from '../../simulation/world.ts'
 
 /** After how many events the state is hashed. */
-export const CHECKPOINTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
+export const HASH_CHECKPOINTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
 
 const [S1, S2, S3, S4, S5] = [1, 2, 3, 4, 5].map(serverId) as [
   ServerId,
@@ -50,7 +50,7 @@ const crashAndRestartEach: readonly ScriptItem[] = [S1, S2, S3, S4, S5].flatMap(
   at(1600 + 900 * i, { kind: 'Restart', server }),
 ])
 
-const handOnMessages: readonly ScriptItem[] = [
+const messageInterventions: readonly ScriptItem[] = [
   at(320, { kind: 'TimeOut', server: S1 }),
   at(325, { kind: 'Drop', message: message(1, 2, 1) }),
   at(326, { kind: 'Delay', message: message(1, 3, 1), by: millis(200) }),
@@ -94,7 +94,7 @@ const readAll: readonly ScriptItem[] = [...Array(20).keys()].map((i) =>
   }),
 )
 
-const handOver: readonly ScriptItem[] = [...Array(12).keys()].flatMap((i) => [
+const leadershipTransfers: readonly ScriptItem[] = [...Array(12).keys()].flatMap((i) => [
   at(500 + 300 * i, { kind: 'Transfer', server: serverId((i % 5) + 1), to: serverId(((i + 2) % 5) + 1) }),
 ])
 
@@ -133,7 +133,7 @@ const FEATURES: Readonly<Record<string, Setup>> = {
     members(900, [S4], []),
     at(950, { kind: 'Crash', server: S3 }),
   ]),
-  transfers: setup(30, 5, { clientRate: 20, checkQuorum: true, preVote: true }, handOver),
+  transfers: setup(30, 5, { clientRate: 20, checkQuorum: true, preVote: true }, leadershipTransfers),
   sessions: setup(31, 5, { sessions: true, clientRate: 30, loss: 100_000 }, [
     at(400, put('x', '1')),
     ...crashAndRestartEach,
@@ -183,12 +183,14 @@ const FEATURES: Readonly<Record<string, Setup>> = {
       ...{ sessions: true, reads: 'lease', batchDelay: millis(5), pipeline: 4, parallelWrite: true },
       ...{ diskLatency: millis(4), clientRate: 40, loss: 20_000, duplicate: 20_000, reorder: 20_000 },
     },
-    [...crashAndRestartEach, ...handOver, ...readAll, members(5600, [serverId(6)], [S1])].sort(byTime),
+    [...crashAndRestartEach, ...leadershipTransfers, ...readAll, members(5600, [serverId(6)], [S1])].sort(
+      byTime,
+    ),
   ),
 }
 
 /** Runs of every sort, whose histories must stay the same on every machine and in every browser. */
-export const CORPUS: Readonly<Record<string, Setup>> = {
+export const DETERMINISM_CORPUS: Readonly<Record<string, Setup>> = {
   quiet: setup(1, 3, {}, []),
   'one server': setup(2, 1, { clientRate: 10 }, [
     at(900, { kind: 'Crash', server: S1 }),
@@ -214,7 +216,7 @@ export const CORPUS: Readonly<Record<string, Setup>> = {
     at(900, { kind: 'Cut', from: S3, to: S4 }),
     at(4000, { kind: 'Mend', from: S1, to: S2 }),
   ]),
-  'messages by hand': setup(8, 5, {}, handOnMessages),
+  'messages by hand': setup(8, 5, {}, messageInterventions),
   'commands of all kinds': setup(9, 3, {}, commandsOfAllKinds),
   'pauses and clocks': setup(10, 3, { clientRate: 40 }, [
     at(700, { kind: 'SetClock', server: S1, rate: 1370 }),
@@ -266,13 +268,15 @@ export const CORPUS: Readonly<Record<string, Setup>> = {
 }
 
 /** Runs the whole corpus and hashes each state at the checkpoints. */
-export function corpusHashes(): Record<string, number[]> {
-  return Object.fromEntries(Object.entries(CORPUS).map(([name, setup]) => [name, hashesOf(setup)]))
+export function computeCorpusHashes(): Record<string, number[]> {
+  return Object.fromEntries(
+    Object.entries(DETERMINISM_CORPUS).map(([name, setup]) => [name, computeCheckpointHashes(setup)]),
+  )
 }
 
-export function hashesOf(setup: Setup): number[] {
+export function computeCheckpointHashes(setup: Setup): number[] {
   const world = new World(setup)
-  return CHECKPOINTS.map((events) => {
+  return HASH_CHECKPOINTS.map((events) => {
     while (world.events < events && world.advance());
     return stateHash(world)
   })

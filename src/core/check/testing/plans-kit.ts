@@ -5,10 +5,10 @@ import { BREAKABLE_RULES, type BreakableRule } from '../../raft/settings.ts'
 import type { Intervention } from '../../simulation/script.ts'
 import { defaultSettings, type Settings } from '../../simulation/settings.ts'
 import { KINDS } from '../../simulation/testing/test-kit.ts'
-import type { Move, Plan } from './test-kit.ts'
+import type { FuzzMove, FuzzPlan } from './test-kit.ts'
 
-const between = (least: number, most: number) => fc.integer({ min: least, max: most })
-const time = (least: number, most: number) => between(least, most) as fc.Arbitrary<Micros>
+const between = (min: number, max: number) => fc.integer({ min: min, max: max })
+const time = (min: number, max: number) => between(min, max) as fc.Arbitrary<Micros>
 const links = (latency: number, chance: fc.Arbitrary<number>) => ({
   latencyMin: time(0, latency),
   latencyMax: time(0, latency),
@@ -17,7 +17,7 @@ const links = (latency: number, chance: fc.Arbitrary<number>) => ({
   reorder: chance,
 })
 
-type Kept = Record<BreakableRule, fc.Arbitrary<boolean>>
+type RuleArbitraries = Record<BreakableRule, fc.Arbitrary<boolean>>
 
 const small = fc.oneof({ weight: 2, arbitrary: fc.constant(0) }, between(0, 100_000))
 const large = fc.oneof(small, between(0, 1_000_000))
@@ -26,7 +26,7 @@ const badLinks = links(2_000_000, large)
 
 /** No rule broken, and every safe way beyond §5, in every combination. */
 const features = {
-  ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as Kept),
+  ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as RuleArbitraries),
   noOp: fc.boolean(),
   preVote: fc.boolean(),
   checkQuorum: fc.boolean(),
@@ -45,7 +45,7 @@ const features = {
 }
 
 /** Settings that a viewer might choose. */
-const sane = {
+const realistic = {
   ...features,
   electionTimeoutMin: time(100_000, 200_000),
   electionTimeoutMax: time(150_000, 400_000),
@@ -61,8 +61,8 @@ const sane = {
 }
 
 /** Settings that only an adversary would choose: elections without end, heartbeats too late or too many. */
-const insane = {
-  ...sane,
+const adversarial = {
+  ...realistic,
   electionTimeoutMin: time(1, 300_000),
   electionTimeoutMax: time(1, 2_000_000),
   heartbeatInterval: time(1, 1_000_000),
@@ -83,21 +83,26 @@ const unsafe = {
 /** Those, and every rule broken now and then. */
 const broken = {
   ...unsafe,
-  ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, between(0, 5).map((n) => n === 0)])) as Kept),
+  ...(Object.fromEntries(
+    BREAKABLE_RULES.map((rule) => [rule, between(0, 5).map((n) => n === 0)]),
+  ) as RuleArbitraries),
 }
 
-type Ways = Partial<typeof unsafe & Kept>
+type Overrides = Partial<typeof unsafe & RuleArbitraries>
 
 /** Some settings, for a change, and all of them, for a start; `ways` in place of the safe ones. */
-function settingsWith(ways: Ways) {
+function settingsWith(overrides: Overrides) {
   const some = fc.oneof(
-    { weight: 3, arbitrary: fc.record({ ...sane, ...ways }, { requiredKeys: [] }) },
-    fc.record({ ...insane, ...ways }, { requiredKeys: [] }),
+    { weight: 3, arbitrary: fc.record({ ...realistic, ...overrides }, { requiredKeys: [] }) },
+    fc.record({ ...adversarial, ...overrides }, { requiredKeys: [] }),
   ) as fc.Arbitrary<Partial<Settings>>
   const all: fc.Arbitrary<Settings> = fc.oneof(
-    { weight: 4, arbitrary: fc.record(ways).map((drawn): Settings => ({ ...defaultSettings, ...drawn })) },
-    { weight: 4, arbitrary: fc.record({ ...sane, ...ways }) },
-    fc.record({ ...insane, ...ways }),
+    {
+      weight: 4,
+      arbitrary: fc.record(overrides).map((drawn): Settings => ({ ...defaultSettings, ...drawn })),
+    },
+    { weight: 4, arbitrary: fc.record({ ...realistic, ...overrides }) },
+    fc.record({ ...adversarial, ...overrides }),
   )
   return { some, all }
 }
@@ -151,12 +156,12 @@ const CRASHES: readonly Intervention['kind'][] = [
   'Command',
 ]
 type Weights = Readonly<Partial<Record<Intervention['kind'], number>>>
-const USUAL_WEIGHT = 4
+const DEFAULT_WEIGHT = 4
 
-function plansWith(ways: Ways, weights: Weights): fc.Arbitrary<Plan> {
-  const settings = settingsWith(ways)
-  const kinds = KINDS.flatMap((kind) => Array<typeof kind>(weights[kind] ?? USUAL_WEIGHT).fill(kind))
-  const move: fc.Arbitrary<Move> = fc.record({
+function plansWith(overrides: Overrides, weights: Weights): fc.Arbitrary<FuzzPlan> {
+  const settings = settingsWith(overrides)
+  const kinds = KINDS.flatMap((kind) => Array<typeof kind>(weights[kind] ?? DEFAULT_WEIGHT).fill(kind))
+  const move: fc.Arbitrary<FuzzMove> = fc.record({
     gap: fc.oneof(between(0, 8), between(0, 80)),
     kind: fc.constantFrom(...kinds),
     a: fc.nat(1000),
@@ -177,16 +182,16 @@ function plansWith(ways: Ways, weights: Weights): fc.Arbitrary<Plan> {
 }
 
 /** Whatever Raft has to bear, with every safe setting. */
-export const safePlans = plansWith({}, WEIGHTS)
+export const safeFuzzPlans = plansWith({}, WEIGHTS)
 /** Few servers on slow disks, which crash again and again: they lose what they have told nobody. */
-export const crashPlans = safePlans.map((plan): Plan => {
+export const crashFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
   const diskLatency = (20_000 + (plan.seed % 20_000)) as Micros
-  const moves = plan.moves.slice(0, 60).map((move): Move => {
+  const moves = plan.moves.slice(0, 60).map((move): FuzzMove => {
     const kind = CRASHES[(move.a + move.b) % CRASHES.length] ?? 'Crash'
     return { ...move, gap: move.gap % 10, kind }
   })
   const settings = { ...plan.settings, diskLatency }
   return { ...plan, servers: Math.min(3, plan.servers), settings, before: 0, moves, after: 50 }
 })
-export const unsafePlans = plansWith(unsafe, { ...WEIGHTS, RestartWithout: 8, ChangeMembers: 16 })
-export const brokenPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })
+export const unsafeFuzzPlans = plansWith(unsafe, { ...WEIGHTS, RestartWithout: 8, ChangeMembers: 16 })
+export const brokenRuleFuzzPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })

@@ -6,11 +6,11 @@ import type { LinkSettings, Settings } from '../../simulation/settings.ts'
 import { interventionOf } from '../../simulation/testing/test-kit.ts'
 import type { Trace } from '../../simulation/trace.ts'
 import { World } from '../../simulation/world.ts'
-import { Judges } from '../judges.ts'
-import type { Note, Violation } from '../properties.ts'
+import { RunChecker } from '../judges.ts'
+import type { CheckerNote, SafetyViolation } from '../properties.ts'
 
 /** Something done to the cluster after `gap` more events; what exactly is settled when the time comes. */
-export interface Move {
+export interface FuzzMove {
   readonly gap: number
   readonly kind: Intervention['kind']
   readonly a: number
@@ -21,86 +21,86 @@ export interface Move {
   readonly link: LinkSettings | null
 }
 
-export interface Plan {
+export interface FuzzPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
   /** For how many events an earlier run made the disks this one begins with; 0 for empty disks. */
   readonly before: number
-  readonly moves: readonly Move[]
+  readonly moves: readonly FuzzMove[]
   /** How many events to run after the last move. */
   readonly after: number
 }
 
 /** A run under a plan. The script grows as it goes, so that it can aim at what there is at the moment. */
-export class Trial {
+export class FuzzRun {
   readonly setup: Setup
   readonly world: World
   /** The first of Raft's promises that was broken. */
-  broken: Violation | null = null
+  broken: SafetyViolation | null = null
   private readonly script: ScriptItem[] = []
-  private readonly judges: Judges
+  private readonly checker: RunChecker
   private readonly mayBreak: boolean
   /** Without any rule broken, what clients see may be wrong. */
-  private misled = false
+  private mayBeNonLinearizable = false
   private leased = false
   private drifted = false
 
   /** With `mayBreak` a promise may be broken, and the run goes on; only a program that fails makes the trial fail. */
-  constructor({ seed, servers, settings, before }: Plan, mayBreak = false) {
+  constructor({ seed, servers, settings, before }: FuzzPlan, mayBreak = false) {
     this.mayBreak = mayBreak
     const initial = before === 0 ? null : disksAfter(before, { seed: seed ^ 1, servers, settings })
     this.setup = { seed, servers, settings, initial, script: this.script }
     this.world = new World(this.setup)
-    this.judges = new Judges(this.world)
-    this.judge(this.judges.atStart)
+    this.checker = new RunChecker(this.world)
+    this.recordViolation(this.checker.initialViolation)
   }
 
   run(events: number): void {
     const { world } = this
     const goal = world.events + events
     try {
-      while (world.events < goal && world.advance()) this.look()
+      while (world.events < goal && world.advance()) this.check()
     } catch (error) {
       this.fail(error instanceof Error ? error.message : error)
     }
-    if (world.halted !== null && !this.isCrowded() && !this.mayBreak) this.fail(world.halted)
+    if (world.halted !== null && !this.hitMessageLimit() && !this.mayBreak) this.fail(world.halted)
   }
 
-  private look(): void {
-    const { world, judges } = this
+  private check(): void {
+    const { world, checker } = this
     if (this.broken !== null) return
-    this.judge(judges.after(world))
+    this.recordViolation(checker.afterEvent(world))
     const { reads } = world.settings
     this.leased ||= reads === 'lease'
-    this.misled ||= reads === 'local' || (this.leased && this.drifted)
-    for (const note of judges.noted) if (!this.isExcused(note) && !this.mayBreak) this.fail(note)
+    this.mayBeNonLinearizable ||= reads === 'local' || (this.leased && this.drifted)
+    for (const note of checker.notes) if (!this.isExcused(note) && !this.mayBreak) this.fail(note)
   }
 
   /**
    * What clients see takes sessions (§8, D 6.3), no reads of what a server has at hand (D 6.4), and for those by lease
    * true clocks (D 6.4.1). It is wrong without sessions only once a command has been applied twice.
    */
-  private isExcused(note: Note): boolean {
+  private isExcused(note: CheckerNote): boolean {
     if (note.kind === 'ExactlyOnce') {
-      this.misled = true
+      this.mayBeNonLinearizable = true
       return !note.promised
     }
-    return note.kind === 'Untold' || (note.kind === 'Linearizability' && this.misled)
+    return note.kind === 'Untold' || (note.kind === 'Linearizability' && this.mayBeNonLinearizable)
   }
 
-  private judge(violation: Violation | null): void {
+  private recordViolation(violation: SafetyViolation | null): void {
     if (violation !== null && !this.mayBreak) this.fail(violation)
     this.broken = violation
   }
 
   /** Whether it ended because of too many messages, which is no violation. */
-  isCrowded(): boolean {
+  hitMessageLimit(): boolean {
     return this.world.halted?.fact.kind === 'TooManyMessages'
   }
 
   /** Puts an intervention into the script at the present moment, and carries it out. */
-  act(act: Intervention): void {
+  intervene(act: Intervention): void {
     if (this.world.halted !== null) return
     this.drifted ||= act.kind === 'SetClock' && act.rate !== 1000
     this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
@@ -126,31 +126,34 @@ function disksAfter(events: number, setup: Pick<Setup, 'seed' | 'servers' | 'set
   }))
 }
 
-interface Ways {
+interface FuzzOptions {
   readonly mayBreak?: boolean
   /** Who watches what happens. */
   readonly trace?: (world: World) => Trace
 }
 
-export function runPlan(plan: Plan, { mayBreak = false, trace }: Ways = {}): Trial {
-  const trial = new Trial(plan, mayBreak)
+export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOptions = {}): FuzzRun {
+  const trial = new FuzzRun(plan, mayBreak)
   if (trace !== undefined) trial.world.trace = trace(trial.world)
   for (const move of plan.moves) {
     trial.run(move.gap)
-    const act = settled(move, trial.world)
-    if (act !== undefined) trial.act(act)
+    const act = resolveMove(move, trial.world)
+    if (act !== undefined) trial.intervene(act)
   }
   trial.run(plan.after)
   return trial
 }
 
-function settled({ kind, a, b, c, command, settings, link }: Move, world: World): Intervention | undefined {
+function resolveMove(
+  { kind, a, b, c, command, settings, link }: FuzzMove,
+  world: World,
+): Intervention | undefined {
   const server = pick(world, kind, a)
   const peer = serverId((b % world.hosts.length) + 1)
   const client = a % 2 === 0 ? MANUAL_CLIENT : STEADY_CLIENT
   const { open } = world.client(client)
   const servers = [server, peer]
-  const members = changeOf(world, servers, c)
+  const members = membershipChange(world, servers, c)
   return interventionOf(kind, {
     server: () => servers.shift(),
     anyServer: () => (b % 2 === 0 ? null : server),
@@ -170,7 +173,7 @@ function settled({ kind, a, b, c, command, settings, link }: Move, world: World)
 }
 
 /** The servers that a change of members adds, and those that it removes. */
-function changeOf({ hosts }: World, servers: readonly ServerId[], c: number): ServerId[][] {
+function membershipChange({ hosts }: World, servers: readonly ServerId[], c: number): ServerId[][] {
   const next = serverId(Math.min(9, hosts.length + 1))
   const some = [...new Set([...servers, next])]
   const adds = some.filter((_, i) => ((c >> i) & 1) === 1)

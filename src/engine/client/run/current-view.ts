@@ -1,10 +1,10 @@
 import { type Micros, MOST_SERVERS } from '../../../core/base/ids.ts'
 import {
-  ENGINE,
+  countScenarioServers,
+  ENGINE_VERSION,
   type Scenario,
-  type Selection,
-  serversEver,
-  type View,
+  type ScenarioSelection,
+  type ScenarioViewState,
 } from '../../../core/scenario/scenario.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
@@ -17,7 +17,7 @@ export function presentScenario(run: Run): Scenario {
   const state = run.state.getState()
   const { goal, now } = run.player
   const next = goal?.kind === 'time' ? { at: goal.at, skip: goal.skip } : {}
-  return { ...state.scenario, engine: ENGINE, view: { ...viewAt(now, state), ...next } }
+  return { ...state.scenario, engine: ENGINE_VERSION, view: { ...viewAt(now, state), ...next } }
 }
 
 /** The same, once the moment that was asked for last is on the screen. */
@@ -31,7 +31,7 @@ export async function settledScenario(run: Run): Promise<Scenario> {
  * Behind an edit that is not on the screen yet, it is the moment that the edit leads to; in a scenario that is still being
  * opened, the one it opens at.
  */
-export function viewNow(run: Run): View {
+export function viewNow(run: Run): ScenarioViewState {
   const state = run.state.getState()
   const { frame, scenario, leadsTo } = state
   if (frame !== null && run.isPresent(frame) && !isOpening(run)) return viewAt(run.player.now, state)
@@ -53,7 +53,7 @@ function isOpening({ state, player: { goal } }: Run): boolean {
 export function viewAt(
   now: number,
   { frame, scenario, selection, slowdown }: Pick<RunState, 'frame' | 'scenario' | 'selection' | 'slowdown'>,
-): View {
+): ScenarioViewState {
   const view = { selection: existing(selection, scenario), slowdown }
   if (frame === null) return { ...scenario.view, ...view }
   const at = Math.floor(now) as Micros
@@ -61,9 +61,9 @@ export function viewAt(
 }
 
 /** After undo, a server can be selected still that nothing adds any more: that is not kept. */
-function existing(selection: Selection | null, scenario: Scenario): Selection | null {
+function existing(selection: ScenarioSelection | null, scenario: Scenario): ScenarioSelection | null {
   if (selection === null) return null
   const { server, message } = { server: 0, message: { from: 0, to: 0 }, ...selection }
   const named = [server, message.from, message.to].filter((id) => id <= MOST_SERVERS)
-  return Math.max(...named) <= serversEver(scenario) ? selection : null
+  return Math.max(...named) <= countScenarioServers(scenario) ? selection : null
 }

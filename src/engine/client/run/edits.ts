@@ -1,10 +1,10 @@
 import { applyPatches, enablePatches, type Patch } from 'immer'
-import type { Scenario, View } from '../../../core/scenario/scenario.ts'
+import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenario.ts'
 
 enablePatches()
 
 /** A time, and how many of the events at exactly that time are over. */
-export type Moment = Pick<View, 'at' | 'skip'>
+export type Moment = Pick<ScenarioViewState, 'at' | 'skip'>
 
 /** What the viewer did to a scenario. All steps since it was opened, one after the other, are its journal. */
 export type Step = Change | 'undo' | 'redo'

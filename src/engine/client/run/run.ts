@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import type { Scenario, View } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenario.ts'
 import type { Answers, Frame, LogWindow, Position, Question } from '../../protocol/protocol.ts'
 import { RECORDED_EPOCH } from '../../protocol/protocol.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'
@@ -31,7 +31,7 @@ export class Run {
   /** Rises when another scenario is opened, so that what waits for its turn in the one before is dropped. */
   private openings = 0
 
-  constructor(scenario: Scenario = fresh, isRecorded = false) {
+  constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
     this.isRecorded = isRecorded
     this.state = createState(startingState(scenario))
     this.player = new Player(this.state, this.records)
@@ -151,7 +151,7 @@ export class Run {
 
 const NOTHING_OPEN = { tool: 'select', groups: [], strayed: null } as const
 
-export const positionOf = ({ at, skip }: View): Position => ({ kind: 'time', at, skip })
+export const positionOf = ({ at, skip }: ScenarioViewState): Position => ({ kind: 'time', at, skip })
 
 /** Something that belongs to a run and is made when it is first wanted. */
 export function perRun<T>(make: (run: Run) => T): (run: Run) => T {

@@ -1,4 +1,4 @@
-import type { Scenario, Selection } from '../../../core/scenario/scenario.ts'
+import type { Scenario, ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { type Edits, noEdits } from './edits.ts'
 
@@ -23,7 +23,7 @@ export interface RunState extends Edits {
   readonly playing: boolean
   /** Simulated time runs at 1/slowdown of real time. */
   readonly slowdown: number
-  readonly selection: Selection | null
+  readonly selection: ScenarioSelection | null
   readonly tool: Tool
   /** While a partition is drawn: the group of each server, by id − 1. */
   readonly groups: readonly number[]

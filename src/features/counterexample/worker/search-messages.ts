@@ -1,4 +1,4 @@
-import type { FoundKind } from '../../../analysis/search/finding.ts'
+import type { SearchFindingKind } from '../../../analysis/search/finding.ts'
 import type { CounterexampleScenario } from '../../../content/counterexample/found-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
@@ -10,7 +10,7 @@ export type SearchJob =
       /** How fast the servers' clocks run, in thousandths. */
       readonly clocks: readonly number[]
       /** `best`: what shows the broken rules best, or anything; `any`: anything, the breaking itself as well. */
-      readonly wanted: FoundKind | 'best' | 'any'
+      readonly wanted: SearchFindingKind | 'best' | 'any'
       readonly seed: number
       /** Which scenarios are its own: every `stride`th from `first` on. */
       readonly first: number
@@ -26,7 +26,7 @@ export type SearchJob =
 /** What it tells the page. Counts are of all it has done. */
 export type SearchReport =
   /** What it looks for; `null` for anything that the cluster promises. */
-  | { readonly kind: 'begun'; readonly looksFor: readonly FoundKind[] | null }
+  | { readonly kind: 'begun'; readonly looksFor: readonly SearchFindingKind[] | null }
   | { readonly kind: 'tried'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** It has looked as far as it was asked to, and found nothing. */

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../content/narration/sentence.ts'
-import { decodeLink } from '../../../core/scenario/link.ts'
-import { validate } from '../../../core/scenario/validate.ts'
+import { decodeScenarioLink } from '../../../core/scenario/link.ts'
+import { validateScenario } from '../../../core/scenario/validate.ts'
 import { defaultSettings, type Settings } from '../../../core/simulation/settings.ts'
 import type { SearchJob, SearchReport } from './search-messages.ts'
 import { Searching } from './searching.ts'
@@ -109,11 +109,11 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     const sizes = told.flatMap((report) => (report.kind === 'shrinking' ? [report.size] : []))
     expect(sizes).toEqual(sizes.toSorted((a, b) => b - a))
     expect(sizes.at(-1)).toBe(size)
-    expect(validate(opened?.scenario)).toMatchObject({ ok: true })
+    expect(validateScenario(opened?.scenario)).toMatchObject({ ok: true })
     expect(opened?.scenario.name).toMatch(/^Count a minority as a majority: /)
     expect(opened?.captions.at(-1)?.isStep).toBe(true)
     expect(opened?.captions.at(-1)?.sentences.map(toPlainText).join()).not.toBe('')
-    expect(await decodeLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
+    expect(await decodeScenarioLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
   })
 
   test('opens what it has found as it is by then, when told that it is enough', async () => {
@@ -125,7 +125,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(one.slice()).toBe(false)
     await expect.poll(() => last('shrunk')).toBeDefined()
     expect(last('shrunk')?.size).toBe(last('shrinking')?.size)
-    expect(validate(last('shrunk')?.found.scenario)).toMatchObject({ ok: true })
+    expect(validateScenario(last('shrunk')?.found.scenario)).toMatchObject({ ok: true })
   })
 
   test('goes only as far as another has found something', () => {

@@ -1,7 +1,11 @@
-import { type Breakage, brokenRulesOf, shownBy } from '../../../analysis/search/breakages.ts'
-import type { Broken, FoundKind } from '../../../analysis/search/finding.ts'
-import { Search } from '../../../analysis/search/search.ts'
-import { shrink } from '../../../analysis/search/shrink.ts'
+import {
+  expectedViolationKinds,
+  listActiveBugs,
+  type SearchableBug,
+} from '../../../analysis/search/breakages.ts'
+import type { Counterexample, SearchFindingKind } from '../../../analysis/search/finding.ts'
+import { CounterexampleSearch } from '../../../analysis/search/search.ts'
+import { shrinkIncrementally } from '../../../analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
@@ -20,11 +24,11 @@ export class Searching {
   private readonly post: (report: SearchReport) => void
   private readonly clock: () => number
   private task: Task | null = null
-  private search: Search | null = null
-  private breakages: readonly Breakage[] = []
+  private search: CounterexampleSearch | null = null
+  private breakages: readonly SearchableBug[] = []
   /** Scenarios from here on are of no use. */
   private end = Number.POSITIVE_INFINITY
-  private shrinking: Generator<Broken, Broken> | null = null
+  private shrinking: Generator<Counterexample, Counterexample> | null = null
   private isOver = false
   private isEnough = false
 
@@ -52,19 +56,19 @@ export class Searching {
   private begin(task: Task): void {
     const { settings, clocks, seed, first, stride } = task
     this.task = task
-    this.breakages = brokenRulesOf(settings, clocks)
+    this.breakages = listActiveBugs(settings, clocks)
     const wanted = this.wantedOf(task)
-    const beyond = this.breakages.flatMap((one) => one.beyond)
-    this.search = new Search({ settings, wanted, seed, first, stride, beyond })
+    const beyond = this.breakages.flatMap((one) => one.extraFaults)
+    this.search = new CounterexampleSearch({ settings, wanted, seed, first, stride, beyond })
     this.post({ kind: 'begun', looksFor: wanted })
   }
 
-  private wantedOf({ wanted }: Task): readonly FoundKind[] | null {
+  private wantedOf({ wanted }: Task): readonly SearchFindingKind[] | null {
     if (wanted === 'any') return null
-    return wanted === 'best' ? shownBy(this.breakages) : [wanted]
+    return wanted === 'best' ? expectedViolationKinds(this.breakages) : [wanted]
   }
 
-  private searchFor(search: Search, { first, stride }: Task): boolean {
+  private searchFor(search: CounterexampleSearch, { first, stride }: Task): boolean {
     const deadline = this.clock() + SLICE
     const left = () => Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarios)
     do search.step(Math.min(STEP, left()))
@@ -83,10 +87,10 @@ export class Searching {
   private beginShrinking(): void {
     const found = this.search?.progress().found ?? null
     if (found === null || this.task === null) return
-    this.shrinking = shrink(found, { settings: this.task.settings })
+    this.shrinking = shrinkIncrementally(found, { settings: this.task.settings })
   }
 
-  private shrinkFor(steps: Generator<Broken, Broken>): boolean {
+  private shrinkFor(steps: Generator<Counterexample, Counterexample>): boolean {
     const deadline = this.clock() + SLICE
     let step = steps.next()
     while (step.done !== true && !this.isEnough && this.clock() < deadline) step = steps.next()
@@ -99,7 +103,7 @@ export class Searching {
     return false
   }
 
-  private async tellOf(small: Broken): Promise<void> {
+  private async tellOf(small: Counterexample): Promise<void> {
     const [only, ...others] = this.breakages
     const found = buildCounterexampleScenario(
       small,

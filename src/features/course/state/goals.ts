@@ -1,7 +1,7 @@
 import {
-  commitStatus,
   countQuorum,
   currentLeader,
+  getCommitKnowledge,
   isQuorum,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
@@ -69,7 +69,7 @@ const crashedIn = ({ events }: Frame, facts: Situation['facts']): ReadonlySet<Se
 function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
   return leader.tail.some((term, i) => {
     const index = leader.lastIndex - leader.tail.length + 1 + i
-    const isOld = term < leader.currentTerm && !commitStatus(frame, logIndex(index)).isCommitted
+    const isOld = term < leader.currentTerm && !getCommitKnowledge(frame, logIndex(index)).isCommitted
     const stores = (id: ServerId) => frame.servers.some((one) => one.id === id && termAt(one, index) === term)
     return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
   })

@@ -1,4 +1,4 @@
-import { fromLectureFile } from '../../../core/scenario/lecture-file.ts'
+import { parseLectureFile } from '../../../core/scenario/lecture-file.ts'
 import { addLecture } from '../../../services/lectures/lectures.ts'
 import { navigate } from '../../../services/routing/navigation.ts'
 import { lectureAddress } from '../../../services/routing/routes.ts'
@@ -6,7 +6,7 @@ import { say } from '../../../services/ui-state/page.ts'
 
 /** Keeps the lecture of a file from now on, and shows it; or says why not. */
 export function openLecture(text: string): boolean {
-  const read = fromLectureFile(text)
+  const read = parseLectureFile(text)
   if (read.ok) navigate(lectureAddress(addLecture(read.lecture)))
   else say(read.sentence, 'bad')
   return read.ok

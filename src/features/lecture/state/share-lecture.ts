@@ -1,6 +1,6 @@
 import type { Lecture } from '../../../core/scenario/lecture.ts'
-import { encodeLecture } from '../../../core/scenario/lecture-link.ts'
-import { fitsLink } from '../../../core/scenario/link.ts'
+import { encodeLectureLink } from '../../../core/scenario/lecture-link.ts'
+import { fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import { saveLecture } from '../../../services/lectures/save-lecture.ts'
 import { fullAddress } from '../../../services/routing/navigation.ts'
 import { talkAddress } from '../../../services/routing/routes.ts'
@@ -9,8 +9,8 @@ import { say } from '../../../services/ui-state/page.ts'
 
 /** A link that holds the whole lecture, but not the speaker's notes. */
 export async function copyLecture(lecture: Lecture): Promise<void> {
-  const link = encodeLecture(lecture).then((text) => fullAddress(talkAddress(text)))
-  if (!fitsLink(await link)) {
+  const link = encodeLectureLink(lecture).then((text) => fullAddress(talkAddress(text)))
+  if (!fitsShareUrlLimit(await link)) {
     say(
       'This lecture is too long for a link: it holds large scenarios of your own. Send it as a file.',
       'bad',

@@ -1,6 +1,6 @@
-import { type Course, courseOf } from '../../../analysis/search/course.ts'
-import { type Batch, Futures, type Tally } from '../../../analysis/search/futures.ts'
-import type { Outcome } from '../../../analysis/search/outcome.ts'
+import { createSamplingPlan, type SamplingPlan } from '../../../analysis/search/course.ts'
+import { OutcomeSampler, type SampleBatch, type SampleBatchResult } from '../../../analysis/search/futures.ts'
+import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Setup } from '../../../core/simulation/script.ts'
@@ -8,28 +8,34 @@ import type { Setup } from '../../../core/simulation/script.ts'
 /** What the page tells a worker that tries futures. */
 export type FuturesJob =
   /** Begin with this scenario, whose history is looked at up to a time. */
-  | { readonly kind: 'begin'; readonly setup: Setup; readonly outcome: Outcome; readonly until: Micros }
-  | { readonly kind: 'try'; readonly batch: Batch }
+  | {
+      readonly kind: 'begin'
+      readonly setup: Setup
+      readonly outcome: SampledOutcome
+      readonly until: Micros
+    }
+  | { readonly kind: 'try'; readonly batch: SampleBatch }
 
 /** What the worker says to each of these. */
 export type FuturesReport =
-  { readonly kind: 'course'; readonly course: Course } | { readonly kind: 'tally'; readonly tally: Tally }
+  | { readonly kind: 'course'; readonly course: SamplingPlan }
+  | { readonly kind: 'tally'; readonly tally: SampleBatchResult }
 
 /** What a worker that tries futures knows. */
 export class FuturesSession {
-  private futures: Futures | null = null
+  private futures: OutcomeSampler | null = null
 
   do(job: FuturesJob): FuturesReport {
     switch (job.kind) {
       case 'begin': {
         const { setup, outcome, until } = job
-        const course = courseOf(setup, outcome, until)
-        this.futures = new Futures(setup, outcome, course.horizon)
+        const course = createSamplingPlan(setup, outcome, until)
+        this.futures = new OutcomeSampler(setup, outcome, course.horizon)
         return { kind: 'course', course }
       }
       case 'try':
         assert(this.futures !== null, 'there is a scenario to try futures of')
-        return { kind: 'tally', tally: this.futures.try(job.batch) }
+        return { kind: 'tally', tally: this.futures.runBatch(job.batch) }
       default:
         return unreachable(job)
     }

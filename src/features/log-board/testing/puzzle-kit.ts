@@ -1,9 +1,9 @@
-import { type Board, isUpToDate, lastOf } from '../../../analysis/log-board/board.ts'
-import { fatesOf } from '../../../analysis/log-board/committed.ts'
-import { candidatesOf } from '../../../analysis/log-board/electable.ts'
-import { type Impossibility, whyImpossible } from '../../../analysis/log-board/impossible.ts'
-import { findPast } from '../../../analysis/log-board/past.ts'
-import { wander } from '../../../analysis/log-board/testing/wander-kit.ts'
+import { getLogEnd, isLogEndUpToDate, type LogBoardState } from '../../../analysis/log-board/board.ts'
+import { computeCommitStatuses } from '../../../analysis/log-board/committed.ts'
+import { predictBoardElections } from '../../../analysis/log-board/electable.ts'
+import { findUnreachableReason, type UnreachableBoardReason } from '../../../analysis/log-board/impossible.ts'
+import { findBoardHistory } from '../../../analysis/log-board/past.ts'
+import { randomWalk } from '../../../analysis/log-board/testing/wander-kit.ts'
 import { encodeBoardForUrl } from '../../../content/log-board/address.ts'
 import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
@@ -46,9 +46,9 @@ export function makePuzzles(): string[] {
   return puzzles
 }
 
-function boardFor(seed: number): Board {
+function boardFor(seed: number): LogBoardState {
   const pick = (what: number, most: number) => drawBetween(seed, Purpose.Search, 2, what, 0, most)
-  const { board } = wander(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
+  const { board } = randomWalk(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
   const latest = Math.max(0, ...board.flatMap(({ log }) => log))
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
   const isSpoiled = pick(5, 1) === 0
@@ -63,7 +63,7 @@ function boardFor(seed: number): Board {
   })
 }
 
-const REASONS: Readonly<Record<Impossibility['kind'], number>> = {
+const REASONS: Readonly<Record<UnreachableBoardReason['kind'], number>> = {
   TermsFall: 0,
   TermAhead: 0,
   EntriesBefore: 7,
@@ -74,25 +74,27 @@ const REASONS: Readonly<Record<Impossibility['kind'], number>> = {
 }
 
 /** How much there is to see in some logs; `null` if they ask nothing. */
-export function hardnessOf(board: Board): Hardness | null {
+export function hardnessOf(board: LogBoardState): Hardness | null {
   const logs = new Set(board.map(({ log }) => `${log}`))
   if (logs.size < 3 || board.some(({ log }) => log.length === 0)) return null
   const size =
     board.length +
     Math.max(...board.map(({ log }) => log.length)) +
     new Set(board.flatMap(({ log }) => log)).size
-  if (findPast(board) === null) {
-    const why = whyImpossible(board)
+  if (findBoardHistory(board) === null) {
+    const why = findUnreachableReason(board)
     return why === null ? null : { can: false, points: size + REASONS[why.kind] }
   }
-  const candidates = candidatesOf(board)
+  const candidates = predictBoardElections(board)
   const winners = candidates.filter(({ wins }) => wins).length
   if (winners === 0 || winners === candidates.filter(({ up }) => up).length) return null
   // A short log that beats a longer one, and an entry on a majority that is not safe, lead astray.
   const short = board.filter(({ log }) =>
-    board.some((other) => other.log.length > log.length && isUpToDate(lastOf(log), lastOf(other.log))),
+    board.some(
+      (other) => other.log.length > log.length && isLogEndUpToDate(getLogEnd(log), getLogEnd(other.log)),
+    ),
   )
-  const unsafe = fatesOf(board)
+  const unsafe = computeCommitStatuses(board)
     .flat()
     .filter((fate) => fate === 'maybe')
   const isDown = board.some(({ up }) => !up)

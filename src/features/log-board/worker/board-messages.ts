@@ -1,18 +1,18 @@
-import type { BoardAnswer } from '../../../analysis/log-board/answer.ts'
-import type { Board, Cell } from '../../../analysis/log-board/board.ts'
-import type { Loss } from '../../../analysis/log-board/lose.ts'
+import type { LogBoardAnalysis } from '../../../analysis/log-board/answer.ts'
+import type { LogBoardCell, LogBoardState } from '../../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** What the log board asks its worker. */
 export type BoardJob =
-  | { readonly kind: 'answer'; readonly board: Board }
+  | { readonly kind: 'answer'; readonly board: LogBoardState }
   /** A run in which an entry is lost, from a cluster that begins with the logs. */
   | {
       readonly kind: 'lose'
-      readonly board: Board
+      readonly board: LogBoardState
       readonly start: Scenario
-      readonly loss: Loss
-      readonly cell: Cell
+      readonly loss: EntryLossPlan
+      readonly cell: LogBoardCell
     }
 
 /** What the worker says to each of these. */
@@ -20,7 +20,7 @@ export type BoardReport =
   ({ readonly kind: 'answer' } & Answers) | { readonly kind: 'lost'; readonly run: Scenario }
 
 export interface Answers {
-  readonly answer: BoardAnswer
+  readonly answer: LogBoardAnalysis
   /** For each entry of each log the nearest way to lose it; `null` if there is none now. */
-  readonly losses: readonly (readonly (Loss | null)[])[]
+  readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }

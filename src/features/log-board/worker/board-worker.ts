@@ -1,6 +1,6 @@
-import { answerBoard } from '../../../analysis/log-board/answer.ts'
-import type { Board } from '../../../analysis/log-board/board.ts'
-import { findLoss } from '../../../analysis/log-board/lose.ts'
+import { analyzeLogBoard } from '../../../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../../../analysis/log-board/board.ts'
+import { findEntryLossPlan } from '../../../analysis/log-board/lose.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
@@ -12,7 +12,7 @@ function reportOn(job: BoardJob): BoardReport {
   const { board } = job
   switch (job.kind) {
     case 'answer':
-      return { kind: 'answer', answer: answerBoard(board), losses: lossesOn(board) }
+      return { kind: 'answer', answer: analyzeLogBoard(board), losses: lossesOn(board) }
     case 'lose':
       return { kind: 'lost', run: buildEntryLossScenario(board, job.start, job.loss, job.cell) }
     default:
@@ -20,5 +20,7 @@ function reportOn(job: BoardJob): BoardReport {
   }
 }
 
-const lossesOn = (board: Board) =>
-  board.map(({ log }, s) => log.map((_, i) => findLoss(board, { server: serverId(s + 1), index: i + 1 })))
+const lossesOn = (board: LogBoardState) =>
+  board.map(({ log }, s) =>
+    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
+  )

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../core/base/ids.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
 import { goToEvents, pause } from '../../../services/actions/navigate.ts'
@@ -15,9 +15,9 @@ export function recordedRun(
   { names, events, flight }: ReadTrace,
   engine: FrameSourcePort,
 ): Run {
-  const slowdown = SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
+  const slowdown = PLAYBACK_SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: flight === 0 ? 10 : slowdown }
-  const run = new Run({ ...fresh, name, servers: names.length, view }, true)
+  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
   pause(run)
   // Behind the last line nothing is known.
   run.state.subscribe(({ frame, playing }) => {

@@ -3,7 +3,7 @@ import { Replay } from '../../../analysis/trace/playing/replay.ts'
 import { Reading } from '../../../analysis/trace/reading/reading.ts'
 import { Lines } from '../../../analysis/trace/testing/test-kit.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
-import { validate } from '../../../core/scenario/validate.ts'
+import { validateScenario } from '../../../core/scenario/validate.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import type { Setup } from '../../../core/simulation/script.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
@@ -50,7 +50,7 @@ test('a change of members is noticed, though a trace does not say who they are',
 test('the same faults and commands at the same times lead a correct Raft to the same logs', () => {
   const { scenario, isWhole, changesMembers } = asScenario(replayOf(original))
   expect({ isWhole, changesMembers }).toEqual({ isWhole: true, changesMembers: false })
-  expect(validate(scenario)).toMatchObject({ ok: true })
+  expect(validateScenario(scenario)).toMatchObject({ ok: true })
   const kinds = scenario.script.map(({ act }) => act.kind)
   expect(kinds.filter((kind) => kind !== 'Cut' && kind !== 'Mend')).toEqual([
     'TimeOut',

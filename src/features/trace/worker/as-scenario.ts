@@ -5,8 +5,8 @@ import type { Carried } from '../../../analysis/trace/playing/carried.ts'
 import type { Replay } from '../../../analysis/trace/playing/replay.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 import type { Command } from '../../../core/raft/commands.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
-import { MOST_SCRIPT_LINES, type Scenario } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import { MAX_SCRIPT_LENGTH, type Scenario } from '../../../core/scenario/scenario.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
@@ -29,13 +29,13 @@ export function asScenario(replay: Replay): AsScenario {
   ]
   const script = acts.sort((a, b) => a.at - b.at)
   const scenario: Scenario = {
-    ...fresh,
+    ...DEFAULT_SCENARIO,
     servers: replay.ids.length,
-    settings: { ...fresh.settings, ...timesOf(replay), snapshotAt: snapshotAtIn(replay) },
-    script: script.slice(0, MOST_SCRIPT_LINES),
+    settings: { ...DEFAULT_SCENARIO.settings, ...timesOf(replay), snapshotAt: snapshotAtIn(replay) },
+    script: script.slice(0, MAX_SCRIPT_LENGTH),
   }
   const { seemToChange } = membersIn(replay.recording)
-  return { scenario, isWhole: script.length <= MOST_SCRIPT_LINES, changesMembers: seemToChange }
+  return { scenario, isWhole: script.length <= MAX_SCRIPT_LENGTH, changesMembers: seemToChange }
 }
 
 /** How many entries the trace's servers mostly put into a snapshot of their own; 0 if they take none. */
@@ -111,7 +111,7 @@ const isDown = (replay: Replay, { to, sent }: Carried): boolean => replay.server
 
 /** Messages take as long as in the trace, and elections begin when it says so: its waits are shorter than the timers. */
 function timesOf(replay: Replay): Partial<Settings> {
-  const usual = fresh.settings
+  const usual = DEFAULT_SCENARIO.settings
   const flight = replay.flight || usual.latencyMin
   const longest = longestSilence(replay)
   const timer = within(Math.max(10 * flight, 1.5 * longest))

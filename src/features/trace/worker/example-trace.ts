@@ -1,34 +1,34 @@
 import { RunWriter } from '../../../analysis/trace/writing/run-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import {
-  at,
-  heal,
-  isolate,
-  put,
-  scenario,
-  steadfast,
-  tell,
-  timeOut,
-  view,
+  atMillis,
+  buildScenario,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  initialViewAt,
+  isolateServer,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
 } from '../../../core/scenario/script-builders.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 
 /** S3 misses an entry and is elected all the same, because voters do not compare logs. */
-const broken = scenario({
+const broken = buildScenario({
   name: 'Votes without comparing logs',
   seed: 3,
   servers: 3,
-  settings: { ...steadfast, voteWithoutComparing: true },
+  settings: { ...LONG_CLIENT_TIMEOUTS, voteWithoutComparing: true },
   script: [
-    at(10, timeOut(1)),
-    at(60, tell(1, put('x', '1'))),
-    at(200, isolate(3)),
-    at(220, tell(1, put('x', '4'))),
-    at(330, heal),
-    at(331, timeOut(3)),
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(60, clientRequest(1, putCommand('x', '1'))),
+    atMillis(200, isolateServer(3)),
+    atMillis(220, clientRequest(1, putCommand('x', '4'))),
+    atMillis(330, healNetwork),
+    atMillis(331, forceElectionTimeout(3)),
   ],
-  view: view(0, 1),
+  view: initialViewAt(0, 1),
 })
 
 /** A trace of a Raft with one mistake, to try the page with. */

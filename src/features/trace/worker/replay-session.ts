@@ -5,7 +5,7 @@ import { factsOf } from '../../../analysis/trace/playing/facts.ts'
 import type { Replay } from '../../../analysis/trace/playing/replay.ts'
 import { shownNames } from '../../../analysis/trace/playing/shown-names.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import { FIGURE_3, type Violation } from '../../../core/check/properties.ts'
+import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import { weightOf } from '../../../core/simulation/notable.ts'
 import type { Position } from '../../../core/simulation/position.ts'
 import { section5Defaults } from '../../../core/simulation/settings.ts'
@@ -41,7 +41,7 @@ export class ReplaySession implements RecordedSource {
   private written: WrittenReplay
   private readonly file: FileLines
   /** The promises of Raft that the trace breaks, in the order of events: known once it is judged. */
-  private broken: readonly Violation[] = []
+  private broken: readonly SafetyViolation[] = []
 
   constructor(replay: Replay, file: FileLines, clock = () => performance.now()) {
     this.replay = replay
@@ -155,7 +155,7 @@ export class ReplaySession implements RecordedSource {
   private safetyAt(events: number): SafetyFrame {
     const notes = this.broken.filter(({ event }) => event < events)
     const broken = notes.map(({ kind }) => kind)
-    const held = FIGURE_3.filter((id) => !broken.includes(id)).length
+    const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
     return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
   }
 

@@ -1,5 +1,5 @@
-import { onlyIn } from '../../../analysis/compare/change.ts'
-import { differences } from '../../../core/scenario/differences.ts'
+import { subtractScript } from '../../../analysis/compare/change.ts'
+import { diffSettings } from '../../../core/scenario/differences.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
@@ -15,8 +15,8 @@ export interface Change {
 }
 
 export const changeOf = (own: Scenario, other: Scenario): Change => ({
-  added: onlyIn(other, own),
-  left: onlyIn(own, other),
-  settings: differences(own.settings, other.settings),
-  were: differences(other.settings, own.settings),
+  added: subtractScript(other, own),
+  left: subtractScript(own, other),
+  settings: diffSettings(own.settings, other.settings),
+  were: diffSettings(other.settings, own.settings),
 })

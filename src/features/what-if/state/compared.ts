@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { RunDifferences } from '../../../analysis/compare/course.ts'
-import { type Difference, differenceOf } from '../../../analysis/compare/moment.ts'
+import { type ClusterStateDiff, diffClusterStates } from '../../../analysis/compare/moment.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -8,12 +8,12 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 /** What is known of how two runs differ. */
 export interface Compared extends RunDifferences {
   /** At the moment on the screen. */
-  readonly now: Difference
+  readonly now: ClusterStateDiff
   /** Up to when that is known. */
   readonly until: number
 }
 
-const SAME: Difference = { servers: [], entries: [], messages: [[], []], links: [] }
+const SAME: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
 
 /** How far ahead of the clock differences are looked for, in µs. */
 const AHEAD = 2_000_000
@@ -31,7 +31,7 @@ export function compare(own: Run, other: Run): { compared: StoreApi<Compared>; s
     // The two are not asked at once: a moment of one is compared with the same moment of the other.
     if (!isNow(own, a) || !isNow(other, b)) return
     shown = [a, b]
-    const now = differenceOf(a, b)
+    const now = diffClusterStates(a, b)
     const next = JSON.stringify(now)
     if (next !== key) compared.setState({ now })
     key = next

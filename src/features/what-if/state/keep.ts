@@ -1,5 +1,5 @@
 import type { Draft } from 'immer'
-import { onlyIn } from '../../../analysis/compare/change.ts'
+import { subtractScript } from '../../../analysis/compare/change.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { positionOf } from '../../../engine/client/run/run.ts'
 import { change, undo } from '../../../services/actions/edit.ts'
@@ -25,7 +25,7 @@ export function keepOther({ own, other }: Pair): void {
   const { frame: there, scenario } = other.state.getState()
   if (frame === null || there === null) return
   const { name, seed, servers, settings, initial, script } = scenario
-  const parts = onlyIn(scenario, own.state.getState().scenario)[0]?.at ?? 0
+  const parts = subtractScript(scenario, own.state.getState().scenario)[0]?.at ?? 0
   change(own, own.player.here(frame), other.player.here(there), (draft: Draft<Scenario>) => {
     Object.assign(draft, { name, seed, servers, settings, initial, script })
     // Later stops tell what would have happened without the change.

@@ -1,4 +1,4 @@
-import { movedTo } from '../../../analysis/compare/change.ts'
+import { rescheduleScriptItem } from '../../../analysis/compare/change.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
@@ -9,6 +9,6 @@ export function moveAct(run: Run, item: ScriptItem, at: Micros, goesOn: boolean)
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
   const here = run.player.here(frame)
-  const script = movedTo(scenario.script, item, at)
+  const script = rescheduleScriptItem(scenario.script, item, at)
   change(run, here, here, (draft) => void Object.assign(draft, { script }), { ...here, skip: null }, goesOn)
 }

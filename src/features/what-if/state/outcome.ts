@@ -1,5 +1,5 @@
-import type { Lag, Measure } from '../../../analysis/compare/lag.ts'
-import { leadershipWithin, ledAlikeUntil } from '../../../analysis/compare/leadership.ts'
+import type { ComparedMetric, TimingLag } from '../../../analysis/compare/lag.ts'
+import { findLeaderDivergenceTime, summarizeLeadership } from '../../../analysis/compare/leadership.ts'
 import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import {
@@ -13,7 +13,12 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** Returns the headline and second sentence for each of two runs at the playhead. `lags` cover the whole run. */
-export function describeOutcomes(own: Run, other: Run, parted: Micros | undefined, lags: readonly Lag[]) {
+export function describeOutcomes(
+  own: Run,
+  other: Run,
+  parted: Micros | undefined,
+  lags: readonly TimingLag[],
+) {
   // The frames may trail the playhead, and it is their values that are described.
   const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
   const current = lags.filter(({ from, to }) => from <= at && at < to)
@@ -29,15 +34,15 @@ function outcomeOf(
   run: Run,
   other: Run,
   parted: Micros | undefined,
-  lags: readonly Lag[],
+  lags: readonly TimingLag[],
 ): readonly [string, string] {
   const [here, there] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const isParted = parted !== undefined && parted <= now
   // What is told begins where one of them lost the leader that both had.
-  const alike = ledAlikeUntil(run.records.conditions, other.records.conditions, now)
+  const alike = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
   const from = isParted ? (alike ?? parted) : now
-  const leadership = leadershipWithin(run.records.conditions, from, now)
+  const leadership = summarizeLeadership(run.records.conditions, from, now)
   const { first, last } = leadership
   const deposed =
     first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
@@ -57,12 +62,12 @@ const ALIKE = { committed: [0, 0], deposed: null, term: null, state: null, log: 
 function differencesBetween(
   here: Frame,
   there: Frame,
-  lags: readonly Lag[],
+  lags: readonly TimingLag[],
 ): Pick<ComparedRunOutcome, keyof typeof ALIKE> {
   const { servers } = here
   const missing = there.servers[servers.length]
   const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
-  const lagIn = (measure: Measure) => lags.find((lag) => lag.measure === measure)
+  const lagIn = (measure: ComparedMetric) => lags.find((lag) => lag.measure === measure)
   const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
   const leaderLags = servers
     .filter((server) => termLedBy(server) !== termLedBy(there.servers[server.id - 1]))

@@ -1,11 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
-import { differencesUntil } from '../../../analysis/compare/course.ts'
+import { compareRunsUntil } from '../../../analysis/compare/course.ts'
 import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { votersOf } from '../../../core/raft/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/log.ts'
 import { configuration } from '../../../core/raft/server.ts'
-import { fresh } from '../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import { at, firstLeader } from '../../../core/simulation/testing/test-kit.ts'
@@ -209,9 +209,9 @@ test('what is tried becomes the scenario in one step, which can be undone', asyn
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
-  const original = { ...fresh, seed, script: firstLeader }
+  const original = { ...DEFAULT_SCENARIO, seed, script: firstLeader }
   const changed = { ...original, script: [...firstLeader, ...changes] }
-  const { times, lags } = differencesUntil(original, changed, millis(500))
+  const { times, lags } = compareRunsUntil(original, changed, millis(500))
   const [own, other] = [await runOf(original), await runOf(changed)]
   const shown = new Set<string>()
   for (let ms = 3; ms < 120; ms++) {
@@ -235,6 +235,6 @@ test.each([1, 2])('one lost vote request changes only the timing (seed %i)', asy
 })
 
 test('a commit that one run never reaches is a different outcome', async () => {
-  const shown = await outcomesWith(fresh.seed, at(42, { kind: 'Isolate', server: 1 }))
+  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, at(42, { kind: 'Isolate', server: 1 }))
   expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
 })

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
-import type { View } from '../../../core/scenario/scenario.ts'
+import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
 import { viewNow } from '../../../engine/client/run/current-view.ts'
 import type { Guide } from '../../../engine/client/run/player.ts'
 import { positionOf, Run } from '../../../engine/client/run/run.ts'
@@ -19,7 +19,7 @@ export interface Pair {
   readonly other: Run
   readonly compared: StoreApi<Compared>
   /** The moment from which something is tried. */
-  readonly begun: View
+  readonly begun: ScenarioViewState
   /** The other run's scenario before anything was done there, as a file in one line. */
   readonly opened: string
   close(): void

@@ -1,4 +1,4 @@
-import type { View } from '../../../core/scenario/scenario.ts'
+import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
 import { viewNow } from '../../../engine/client/run/current-view.ts'
 import { readJournal } from '../../../services/persistence/journal.ts'
 import { journalOf } from '../../../services/persistence/shelf.ts'
@@ -11,8 +11,8 @@ import type { Pair } from './pair.ts'
 interface Remembered {
   readonly place: string
   readonly journal: string
-  readonly view: View
-  readonly begun: View
+  readonly view: ScenarioViewState
+  readonly begun: ScenarioViewState
   readonly title?: string | undefined
 }
 

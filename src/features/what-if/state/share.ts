@@ -1,4 +1,4 @@
-import { encodeLink, fitsLink } from '../../../core/scenario/link.ts'
+import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import { presentScenario } from '../../../engine/client/run/current-view.ts'
 import { pause } from '../../../services/actions/navigate.ts'
 import { fullAddress, replaceFragment } from '../../../services/routing/navigation.ts'
@@ -19,10 +19,10 @@ async function linkToBoth({ own, other }: Pair): Promise<string> {
   pause(own)
   const { address } = await makeLink(own)
   const { view, ...scenario } = presentScenario(other)
-  const link = await encodeLink({ ...scenario, view: { ...view, selection: null } }, null)
+  const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = address + COMPARISON_SEPARATOR + link.slice(1)
-  if (fitsLink(both)) return both
+  if (fitsShareUrlLimit(both)) return both
   // The words of a lesson can be longer than all that happens in it.
-  const bare = await encodeLink({ ...presentScenario(own), stops: [] }, null)
+  const bare = await encodeScenarioLink({ ...presentScenario(own), stops: [] }, null)
   return fullAddress(bare) + COMPARISON_SEPARATOR + link.slice(1)
 }

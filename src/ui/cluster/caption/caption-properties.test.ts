@@ -7,9 +7,9 @@ import { toPlainText } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { draw, Purpose } from '../../../core/base/random.ts'
-import { Judges } from '../../../core/check/judges.ts'
-import { crashPlans, safePlans } from '../../../core/check/testing/plans-kit.ts'
-import { type Plan, runPlan } from '../../../core/check/testing/test-kit.ts'
+import { RunChecker } from '../../../core/check/judges.ts'
+import { crashFuzzPlans, safeFuzzPlans } from '../../../core/check/testing/plans-kit.ts'
+import { type FuzzPlan, runFuzzPlan } from '../../../core/check/testing/test-kit.ts'
 import { type Log, lastTerm, termAt } from '../../../core/raft/log.ts'
 import { configuration } from '../../../core/raft/server.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
@@ -159,13 +159,13 @@ const EVENT_ORACLES: readonly Oracle[] = [
   [/a log of (\d+) \w+ stay on disk/, (m, length) => m.self.disk.log.length === length],
 ]
 
-const diskFaultPlans = safePlans.map(
-  (plan): Plan => ({
+const diskFaultPlans = safeFuzzPlans.map(
+  (plan): FuzzPlan => ({
     ...plan,
     moves: plan.moves.map((move) => (move.kind === 'Crash' ? { ...move, kind: 'RestartWithout' } : move)),
   }),
 )
-const plans = fc.oneof(safePlans, diskFaultPlans, crashPlans)
+const plans = fc.oneof(safeFuzzPlans, diskFaultPlans, crashFuzzPlans)
 
 test('captions are true of the moment on screen, and event lines of their own moment', () => {
   const falseClaims = new Map<RegExp, string>()
@@ -173,8 +173,8 @@ test('captions are true of the moment on screen, and event lines of their own mo
   let samples = 0
   for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
-    const trial = runPlan(plan as Plan, { mayBreak: true })
-    const history: Judged = new History(trial.setup, (world) => new Judges(world))
+    const trial = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
+    const history: Judged = new History(trial.setup, (world) => new RunChecker(world))
     const committed = new Map<number, number>()
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {

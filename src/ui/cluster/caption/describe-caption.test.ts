@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { describeFact } from '../../../content/narration/facts/tell.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
-import { Judges } from '../../../core/check/judges.ts'
+import { RunChecker } from '../../../core/check/judges.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { History } from '../../../core/simulation/history.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
@@ -17,7 +17,7 @@ import { describeCaption } from './describe-caption.ts'
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   const script = [...firstLeader, at(100, put('1')), ...faults]
   const setup = setupOf({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
-  const history: Judged = new History(setup, (world) => new Judges(world))
+  const history: Judged = new History(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)

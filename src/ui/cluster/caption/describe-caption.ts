@@ -1,8 +1,8 @@
 import {
-  canSend,
-  commitStatus,
-  compareLogs,
+  canSendMessage,
+  compareLogRecency,
   currentLeader,
+  getCommitKnowledge,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import { describeFact } from '../../../content/narration/facts/tell.ts'
@@ -52,7 +52,7 @@ const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
 /** Whether a fact's plain-language sentences are true of the frame; `null` if the frame cannot tell. */
 function stillHolds(fact: Fact, frame: Frame): boolean | null {
   const ids = frame.servers.map(({ id }) => id)
-  const isConnected = () => ids.every((from) => ids.every((to) => canSend(frame, from, to)))
+  const isConnected = () => ids.every((from) => ids.every((to) => canSendMessage(frame, from, to)))
   switch (fact.kind) {
     // Nothing that happens later changes these.
     case 'Committed':
@@ -83,7 +83,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
     case 'LinkCut':
       return isCut(frame, fact.from, fact.to)
     case 'LinkMended':
-      return canSend(frame, fact.from, fact.to)
+      return canSendMessage(frame, fact.from, fact.to)
     case 'ServerCrashed':
       return serverIn(frame, fact.server)?.state === 'down'
     case 'ServerPaused':
@@ -134,7 +134,7 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
       return role !== 'leader' && server.leaderId === fact.leader
     case 'CommitHeld':
       if (role !== 'leader' || !isSameTerm || server.commitIndex >= fact.index) return false
-      if (commitStatus(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
+      if (getCommitKnowledge(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
       if (frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)) return null
       return hasQuorum(members, (voter) => (serverIn(frame, voter)?.lastIndex ?? 0) >= fact.index) || null
     case 'AppendRefused':
@@ -181,7 +181,7 @@ function refusalHolds(why: VoteRefusal, voter: ServerFrame, candidateId: ServerI
     case 'HearsLeader':
       return why.leader === voter.id ? leads(frame, voter.id) : voter.leaderId === why.leader
     case 'LogBehind':
-      return candidate !== undefined && compareLogs(voter, candidate) > 0
+      return candidate !== undefined && compareLogRecency(voter, candidate) > 0
   }
 }
 
@@ -215,7 +215,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
     case 'EntryAdded':
       return describeReplication(fact, frame)
     case 'CommitHeld':
-      return fact.alreadyCommitted && commitStatus(frame, fact.index).knownBy.length === 0
+      return fact.alreadyCommitted && getCommitKnowledge(frame, fact.index).knownBy.length === 0
         ? 'No running server knows that.'
         : null
     case 'Committed':
@@ -251,7 +251,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     (rival) =>
       isVoter(rival.members, rival.id) &&
       hasQuorum(rival.members, (voter) =>
-        others.some((one) => one.id === voter && compareLogs(rival, one) >= 0),
+        others.some((one) => one.id === voter && compareLogRecency(rival, one) >= 0),
       ),
   )
   return canBeLost ? 'It can still be lost.' : 'It is not committed yet.'

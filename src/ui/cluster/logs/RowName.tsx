@@ -1,6 +1,6 @@
 import { Crown } from 'lucide-react'
 import { memo } from 'react'
-import { leadersOf } from '../../../analysis/queries/cluster.ts'
+import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { inspect } from '../../../services/selection/selection.ts'
 import { serverName, termColor } from '../../components/format.ts'
@@ -71,7 +71,7 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
 
 /** The leader that counts: of those that are up and think they lead, the one of the highest term. */
 export const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null =>
-  leadersOf(servers)[0] ?? null
+  listLeaders(servers)[0] ?? null
 
 /** What a leader knows of another server. */
 export const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>

@@ -11,7 +11,7 @@ import {
   Undo2,
 } from 'lucide-react'
 import type { CSSProperties } from 'react'
-import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
 import { canEdit } from '../../../services/actions/edit.ts'
 import { jump, setSlowdown } from '../../../services/actions/navigate.ts'
@@ -93,7 +93,7 @@ function SpeedSlider() {
   const run = useRun()
   const slowdown = useRunState((state) => state.slowdown)
   const step = slowdownToSliderStep(slowdown)
-  const last = SLOWDOWNS.length - 1
+  const last = PLAYBACK_SLOWDOWNS.length - 1
   const filled = { '--transport-filled': step / last } as CSSProperties
   return (
     <label className="transport-speed" title="Slower ([), faster (])">

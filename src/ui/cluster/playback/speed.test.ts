@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { SLOWDOWNS } from '../../../core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { sliderStepToSlowdown, slowdownToSliderStep } from './speed.ts'
 
 test('every step of the slider stands for one slowdown, faster to the right', () => {
-  for (const slowdown of SLOWDOWNS)
+  for (const slowdown of PLAYBACK_SLOWDOWNS)
     expect(sliderStepToSlowdown(slowdownToSliderStep(slowdown))).toBe(slowdown)
-  expect(sliderStepToSlowdown(SLOWDOWNS.length - 1)).toBe(1)
+  expect(sliderStepToSlowdown(PLAYBACK_SLOWDOWNS.length - 1)).toBe(1)
 })
 
 test('a slowdown between two steps shows the nearer one', () => {

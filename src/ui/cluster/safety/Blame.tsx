@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react'
-import type { Violation } from '../../../core/check/properties.ts'
+import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../components/format.ts'
 import { logCellElementId } from '../logs/places.ts'
@@ -23,7 +23,7 @@ export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation
   return null
 }
 
-function outlineRules(violation: Violation, servers: Frame['servers']): string {
+function outlineRules(violation: SafetyViolation, servers: Frame['servers']): string {
   const rules = serversInViolation(violation).flatMap((id) => {
     const glyph = `.server[aria-label^="${serverName(id)},"]`
     return [

@@ -4,7 +4,7 @@ import {
   type SafetyPropertyStatus,
 } from '../../../content/narration/safety/states.ts'
 import { RAFT_PAPER_URL } from '../../../content/narration/sections.ts'
-import type { PropertyId } from '../../../core/check/properties.ts'
+import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { brokenOnes } from '../../../services/tour/broken.ts'
@@ -15,8 +15,8 @@ import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { ViolationDetails } from './BrokenHere.tsx'
 import './safety.css'
 
-const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as PropertyId[]
-const CLIENT_PROPERTIES: readonly PropertyId[] = ['ExactlyOnce', 'Linearizability']
+const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
+const CLIENT_PROPERTIES: readonly SafetyPropertyId[] = ['ExactlyOnce', 'Linearizability']
 const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const LEMMAS = ALL_PROPERTIES.filter(
   (id) => !FIGURE_3_PROPERTIES.includes(id) && !CLIENT_PROPERTIES.includes(id),
@@ -65,7 +65,7 @@ export function SafetyPanel() {
 }
 
 interface PropertyListProps {
-  readonly ids: readonly PropertyId[]
+  readonly ids: readonly SafetyPropertyId[]
   readonly safety: SafetyFrame
   readonly name: string
   readonly note: string
@@ -90,7 +90,7 @@ function PropertyList({ ids, safety, name, note }: PropertyListProps) {
 
 const STATUS_SYMBOLS = { holds: '✓', broken: '✗', unknown: '?' } as const
 
-function PropertyRow({ id, state }: { id: PropertyId; state: SafetyPropertyStatus }) {
+function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropertyStatus }) {
   const run = useRun()
   const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
   return (

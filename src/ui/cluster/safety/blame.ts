@@ -1,8 +1,8 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import type { Violation } from '../../../core/check/properties.ts'
+import type { SafetyViolation } from '../../../core/check/properties.ts'
 
 /** The entries, by index, that a broken promise is about. */
-export function logIndexesInViolation(violation: Violation): readonly number[] {
+export function logIndexesInViolation(violation: SafetyViolation): readonly number[] {
   switch (violation.kind) {
     case 'ElectionSafety':
     case 'TermsRise':
@@ -31,7 +31,7 @@ export function logIndexesInViolation(violation: Violation): readonly number[] {
 }
 
 /** The servers that it names, each once: those that still have what too few have, too. */
-export function serversInViolation(violation: Violation): readonly number[] {
+export function serversInViolation(violation: SafetyViolation): readonly number[] {
   const more = violation.kind === 'CommittedStays' ? violation.holders : []
   return [...new Set([...violation.servers, ...more])]
 }

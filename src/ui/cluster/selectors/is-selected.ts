@@ -1,7 +1,7 @@
-import type { Selection } from '../../../core/scenario/scenario.ts'
+import type { ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { MessageName } from '../../../core/simulation/script.ts'
 
-export function isMessageSelected(selection: Selection | null, name: MessageName): boolean {
+export function isMessageSelected(selection: ScenarioSelection | null, name: MessageName): boolean {
   return selection?.kind === 'message' && isSameMessageId(selection.message, name)
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
@@ -51,7 +51,7 @@ describe('whose view of the members is shown (§6)', () => {
       server(2, 'leader', 3, joint),
       server(3, 'follower', 3, first),
     ]
-    expect(configurationSource(servers)?.id).toBe(2)
+    expect(findConfigurationSource(servers)?.id).toBe(2)
   })
 
   test('without a leader, that of the most up-to-date log; nobody’s who was told nothing', () => {
@@ -61,7 +61,7 @@ describe('whose view of the members is shown (§6)', () => {
       server(3, 'leader', 2, first, { state: 'down' }),
       server(4, 'follower', 2, members(0, []), { lastTerm: term(5) }),
     ]
-    expect(configurationSource(servers)?.id).toBe(2)
+    expect(findConfigurationSource(servers)?.id).toBe(2)
   })
 })
 

@@ -1,4 +1,8 @@
-import { clusterConfiguration, configurationSource, leadersOf } from '../../../analysis/queries/cluster.ts'
+import {
+  clusterConfiguration,
+  findConfigurationSource,
+  listLeaders,
+} from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { type Configuration, majorityOf } from '../../../core/raft/configuration.ts'
 import type { MembersFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
@@ -30,8 +34,8 @@ export function getMembershipStatus(
   servers: readonly ServerView[],
   server: ServerView,
 ): { standing: MembershipStatus; to: string } {
-  const leaders = leadersOf(servers)
-  const source = configurationSource(servers)
+  const leaders = listLeaders(servers)
+  const source = findConfigurationSource(servers)
   if (source === null) return { standing: 'voter', to: '' }
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
   const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
@@ -49,9 +53,9 @@ export function getMembershipStatus(
 
 /** Which sets decide now, as `3 of S1–S5 and 2 of S6–S8`; each leader's, where they differ. Empty if nothing changes members. */
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
-  const source = configurationSource(servers)
+  const source = findConfigurationSource(servers)
   if (source === null) return ''
-  const others = leadersOf(servers).filter(
+  const others = listLeaders(servers).filter(
     ({ members }) => formatQuorum(members) !== formatQuorum(source.members),
   )
   if (others.length > 0)

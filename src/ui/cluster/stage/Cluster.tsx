@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
-import type { Selection } from '../../../core/scenario/scenario.ts'
+import type { ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { getMembershipStatus } from '../selectors/members.ts'
 import type { StageLayout } from './geometry.ts'
@@ -14,7 +14,7 @@ interface Props {
   minFontSize: number
   servers: Frame['servers']
   cuts: Frame['cuts']
-  selection: Selection | null
+  selection: ScenarioSelection | null
   /** While a partition is drawn: the group of each server, by id − 1. */
   groups: readonly number[]
   /** Servers chosen as an answer. */
@@ -47,7 +47,7 @@ export function ClusterDiagram({
 }: Props) {
   const highlightedIds = highlighted.split(' ').filter(Boolean).map(Number)
   const tail = layout.tail
-  const source = configurationSource(servers)
+  const source = findConfigurationSource(servers)
   const round = source?.office?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (

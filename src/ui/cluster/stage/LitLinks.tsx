@@ -1,9 +1,15 @@
 import { serverId } from '../../../core/base/ids.ts'
-import type { Target } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../../core/scenario/stops.ts'
 import type { StageLayout } from './geometry.ts'
 
 /** The links that the words on the page speak of, from disc to disc. */
-export function HighlightedLinks({ layout, targets }: { layout: StageLayout; targets: readonly Target[] }) {
+export function HighlightedLinks({
+  layout,
+  targets,
+}: {
+  layout: StageLayout
+  targets: readonly HighlightTarget[]
+}) {
   return targets.map((target) => {
     if (target.kind !== 'link') return null
     const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
@@ -22,9 +28,9 @@ export function findLinkAtPoint(
   { servers }: StageLayout,
   x: number,
   y: number,
-): (Target & { kind: 'link' }) | null {
+): (HighlightTarget & { kind: 'link' }) | null {
   let minDistance = LINK_HIT_RADIUS_PX
-  let found: (Target & { kind: 'link' }) | null = null
+  let found: (HighlightTarget & { kind: 'link' }) | null = null
   for (const [i, a] of servers.entries()) {
     for (const [j, b] of servers.entries()) {
       if (j <= i) continue

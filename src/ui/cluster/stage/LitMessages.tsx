@@ -1,4 +1,4 @@
-import type { Target } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../../core/scenario/stops.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { isSameMessageId } from '../selectors/is-selected.ts'
@@ -11,7 +11,7 @@ export function HighlightedMessages({
   targets,
 }: {
   layout: StageLayout
-  targets: readonly Target[]
+  targets: readonly HighlightTarget[]
 }) {
   const run = useRun()
   const names = targets.flatMap((target) => (target.kind === 'message' ? [target.message] : []))

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { pickServer } from '../../../services/selection/tools.ts'
 import { asksForServer, choose, isServerQuestion } from '../../../services/tour/questions.ts'
@@ -44,7 +44,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
   const targets = useHighlightTargets()
   // Two runs have no such words.
   const highlights = beside === null ? targets : NO_TARGETS
-  const source = configurationSource(servers)
+  const source = findConfigurationSource(servers)
   return (
     <ClusterDiagram
       layout={layout}

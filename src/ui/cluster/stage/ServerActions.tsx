@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
-import { configurationSource } from '../../../analysis/queries/cluster.ts'
+import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
 import { Part } from '../../errors/Part.tsx'
@@ -22,7 +22,7 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
   const boxes = useOverlayBounds(bar, id)
   const server = id === null ? undefined : frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const hasBadges = configurationSource(frame.servers)?.members.next != null
+  const hasBadges = findConfigurationSource(frame.servers)?.members.next != null
   const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isBeside })
   const name = nameOf(server.id)
   return (

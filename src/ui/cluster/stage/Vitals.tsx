@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { useCallback } from 'react'
-import { leadersOf, type ServerStatus } from '../../../analysis/queries/cluster.ts'
+import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { unsafeCount } from '../../../services/actions/unsafe.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
@@ -119,7 +119,7 @@ export function getStatusChipValues({
 
 /** Who leads, the latest first. A leader that others have left behind in an earlier term comes with that term. */
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
-  const texts = leadersOf(servers).map(
+  const texts = listLeaders(servers).map(
     ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
   )
   return texts.length === 0 ? 'none' : texts.join(', ')

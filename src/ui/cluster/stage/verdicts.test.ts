@@ -2,13 +2,13 @@
 // queries: it records every commit as it happens, counts by brute force, and plays futures of its own.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { whatCommits } from '../../../analysis/ask/commit.ts'
-import { Moment, type Played } from '../../../analysis/ask/future.ts'
-import type { Helped } from '../../../analysis/ask/help.ts'
-import { canBeLost } from '../../../analysis/ask/loss.ts'
-import { canProgress } from '../../../analysis/ask/progress.ts'
-import { clusterOf } from '../../../analysis/queries/world.ts'
-import { whoCanWin } from '../../../analysis/search/elections.ts'
+import { findCommitConditions } from '../../../analysis/ask/commit.ts'
+import { ForkPoint, type FutureScript } from '../../../analysis/ask/future.ts'
+import type { Remedy } from '../../../analysis/ask/help.ts'
+import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
+import { analyzeProgress } from '../../../analysis/ask/progress.ts'
+import { summarizeCluster } from '../../../analysis/queries/world.ts'
+import { forecastElections } from '../../../analysis/search/elections.ts'
 import {
   describeCommitAnswer,
   describeElectionWinners,
@@ -79,7 +79,7 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
   const { world, commits } = run
   const { hosts } = world
   const servers = hosts.map((host) => serverFrame(host, world, [], { first: logIndex(1), columns: 1 }))
-  const frame = { ...clusterOf(world), servers }
+  const frame = { ...summarizeCluster(world), servers }
   const [term = '', leaders = '', committed = '', majority = ''] = getStatusChipValues(frame).map(String)
   check(
     'term',
@@ -123,7 +123,7 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
 
 function checkWinners(run: Run, check: Check): void {
   const { world } = run
-  const candidacies = whoCanWin(world.setup, world.snapshot())
+  const candidacies = forecastElections(world.setup, world.snapshot())
   const headline = describeElectionWinners(candidacies)
   if (headline.startsWith('No server can')) check('no winner', !electsAnybody(run), headline)
   const replayed = run.random.pick(world.ids())
@@ -145,7 +145,7 @@ function checkWinners(run: Run, check: Check): void {
 }
 
 function checkProgress(run: Run, check: Check, members: VoterSets): void {
-  const answer = canProgress(run.moment())
+  const answer = analyzeProgress(run.moment())
   const text = textOf(describeProgressAnswer(answer))
   const hasNew = ({ commits }: Run) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
@@ -163,7 +163,7 @@ function checkProgress(run: Run, check: Check, members: VoterSets): void {
 function checkCommit(run: Run, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
-  const answer = whatCommits(run.moment(), entry)
+  const answer = findCommitConditions(run.moment(), entry)
   const text = textOf(describeCommitAnswer(answer))
   if (/^(Nothing|It is committed)/.test(text)) {
     check('is committed', run.isCommitted(entry), text)
@@ -192,7 +192,7 @@ function checkCommit(run: Run, check: Check, members: VoterSets): void {
 function checkLoss(run: Run, check: Check): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkWinners(run, check)
-  const answer = canBeLost(run.moment(), entry)
+  const answer = analyzeEntryLoss(run.moment(), entry)
   const text = textOf(describeEntryLossAnswer(answer))
   if (text.includes('it is committed')) check('is committed', run.isCommitted(entry), text)
   if (text.includes('Another entry')) check('is replaced', run.isReplaced(entry), text)
@@ -212,7 +212,7 @@ function checkExplanation(
   check: Check,
   members: VoterSets,
   text: string,
-  found: Helped | null,
+  found: Remedy | null,
 ): void {
   const named = (pattern: RegExp) => idsIn(pattern.exec(text)?.[1] ?? '')
   check('too few up', / up, and /.test(text) === !isMajority(members, run.runs), text)
@@ -287,7 +287,7 @@ class Run {
 
   host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
   runs = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
-  moment = (): Moment => new Moment(this.world.setup, this.world.snapshot())
+  moment = (): ForkPoint => new ForkPoint(this.world.setup, this.world.snapshot())
   isCommitted = ({ index, term }: Entry): boolean =>
     this.commits.get(index)?.some((one) => one.term === term) === true
   isReplaced = ({ index, term }: Entry): boolean =>
@@ -320,7 +320,7 @@ class Run {
   }
 
   /** Plays the future that "Watch it" shows. */
-  replay({ script, until }: Played): Run {
+  replay({ script, until }: FutureScript): Run {
     const future = this.fork()
     future.script.push(...script)
     while (future.world.nextAt() <= until) future.step()

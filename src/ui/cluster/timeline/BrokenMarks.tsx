@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
-import type { Note } from '../../../core/check/properties.ts'
+import type { CheckerNote } from '../../../core/check/properties.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
@@ -16,7 +16,7 @@ interface ViolationMarkersProps {
   readonly presenting: boolean
 }
 
-const NO_NOTES: readonly Note[] = []
+const NO_NOTES: readonly CheckerNote[] = []
 
 /** Where promises were broken: a line over the lanes, and a ring on the lane of each server that is to blame. */
 export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {

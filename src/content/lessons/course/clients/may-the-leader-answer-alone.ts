@@ -1,4 +1,4 @@
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { staleReadExamples } from '../../../library/clients.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -22,7 +22,7 @@ export const staleReadLesson: Lesson = {
         398,
         'S1 leads, and every server has **x←1**. Reading x changes nothing, so S1 could answer alone.',
         {
-          targets: [...servers(1), ...entry(2)],
+          targets: [...highlightServers(1), ...highlightEntry(2)],
           shows: ['logs'],
           claims: { leaders: [1], data: [[1, 'x', '1']] },
         },
@@ -31,7 +31,7 @@ export const staleReadLesson: Lesson = {
         685,
         'S1 was cut off. S2 leads now, and **x←2** is committed. S1 does not know any of this.',
         {
-          targets: [...servers(1, 2), ...entry(4)],
+          targets: [...highlightServers(1, 2), ...highlightEntry(4)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'A client asks S1 for x. What will it hear?',
@@ -51,7 +51,7 @@ export const staleReadLesson: Lesson = {
         717,
         'C1 has heard **1**. But C1 knew already that x is 2, so this answer is wrong: it is **stale**.',
         {
-          targets: servers(1),
+          targets: highlightServers(1),
           shows: ['logs'],
           claims: { violations: ['Linearizability'] },
         },
@@ -63,7 +63,7 @@ export const staleReadLesson: Lesson = {
         740,
         'The same again. Now S1 may answer only after a majority has said: **you still lead**. It hears nothing, so it does not answer. _This is ReadIndex._',
         {
-          targets: servers(1),
+          targets: highlightServers(1),
           shows: ['logs'],
           claims: { leaders: [1, 2], violations: [] },
         },
@@ -72,7 +72,7 @@ export const staleReadLesson: Lesson = {
         993,
         'C1 got no answer, so it asked S2. A majority confirmed that S2 leads, so S2 answered **2**. A new leader must also commit an entry from its own term first, and apply what is committed.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           claims: { violations: [] },
         },
@@ -84,7 +84,7 @@ export const staleReadLesson: Lesson = {
         717,
         'A faster way is a **lease**. A leader that has just heard from a majority may answer alone until the green arc runs out. Meanwhile, its followers vote for nobody else. This relies on clocks: if the leader’s runs too slowly, it can return stale data.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           claims: { leaders: [2], violations: [] },
         },
@@ -93,7 +93,7 @@ export const staleReadLesson: Lesson = {
         718,
         'S1’s lease ran out, and S1 is no longer a leader. Here an extra rule, **CheckQuorum**, makes a leader step down if it does not hear from a majority.',
         {
-          targets: servers(1),
+          targets: highlightServers(1),
           shows: ['logs'],
           claims: { leaders: [2], violations: [] },
         },

@@ -1,6 +1,12 @@
 import { clientId } from '../../../../core/base/ids.ts'
-import { at, drop, put, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
-import { entry } from '../../../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  dropNthMessage,
+  forceElectionTimeout,
+  putCommand,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** S1’s nth answer to C1 is lost on its way at `ms`, so C1 sends x←1 again. */
@@ -8,10 +14,10 @@ const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,
   script: [
-    at(10, timeOut(1)),
-    at(100, tell(1, put('x', '1'))),
-    at(ms, drop(1, clientId(11), n)),
-    at(260, tell(1, put('x', '2'))),
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(100, clientRequest(1, putCommand('x', '1'))),
+    atMillis(ms, dropNthMessage(1, clientId(11), n)),
+    atMillis(260, clientRequest(1, putCommand('x', '2'))),
   ],
 })
 
@@ -30,13 +36,13 @@ export const duplicateCommandLesson: Lesson = {
         190,
         'C1 sent x←1, and the servers carried it out. But the answer “done” was **lost** on its way to C1.',
         {
-          targets: entry(1),
+          targets: highlightEntry(1),
           shows: ['logs'],
           claims: { committed: 1, data: [[1, 'x', '1']] },
         },
       ),
       lessonStep(345, 'Meanwhile C1 also sent **x←2**, and heard “done”. So x is 2 now.', {
-        targets: entry(2),
+        targets: highlightEntry(2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'C1 has no answer to x←1, so it sends x←1 again. What is x then?',
@@ -46,7 +52,7 @@ export const duplicateCommandLesson: Lesson = {
         claims: { data: [[1, 'x', '2']] },
       }),
       lessonStep(499, 'x is **1** again. The servers carried out x←1 twice, and the newer value 2 is gone.', {
-        targets: [...entry(1), ...entry(3)],
+        targets: [...highlightEntry(1), ...highlightEntry(3)],
         shows: ['logs'],
         claims: {
           data: [
@@ -63,7 +69,7 @@ export const duplicateCommandLesson: Lesson = {
         395,
         'The same again, but now C1 first opens a **session**. In a session, each command has a number: x←1 is number 1, and x←2 is number 2.',
         {
-          targets: [...entry(1), ...entry(2), ...entry(3)],
+          targets: [...highlightEntry(1), ...highlightEntry(2), ...highlightEntry(3)],
           shows: ['logs'],
           claims: { data: [[1, 'x', '2']] },
         },
@@ -72,7 +78,7 @@ export const duplicateCommandLesson: Lesson = {
         500,
         'C1 sends number 1 again. The servers store it, but they know the number and **skip it**. x is still 2. C1 gets the first answer again.',
         {
-          targets: entry(4),
+          targets: highlightEntry(4),
           shows: ['logs'],
           claims: { data: [[1, 'x', '2']], violations: [] },
         },

@@ -1,21 +1,21 @@
 import { clientId } from '../../../../core/base/ids.ts'
-import { fresh } from '../../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
 import {
-  at,
-  crash,
-  drop,
-  heal,
-  isolate,
-  put,
-  restart,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  crashServer,
+  dropNthMessage,
+  forceElectionTimeout,
+  healNetwork,
+  isolateServer,
+  putCommand,
+  restartServer,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
 
-const cluster = { seed: 12, settings: fresh.settings }
-const upToPut = [at(10, timeOut(1)), at(100, tell(1, put('x', '5')))]
+const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
+const upToPut = [atMillis(10, forceElectionTimeout(1)), atMillis(100, clientRequest(1, putCommand('x', '5')))]
 
 export const isMyRequestLostLesson: Lesson = {
   id: 'is-my-request-lost',
@@ -29,13 +29,19 @@ export const isMyRequestLostLesson: Lesson = {
     lessonScene(
       {
         ...cluster,
-        script: [...upToPut, at(113, isolate(1)), at(114, crash(1)), at(200, heal), at(700, restart(1))],
+        script: [
+          ...upToPut,
+          atMillis(113, isolateServer(1)),
+          atMillis(114, crashServer(1)),
+          atMillis(200, healNetwork),
+          atMillis(700, restartServer(1)),
+        ],
       },
       lessonStep(
         112.5,
         'C1 sends x←5 to the leader S1. S1 has written it, but **no other server** has it yet.',
         {
-          targets: entry(2, 1),
+          targets: highlightEntry(2, 1),
           shows: ['logs'],
           claims: { leaders: [1], stored: { index: 2, term: 1, on: [1] } },
         },
@@ -44,7 +50,7 @@ export const isMyRequestLostLesson: Lesson = {
         340,
         'S1 crashed. S2 leads now, and x←5 is **not in its log**. C1 still waits for an answer.',
         {
-          targets: [...servers(2), ...entry(2, 1, 2)],
+          targets: [...highlightServers(2), ...highlightEntry(2, 1, 2)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'What should C1 do?',
@@ -59,11 +65,11 @@ export const isMyRequestLostLesson: Lesson = {
         },
       ),
       lessonStep(407, 'C1 sent x←5 again, to S2. Now it is **committed**, and C1 has heard “done”.', {
-        targets: entry(3),
+        targets: highlightEntry(3),
         shows: ['logs'],
         question: whatIfQuestion(
           'What if S2 crashes now, just as S1 did?',
-          crash(2),
+          crashServer(2),
           690,
           'Another server becomes leader, and **it has** x←5. What is committed stays.',
         ),
@@ -75,12 +81,19 @@ export const isMyRequestLostLesson: Lesson = {
       }),
     ),
     lessonScene(
-      { ...cluster, script: [...upToPut, at(141, drop(1, clientId(11), 1)), at(146, crash(1))] },
+      {
+        ...cluster,
+        script: [
+          ...upToPut,
+          atMillis(141, dropNthMessage(1, clientId(11), 1)),
+          atMillis(146, crashServer(1)),
+        ],
+      },
       lessonStep(
         145,
         'Another run. This time S1 **has committed** x←5. But its answer to C1 is lost, and now S1 will crash.',
         {
-          targets: entry(2),
+          targets: highlightEntry(2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'Will the next leader have x←5?',
@@ -94,7 +107,7 @@ export const isMyRequestLostLesson: Lesson = {
         403,
         'S5 leads, and **x is 5**. Here, the entry of S1 was kept. In the first run, it was lost. Without an answer, a client cannot know which.',
         {
-          targets: [...servers(5), ...entry(2)],
+          targets: [...highlightServers(5), ...highlightEntry(2)],
           shows: ['logs'],
           claims: { leaders: [5], data: [[5, 'x', '5']] },
         },

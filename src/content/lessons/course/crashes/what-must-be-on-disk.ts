@@ -1,21 +1,25 @@
-import { fresh } from '../../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
 import {
-  at,
-  crash,
-  heal,
-  partition,
-  put,
-  restart,
-  restartWithout,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  healNetwork,
+  partitionNetwork,
+  putCommand,
+  restartServer,
+  restartWithDataLoss,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 18, servers: 3 }
-const before = [at(5, partition([1, 3], [2])), at(10, timeOut(1)), at(70, partition([2, 3], [1]))]
-const after = [at(80, timeOut(2)), at(200, heal)]
+const before = [
+  atMillis(5, partitionNetwork([1, 3], [2])),
+  atMillis(10, forceElectionTimeout(1)),
+  atMillis(70, partitionNetwork([2, 3], [1])),
+]
+const after = [atMillis(80, forceElectionTimeout(2)), atMillis(200, healNetwork)]
 
 export const whatMustBeOnDiskLesson: Lesson = {
   id: 'what-must-be-on-disk',
@@ -27,17 +31,20 @@ export const whatMustBeOnDiskLesson: Lesson = {
   misconception: 'Only the log must survive a crash.',
   scenes: [
     lessonScene(
-      { ...cluster, script: [...before, at(75, crash(3)), at(76, restart(3)), ...after] },
+      {
+        ...cluster,
+        script: [...before, atMillis(75, crashServer(3)), atMillis(76, restartServer(3)), ...after],
+      },
       lessonStep(
         60,
         'S1 leads term 1. It has two of three votes: its own and **the vote of S3**. S2 is cut off.',
         {
-          targets: servers(1, 3),
+          targets: highlightServers(1, 3),
           claims: { leaders: [1] },
         },
       ),
       lessonStep(77, 'Now S1 is cut off instead. S3 has crashed and **started again**.', {
-        targets: servers(3),
+        targets: highlightServers(3),
         question: multipleChoiceQuestion(
           'S2 asks S3 for its vote in term 1. May S3 give it?',
           [
@@ -53,17 +60,17 @@ export const whatMustBeOnDiskLesson: Lesson = {
         claims: { leaders: [1], terms: { 3: 1 } },
       }),
       lessonStep(99, 'S3 **refuses**. Its vote is on its disk, so the crash did not erase it.', {
-        targets: servers(2, 3),
+        targets: highlightServers(2, 3),
         claims: { leaders: [1] },
       }),
     ),
     lessonScene(
-      { ...cluster, script: [...before, at(75, restartWithout(3, 'vote')), ...after] },
+      { ...cluster, script: [...before, atMillis(75, restartWithDataLoss(3, 'vote')), ...after] },
       lessonStep(
         110,
         'The same again, but S3 has **forgotten its vote**. It votes for S2, and now there are two leaders in term 1. Raft promises that this never happens.',
         {
-          targets: servers(1, 2),
+          targets: highlightServers(1, 2),
           claims: { leaders: [1, 2], terms: { 1: 1, 2: 1 }, violations: ['ElectionSafety'] },
         },
       ),
@@ -72,14 +79,19 @@ export const whatMustBeOnDiskLesson: Lesson = {
       {
         seed: 12,
         servers: 3,
-        settings: fresh.settings,
-        script: [at(10, timeOut(1)), at(80, tell(1, put('x', '5'))), at(200, crash(2)), at(230, restart(2))],
+        settings: DEFAULT_SCENARIO.settings,
+        script: [
+          atMillis(10, forceElectionTimeout(1)),
+          atMillis(80, clientRequest(1, putCommand('x', '5'))),
+          atMillis(200, crashServer(2)),
+          atMillis(230, restartServer(2)),
+        ],
       },
       lessonStep(
         231,
         'Another cluster. S2 has just started again. It has its **term, its vote and its log** from its disk. Without its term, it could obey an old leader.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'But S2 has forgotten which entries are committed. Is that bad?',
@@ -93,7 +105,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
         290,
         'S2 has heard from the leader that both entries are committed. It can learn this again after any restart. _The paper keeps commitIndex in memory only._',
         {
-          targets: [...entry(1, 2), ...entry(2, 2)],
+          targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
           claims: { data: [[2, 'x', '5']] },
         },

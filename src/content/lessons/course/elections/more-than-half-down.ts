@@ -1,6 +1,12 @@
-import { fresh } from '../../../../core/scenario/fresh.ts'
-import { at, crash, put, restart, tell } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
+import {
+  atMillis,
+  clientRequest,
+  crashServer,
+  putCommand,
+  restartServer,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 export const moreThanHalfDownLesson: Lesson = {
@@ -14,18 +20,18 @@ export const moreThanHalfDownLesson: Lesson = {
   scenes: [
     lessonScene(
       {
-        seed: fresh.seed,
-        settings: { ...fresh.settings, noOp: false },
+        seed: DEFAULT_SCENARIO.seed,
+        settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
         script: [
-          at(230, crash(1)),
-          at(235, crash(2)),
-          at(290, tell(3, put('x', '1'))),
-          at(400, crash(3)),
-          at(900, restart(3)),
+          atMillis(230, crashServer(1)),
+          atMillis(235, crashServer(2)),
+          atMillis(290, clientRequest(3, putCommand('x', '1'))),
+          atMillis(400, crashServer(3)),
+          atMillis(900, restartServer(3)),
         ],
       },
       lessonStep(280, 'S1 and S2 have crashed. S3 leads, and **three of five** servers are left.', {
-        targets: servers(3, 4, 5),
+        targets: highlightServers(3, 4, 5),
         question: multipleChoiceQuestion(
           'Can these three still commit a command?',
           ['Yes', 'Three of five is still a majority.', 'right'],
@@ -34,12 +40,12 @@ export const moreThanHalfDownLesson: Lesson = {
         claims: { down: [1, 2], leaders: [3] },
       }),
       lessonStep(395, 'They can. All three have stored x←1, and it is **committed**.', {
-        targets: entry(1),
+        targets: highlightEntry(1),
         shows: ['logs'],
         claims: { committed: 1, stored: { index: 1, term: 1, on: [3, 4, 5] } },
       }),
       lessonStep(401, 'Now S3 crashes too. **Two of five** servers are left.', {
-        targets: servers(4, 5),
+        targets: highlightServers(4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Can S4 and S5 elect a leader?',
@@ -52,7 +58,7 @@ export const moreThanHalfDownLesson: Lesson = {
         890,
         'They try again and again, but **no leader is possible**. Clients must wait. But x←1 is still on the disks.',
         {
-          targets: [...servers(4, 5), ...entry(1)],
+          targets: [...highlightServers(4, 5), ...highlightEntry(1)],
           shows: ['logs'],
           claims: { leaders: [], committed: 1 },
         },
@@ -61,7 +67,7 @@ export const moreThanHalfDownLesson: Lesson = {
         1100,
         'S3 is back, so **three of five** servers run. They have a leader again, and x←1 is still there.',
         {
-          targets: [...servers(3, 4, 5), ...entry(1)],
+          targets: [...highlightServers(3, 4, 5), ...highlightEntry(1)],
           shows: ['logs'],
           claims: { leaders: [5] },
         },

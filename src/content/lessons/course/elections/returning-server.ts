@@ -1,10 +1,22 @@
-import { at, heal, isolate, put, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  isolateServer,
+  putCommand,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
   seed: 17,
-  script: [at(10, timeOut(1)), at(200, isolate(2)), at(300, tell(1, put('x', '1'))), at(690, heal)],
+  script: [
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(200, isolateServer(2)),
+    atMillis(300, clientRequest(1, putCommand('x', '1'))),
+    atMillis(690, healNetwork),
+  ],
 }
 
 export const returningServerLesson: Lesson = {
@@ -19,14 +31,14 @@ export const returningServerLesson: Lesson = {
     lessonScene(
       cluster,
       lessonStep(201, 'S1 leads term 1. Now **S2 is cut off** from all the others.', {
-        targets: servers(2),
+        targets: highlightServers(2),
         claims: { leaders: [1] },
       }),
       lessonStep(
         382,
         'S2 hears no leader, so it starts **term 2**. But no server hears its question. The others go on without S2, and store x←1.',
         {
-          targets: [...servers(2), ...entry(1)],
+          targets: [...highlightServers(2), ...highlightEntry(1)],
           shows: ['logs'],
           claims: {
             terms: { 2: 2, 1: 1 },
@@ -39,7 +51,7 @@ export const returningServerLesson: Lesson = {
         680,
         'S2 tries again: it is in **term 3** now. The others are still in term 1, and S1 leads them.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'The network will be repaired. Does S1 stay the leader?',
@@ -53,7 +65,7 @@ export const returningServerLesson: Lesson = {
         760,
         'S1 heard of term 3 and **stopped leading**. But S2 cannot win: it lacks x←1, so the others refuse it.',
         {
-          targets: [...servers(1, 2), ...entry(1)],
+          targets: [...highlightServers(1, 2), ...highlightEntry(1)],
           shows: ['logs'],
           claims: { leaders: [], winners: [1, 3, 4, 5] },
         },
@@ -62,7 +74,7 @@ export const returningServerLesson: Lesson = {
         884,
         'S3 leads now. But for a while there was **no leader**, and clients had to wait. One returning server was enough.',
         {
-          targets: servers(3),
+          targets: highlightServers(3),
           shows: ['logs'],
           claims: { leaders: [3] },
         },
@@ -74,7 +86,7 @@ export const returningServerLesson: Lesson = {
         680,
         'The same again, with **PreVote**. S2 may start a new term only if a majority says that S2 could win. It hears no answer, so it stays in term 1.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           claims: { terms: { 2: 1 }, leaders: [1] },
         },
@@ -83,7 +95,7 @@ export const returningServerLesson: Lesson = {
         760,
         'S2 is back, and **S1 still leads**. S2 follows it and gets x←1. Servers that still hear a leader say no to every PreVote.',
         {
-          targets: [...servers(1, 2), ...entry(1, 2)],
+          targets: [...highlightServers(1, 2), ...highlightEntry(1, 2)],
           shows: ['logs'],
           claims: { leaders: [1], terms: { 2: 1 } },
         },

@@ -1,7 +1,7 @@
 import { millis } from '../../../../core/base/ids.ts'
-import { fresh } from '../../../../core/scenario/fresh.ts'
-import { at, change } from '../../../../core/scenario/script-builders.ts'
-import { servers } from '../../../../core/scenario/target-builders.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
+import { atMillis, settingsChange } from '../../../../core/scenario/script-builders.ts'
+import { highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const SHORT_TIMEOUTS = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }
@@ -18,9 +18,9 @@ export const timeoutTooShortLesson: Lesson = {
   scenes: [
     lessonScene(
       {
-        seed: fresh.seed,
-        settings: { ...fresh.settings, noOp: false, ...SHORT_TIMEOUTS },
-        script: [at(200, change(DEFAULT_TIMEOUTS))],
+        seed: DEFAULT_SCENARIO.seed,
+        settings: { ...DEFAULT_SCENARIO.settings, noOp: false, ...SHORT_TIMEOUTS },
+        script: [atMillis(200, settingsChange(DEFAULT_TIMEOUTS))],
       },
       lessonStep(
         1,
@@ -42,7 +42,7 @@ export const timeoutTooShortLesson: Lesson = {
         },
       ),
       lessonStep(199, 'They have reached **term 9**, and there is still no leader.', {
-        targets: servers(1, 2, 3),
+        targets: highlightServers(1, 2, 3),
         claims: { leaders: [], terms: { 1: 9, 2: 9, 3: 9 } },
       }),
       lessonStep(
@@ -55,7 +55,7 @@ export const timeoutTooShortLesson: Lesson = {
       lessonStep(
         410,
         'S4 asked first, and the votes arrived in time. **S4 leads.** A much longer timeout would be bad too: after a crash, the others would notice late.',
-        { targets: servers(4), claims: { leaders: [4], terms: { 4: 11 } } },
+        { targets: highlightServers(4), claims: { leaders: [4], terms: { 4: 11 } } },
       ),
     ),
   ],

@@ -1,4 +1,4 @@
-import { servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { splitVoteScenario } from '../../../library/split-vote.ts'
 import {
   type Lesson,
@@ -20,11 +20,11 @@ export const splitVoteLesson: Lesson = {
     lessonScene(
       { seed: splitVoteScenario.seed, settings: splitVoteScenario.settings },
       lessonStep(149, 'There is no leader yet. Three rings are almost empty **at the same time**.', {
-        targets: servers(2, 4, 5),
+        targets: highlightServers(2, 4, 5),
         claims: { leaders: [], terms: { 2: 0, 4: 0, 5: 0 } },
       }),
       lessonStep(152, 'S2, S4 and S5 all ask for votes. Each has already voted for itself.', {
-        targets: servers(2, 4, 5),
+        targets: highlightServers(2, 4, 5),
         question: multipleChoiceQuestion(
           'How many of them can win?',
           ['All three', 'A winner needs three votes. There are only five, so only one server can get three.'],
@@ -39,7 +39,7 @@ export const splitVoteLesson: Lesson = {
       lessonStep(
         190,
         'S3 voted for S2, and S1 voted for S5. So S2 and S5 have two votes each, and S4 has one. This is a **split vote**: no server wins.',
-        { targets: servers(2, 4, 5), claims: { leaders: [] } },
+        { targets: highlightServers(2, 4, 5), claims: { leaders: [] } },
       ),
       lessonStep(230, 'All five servers wait again. The candidates have drawn **new random times**.', {
         question: pickServersQuestion('Whose ring will run out first?', [5], 'S5 drew the shortest time.'),
@@ -49,7 +49,7 @@ export const splitVoteLesson: Lesson = {
         310,
         'S5 starts **term 2** while the others still wait. In a new term, every server has a new vote.',
         {
-          targets: servers(5),
+          targets: highlightServers(5),
           claims: { terms: { 5: 2, 1: 1 } },
         },
       ),
@@ -57,7 +57,7 @@ export const splitVoteLesson: Lesson = {
         335,
         'S5 wins. **Random times** are rarely equal, so soon one server asks before the others.',
         {
-          targets: servers(5),
+          targets: highlightServers(5),
           claims: { leaders: [5] },
         },
       ),

@@ -1,13 +1,13 @@
 import {
-  at,
-  heal,
-  partition,
-  put,
-  steadfast,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  LONG_CLIENT_TIMEOUTS,
+  partitionNetwork,
+  putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 export const twoLeadersLesson: Lesson = {
@@ -22,23 +22,23 @@ export const twoLeadersLesson: Lesson = {
     lessonScene(
       {
         seed: 3,
-        settings: steadfast,
+        settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          at(10, timeOut(1)),
-          at(60, tell(1, put('x', '1'))),
-          at(200, partition([1, 2], [3, 4, 5])),
-          at(400, tell(1, put('y', '2'))),
-          at(402, tell(5, put('y', '3'))),
-          at(560, heal),
+          atMillis(10, forceElectionTimeout(1)),
+          atMillis(60, clientRequest(1, putCommand('x', '1'))),
+          atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
+          atMillis(400, clientRequest(1, putCommand('y', '2'))),
+          atMillis(402, clientRequest(5, putCommand('y', '3'))),
+          atMillis(560, healNetwork),
         ],
       },
       lessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {
-        targets: [...servers(1), ...entry(1)],
+        targets: [...highlightServers(1), ...highlightEntry(1)],
         shows: ['logs'],
         claims: { leaders: [1], committed: 1, stored: { index: 1, term: 1, on: [1, 2, 3, 4, 5] } },
       }),
       lessonStep(270, 'The network breaks. S1 and S2 **cannot reach** the other three.', {
-        targets: servers(1, 2),
+        targets: highlightServers(1, 2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Does S1 stop leading?',
@@ -52,12 +52,12 @@ export const twoLeadersLesson: Lesson = {
         claims: { leaders: [1] },
       }),
       lessonStep(379, 'S3, S4 and S5 hear no heartbeats, so they elect S5. Now there are **two leaders**.', {
-        targets: servers(1, 5),
+        targets: highlightServers(1, 5),
         shows: ['logs'],
         claims: { leaders: [1, 5], terms: { 1: 1, 5: 2 } },
       }),
       lessonStep(399, 'They lead **different terms**: S1 leads term 1, and S5 leads term 2.', {
-        targets: servers(1, 5),
+        targets: highlightServers(1, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Each of them gets a command. Which one will be committed?',
@@ -71,13 +71,13 @@ export const twoLeadersLesson: Lesson = {
         499,
         'S5’s entry y←3 is on three servers and **committed**. S1’s entry y←2 is only on two, and its client gets no answer.',
         {
-          targets: entry(2),
+          targets: highlightEntry(2),
           shows: ['logs'],
           claims: { committed: 2, logs: { 1: '11', 2: '11', 3: '12', 4: '12', 5: '12' } },
         },
       ),
       lessonStep(574.5, 'The network is repaired. S1 hears of term 2, so it **stops leading at once**.', {
-        targets: servers(1),
+        targets: highlightServers(1),
         shows: ['logs'],
         claims: { leaders: [5], terms: { 1: 2 } },
       }),
@@ -85,7 +85,7 @@ export const twoLeadersLesson: Lesson = {
         600,
         'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y is 2, so no promise is broken.',
         {
-          targets: entry(2, 1, 2),
+          targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
           claims: { logs: { 1: '12', 2: '12' }, leaders: [5] },
         },

@@ -1,5 +1,5 @@
-import { at, crash } from '../../../../core/scenario/script-builders.ts'
-import { servers } from '../../../../core/scenario/target-builders.ts'
+import { atMillis, crashServer } from '../../../../core/scenario/script-builders.ts'
+import { highlightServers } from '../../../../core/scenario/target-builders.ts'
 import {
   type Lesson,
   lessonScene,
@@ -18,7 +18,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
   misconception: 'Somebody appoints the leader.',
   scenes: [
     lessonScene(
-      { seed: 12, script: [at(370, crash(4))] },
+      { seed: 12, script: [atMillis(370, crashServer(4))] },
       lessonStep(
         1,
         'Every server starts as a **follower**. Its ring shows how long it will still wait for a leader.',
@@ -35,19 +35,19 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
         174,
         'S4’s ring ran out. S4 is a **candidate** now: it starts **term 1** and asks for votes.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           claims: { terms: { 4: 1, 1: 0 }, leaders: [] },
         },
       ),
       lessonStep(193, 'Each server has **one vote per term**. Here, the first candidate that asks gets it.', {
-        targets: servers(1, 2, 3, 5),
+        targets: highlightServers(1, 2, 3, 5),
         claims: { terms: { 1: 1, 2: 1, 3: 1, 5: 1 } },
       }),
       lessonStep(
         202.1,
         'S4 has three of five votes, its own included. **It leads**, though two answers are still on their way.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           claims: { leaders: [4] },
         },
       ),
@@ -55,7 +55,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
         369,
         'The leader’s **heartbeats** say “I am still here”. They refill the rings of the others.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           question: multipleChoiceQuestion(
             'What happens if S4 crashes?',
             ['There is no leader from then on', 'Without heartbeats, the rings run out.'],
@@ -67,7 +67,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
       lessonStep(
         599,
         'S4 crashed. S2’s ring ran out, so S2 started **term 2** and won. Each election begins a new term, and a term has at most one leader.',
-        { targets: servers(2), claims: { leaders: [2], down: [4], terms: { 2: 2 } } },
+        { targets: highlightServers(2), claims: { leaders: [2], down: [4], terms: { 2: 2 } } },
       ),
     ),
   ],

@@ -1,4 +1,4 @@
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { removeLeaderExample } from '../../../library/members.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -16,12 +16,12 @@ export const leaderRemovesItselfLesson: Lesson = {
     lessonScene(
       { seed: 6, settings, script },
       lessonStep(199, 'S1 leads a cluster of five. Its machine is old, so **S1 will be removed**.', {
-        targets: servers(1),
+        targets: highlightServers(1),
         shows: ['logs'],
         claims: { leaders: [1] },
       }),
       lessonStep(215, 'S1 writes the change into its log. From now on, only **S2 to S5** are members.', {
-        targets: entry(3, 1),
+        targets: highlightEntry(3, 1),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Does S1 count its own copy of this entry?',
@@ -34,7 +34,7 @@ export const leaderRemovesItselfLesson: Lesson = {
         228,
         'S1 **still leads**, though it is no longer a member. It sends the entry to S2, S3, S4 and S5.',
         {
-          targets: servers(1),
+          targets: highlightServers(1),
           shows: ['logs'],
           claims: { leaders: [1], committed: 2 },
         },
@@ -43,7 +43,7 @@ export const leaderRemovesItselfLesson: Lesson = {
         247,
         'Three members have told S1 that they have the entry. It is committed, and **S1 stops leading**.',
         {
-          targets: [...servers(1), ...entry(3, 2, 3, 4, 5)],
+          targets: [...highlightServers(1), ...highlightEntry(3, 2, 3, 4, 5)],
           shows: ['logs'],
           claims: { leaders: [], committed: 3 },
         },
@@ -52,7 +52,7 @@ export const leaderRemovesItselfLesson: Lesson = {
         445,
         'The members heard no leader, so they held an election. **S4 leads** now, and S1 can be switched off.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           shows: ['logs'],
           claims: { leaders: [4] },
         },

@@ -1,13 +1,13 @@
 import {
-  at,
-  crash,
-  put,
-  restart,
-  steadfast,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
+  restartServer,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 export const logTooLongLesson: Lesson = {
@@ -23,22 +23,22 @@ export const logTooLongLesson: Lesson = {
       {
         seed: 5,
         servers: 3,
-        settings: { ...steadfast, snapshotAt: 6 },
+        settings: { ...LONG_CLIENT_TIMEOUTS, snapshotAt: 6 },
         script: [
-          at(10, timeOut(1)),
-          at(60, tell(1, put('x', '1'))),
-          at(130, crash(3)),
-          at(150, tell(1, put('x', '2'))),
-          at(210, tell(1, put('y', '1'))),
-          at(270, tell(1, put('x', '3'))),
-          at(330, tell(1, put('y', '2'))),
-          at(400, tell(1, put('x', '4'))),
-          at(600, tell(1, put('y', '3'))),
-          at(750, restart(3)),
+          atMillis(10, forceElectionTimeout(1)),
+          atMillis(60, clientRequest(1, putCommand('x', '1'))),
+          atMillis(130, crashServer(3)),
+          atMillis(150, clientRequest(1, putCommand('x', '2'))),
+          atMillis(210, clientRequest(1, putCommand('y', '1'))),
+          atMillis(270, clientRequest(1, putCommand('x', '3'))),
+          atMillis(330, clientRequest(1, putCommand('y', '2'))),
+          atMillis(400, clientRequest(1, putCommand('x', '4'))),
+          atMillis(600, clientRequest(1, putCommand('y', '3'))),
+          atMillis(750, restartServer(3)),
         ],
       },
       lessonStep(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {
-        targets: [1, 2, 3, 4, 5].flatMap((index) => entry(index, 1, 2)),
+        targets: [1, 2, 3, 4, 5].flatMap((index) => highlightEntry(index, 1, 2)),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Which of these five commands still matter?',
@@ -59,7 +59,7 @@ export const logTooLongLesson: Lesson = {
         500,
         'With entry 6, x became 4. Then S1 and S2 each saved their data: x = 4 and y = 2. This **snapshot** replaces the six committed entries.',
         {
-          targets: servers(1, 2),
+          targets: highlightServers(1, 2),
           shows: ['logs'],
           claims: {
             logs: { 1: '', 2: '' },
@@ -71,7 +71,7 @@ export const logTooLongLesson: Lesson = {
         },
       ),
       lessonStep(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
-        targets: [...servers(3), ...entry(1, 3)],
+        targets: [...highlightServers(3), ...highlightEntry(1, 3)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'How does S3 catch up?',
@@ -81,7 +81,7 @@ export const logTooLongLesson: Lesson = {
         claims: { logs: { 1: '1', 2: '1', 3: '1' }, down: [] },
       }),
       lessonStep(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
-        targets: servers(3),
+        targets: highlightServers(3),
         shows: ['logs'],
         claims: {
           logs: { 3: '' },
@@ -92,7 +92,7 @@ export const logTooLongLesson: Lesson = {
         },
       }),
       lessonStep(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
-        targets: entry(7),
+        targets: highlightEntry(7),
         shows: ['logs'],
         claims: {
           data: [

@@ -1,4 +1,4 @@
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { addServerExamples } from '../../../library/members.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -25,7 +25,7 @@ export const newEmptyServerLesson: Lesson = {
     lessonScene(
       sceneOf('new-server'),
       lessonStep(199, 'S3 is down. But S1 and S2 are **two of three**, so they can still commit.', {
-        targets: servers(1, 2),
+        targets: highlightServers(1, 2),
         shows: ['logs'],
         claims: { down: [3], committed: 13 },
       }),
@@ -33,7 +33,7 @@ export const newEmptyServerLesson: Lesson = {
         244,
         'S4 has joined with an **empty log**. Now there are four members, and a majority is three.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'A client sends a command. Can it be committed?',
@@ -54,7 +54,7 @@ export const newEmptyServerLesson: Lesson = {
         600,
         'Entry 15 has waited for more than **300 ms**. S4 has only eleven entries so far, and nothing new is committed.',
         {
-          targets: [...entry(15, 1, 2), ...entry(11, 4)],
+          targets: [...highlightEntry(15, 1, 2), ...highlightEntry(11, 4)],
           shows: ['logs'],
           claims: { committed: 13, logs: { 4: '11111111111' } },
         },
@@ -66,7 +66,7 @@ export const newEmptyServerLesson: Lesson = {
         312,
         'The same again, but S4 first gets the log, and **has no vote** yet. S1 and S2 are still two of three. They commit the new command at once.',
         {
-          targets: [...servers(4), ...entry(14, 1, 2)],
+          targets: [...highlightServers(4), ...highlightEntry(14, 1, 2)],
           shows: ['logs'],
           claims: { committed: 14 },
         },
@@ -75,7 +75,7 @@ export const newEmptyServerLesson: Lesson = {
         732,
         'S4 has the whole log, so now it becomes a **member** with a vote. No client had to wait for it.',
         {
-          targets: servers(4),
+          targets: highlightServers(4),
           shows: ['logs'],
           claims: { committed: 15 },
         },

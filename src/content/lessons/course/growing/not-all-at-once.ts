@@ -1,14 +1,14 @@
 import {
-  at,
-  changeMembers,
-  heal,
-  partition,
-  put,
-  steadfast,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  forceElectionTimeout,
+  healNetwork,
+  LONG_CLIENT_TIMEOUTS,
+  membershipChange,
+  partitionNetwork,
+  putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import {
   type Lesson,
   lessonScene,
@@ -21,15 +21,15 @@ const cluster = {
   seed: 8,
   servers: 3,
   script: [
-    at(10, timeOut(1)),
-    at(60, tell(1, put('x', '0'))),
-    at(200, changeMembers([4, 5], [])),
-    at(205, partition([1, 4, 5], [2, 3])),
-    at(330, tell(1, put('x', '1'))),
-    at(700, heal),
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(60, clientRequest(1, putCommand('x', '0'))),
+    atMillis(200, membershipChange([4, 5], [])),
+    atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
+    atMillis(330, clientRequest(1, putCommand('x', '1'))),
+    atMillis(700, healNetwork),
   ],
 }
-const settings = { ...steadfast, noOp: true, preVote: true }
+const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }
 
 export const jointConsensusLesson: Lesson = {
   id: 'not-all-at-once',
@@ -46,7 +46,7 @@ export const jointConsensusLesson: Lesson = {
         204,
         'Three servers run the cluster. S4 and S5 are new, and they will **join all at once**.',
         {
-          targets: servers(4, 5),
+          targets: highlightServers(4, 5),
           shows: ['logs'],
           claims: { leaders: [1], committed: 2 },
         },
@@ -55,7 +55,7 @@ export const jointConsensusLesson: Lesson = {
         329,
         'Then the network breaks. S1, S4 and S5 know of the change and count **five** members. S2 and S3 do not know, and still count **three**.',
         {
-          targets: servers(2, 3),
+          targets: highlightServers(2, 3),
           shows: ['logs'],
           question: pickServersQuestion(
             'S1 leads three of five. Which servers could elect another leader?',
@@ -69,7 +69,7 @@ export const jointConsensusLesson: Lesson = {
         443,
         'They have elected S3. But S1 had already committed **x←1** on S1, S4 and S5. The new leader S3 does not have it, so it will be lost.',
         {
-          targets: [...servers(1, 3), ...entry(4, 1, 4, 5)],
+          targets: [...highlightServers(1, 3), ...highlightEntry(4, 1, 4, 5)],
           shows: ['logs'],
           claims: { leaders: [1, 3], violations: ['LeaderCompleteness'], committed: 4, logs: { 3: '112' } },
         },
@@ -81,7 +81,7 @@ export const jointConsensusLesson: Lesson = {
         329,
         'The same again, with **joint consensus**. Now commits and elections need two majorities: two of the old three servers, and three of the new five.',
         {
-          targets: servers(1, 4, 5),
+          targets: highlightServers(1, 4, 5),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'S1 reaches S4 and S5. Can it commit x←1?',
@@ -95,7 +95,7 @@ export const jointConsensusLesson: Lesson = {
         443,
         'Each server uses the latest configuration in its own log. S3 still has the old one, so two votes are enough, and it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
         {
-          targets: [...servers(3), ...entry(4, 1, 4, 5)],
+          targets: [...highlightServers(3), ...highlightEntry(4, 1, 4, 5)],
           shows: ['logs'],
           claims: { leaders: [1, 3], committed: 2, violations: [] },
         },
@@ -104,7 +104,7 @@ export const jointConsensusLesson: Lesson = {
         760,
         'The network is repaired. The change has failed, but **no committed entry was lost**. Adding one server at a time is also safe, if the previous change and an entry from the leader’s own term are committed first.',
         {
-          targets: servers(1, 3),
+          targets: highlightServers(1, 3),
           shows: ['logs'],
           claims: { leaders: [3], violations: [], logs: { 1: '112' } },
         },

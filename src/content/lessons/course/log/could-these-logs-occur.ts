@@ -1,4 +1,4 @@
-import { entry } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
 import { figure7Scenario } from '../../../library/figure-7.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -32,13 +32,13 @@ export const couldTheseLogsOccurLesson: Lesson = {
         2,
         'Rule one: in every log, the **terms never go down**. In S7’s log, they go from 1 to 2 to 3.',
         {
-          targets: [...entry(1, 7), ...entry(4, 7), ...entry(7, 7)],
+          targets: [...highlightEntry(1, 7), ...highlightEntry(4, 7), ...highlightEntry(7, 7)],
           shows: ['logs'],
           claims: { logs: { 7: '11122233333' } },
         },
       ),
       lessonStep(3, 'In both S1 and S6, entry 5 is from term 4.', {
-        targets: entry(5, 1, 6),
+        targets: highlightEntry(5, 1, 6),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Could these two entries hold different commands?',
@@ -48,11 +48,11 @@ export const couldTheseLogsOccurLesson: Lesson = {
         claims: { logs: { 1: '1114455666', 6: '1114444' } },
       }),
       lessonStep(4, 'Rule two: **same place and same term** means the same entry. All these are equal.', {
-        targets: entry(5, 1, 2, 4, 5, 6),
+        targets: highlightEntry(5, 1, 2, 4, 5, 6),
         shows: ['logs'],
       }),
       lessonStep(5, 'S4 and S5 both have entry 9 of term 6.', {
-        targets: entry(9, 4, 5),
+        targets: highlightEntry(9, 4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Could the entries before it differ?',
@@ -72,7 +72,7 @@ export const couldTheseLogsOccurLesson: Lesson = {
         6,
         'Rule three: if one entry is the same, **everything before it is the same**. _Raft calls this Log Matching._',
         {
-          targets: [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => entry(index, 4, 5)),
+          targets: [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => highlightEntry(index, 4, 5)),
           shows: ['logs'],
         },
       ),

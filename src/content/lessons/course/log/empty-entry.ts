@@ -1,15 +1,22 @@
-import { at, crash, put, steadfast, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
   seed: 2,
   script: [
-    at(10, timeOut(1)),
-    at(80, tell(1, put('x', '1'))),
-    at(130, crash(1)),
-    at(280, timeOut(2)),
-    at(700, tell(2, put('y', '2'))),
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(80, clientRequest(1, putCommand('x', '1'))),
+    atMillis(130, crashServer(1)),
+    atMillis(280, forceElectionTimeout(2)),
+    atMillis(700, clientRequest(2, putCommand('y', '2'))),
   ],
 }
 
@@ -23,18 +30,18 @@ export const noOpEntryLesson: Lesson = {
   misconception: 'A new leader knows which entries are committed.',
   scenes: [
     lessonScene(
-      { ...cluster, settings: steadfast },
+      { ...cluster, settings: LONG_CLIENT_TIMEOUTS },
       lessonStep(
         122,
         'S1 has just committed x←1, and it tells the client “done”. The others **do not know it yet**.',
         {
-          targets: entry(1, 1),
+          targets: highlightEntry(1, 1),
           shows: ['logs'],
           claims: { leaders: [1], committed: 1 },
         },
       ),
       lessonStep(311, 'S1 crashed. S2 leads term 2, and x←1 is in its log.', {
-        targets: [...servers(2), ...entry(1, 2)],
+        targets: [...highlightServers(2), ...highlightEntry(1, 2)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Does S2 know that x←1 is committed?',
@@ -47,7 +54,7 @@ export const noOpEntryLesson: Lesson = {
         690,
         'x←1 is of term 1. But S2 may count copies only of entries of its **own term**. So x←1 waits, and no server carries it out.',
         {
-          targets: entry(1, 2, 3, 4, 5),
+          targets: highlightEntry(1, 2, 3, 4, 5),
           shows: ['logs'],
           claims: {
             data: [
@@ -61,7 +68,7 @@ export const noOpEntryLesson: Lesson = {
         745,
         'At last a client sends **y←2**. This entry is of term 2, so S2 can commit it, and x←1 with it.',
         {
-          targets: [...entry(1, 2), ...entry(2, 2)],
+          targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
           claims: {
             committed: 2,
@@ -74,12 +81,12 @@ export const noOpEntryLesson: Lesson = {
       ),
     ),
     lessonScene(
-      { ...cluster, settings: { ...steadfast, noOp: true } },
+      { ...cluster, settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true } },
       lessonStep(
         311,
         'The same crash again. But now a new leader does not wait for a client: S2 writes an **empty entry** at once. It is called a no-op.',
         {
-          targets: entry(3, 2),
+          targets: highlightEntry(3, 2),
           shows: ['logs'],
           claims: { leaders: [2], logs: { 2: '112' } },
         },
@@ -88,7 +95,7 @@ export const noOpEntryLesson: Lesson = {
         339,
         'The no-op is of term 2, and a majority has it. So S2 commits it, and **x←1 with it**.',
         {
-          targets: [...entry(2, 2), ...entry(3, 2)],
+          targets: [...highlightEntry(2, 2), ...highlightEntry(3, 2)],
           shows: ['logs'],
           claims: { committed: 3, data: [[2, 'x', '1']] },
         },

@@ -1,5 +1,13 @@
-import { at, crash, heal, put, restart, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  healNetwork,
+  putCommand,
+  restartServer,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { figure8Cluster, figure8ScriptPrefix } from '../../../library/figure-8.ts'
 import {
   electionWinnersQuestion,
@@ -23,15 +31,15 @@ export const isAMajorityEnoughLesson: Lesson = {
         ...figure8Cluster,
         script: [
           ...figure8ScriptPrefix,
-          at(380, crash(1)),
-          at(382, heal),
-          at(385, restart(5)),
-          at(387, timeOut(5)),
-          at(425, timeOut(5)),
+          atMillis(380, crashServer(1)),
+          atMillis(382, healNetwork),
+          atMillis(385, restartServer(5)),
+          atMillis(387, forceElectionTimeout(5)),
+          atMillis(425, forceElectionTimeout(5)),
         ],
       },
       lessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
-        targets: entry(2, 1, 2),
+        targets: highlightEntry(2, 1, 2),
         shows: ['logs'],
         claims: { down: [1], logs: { 1: '12', 2: '12', 3: '1', 4: '1', 5: '1' } },
       }),
@@ -39,7 +47,7 @@ export const isAMajorityEnoughLesson: Lesson = {
         201,
         'S5 won term 3 with the votes of S3 and S4. It wrote **y←3** into its own log. Then S5 crashed.',
         {
-          targets: entry(2, 5),
+          targets: highlightEntry(2, 5),
           shows: ['logs'],
           claims: { down: [1, 5], logs: { 5: '13' } },
         },
@@ -48,7 +56,7 @@ export const isAMajorityEnoughLesson: Lesson = {
         350,
         'S1 is back and leads term 4. It copied y←2 to S3 too. Now **three of five** servers have y←2.',
         {
-          targets: entry(2, 1, 2, 3),
+          targets: highlightEntry(2, 1, 2, 3),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'Can y←2 still be lost?',
@@ -59,7 +67,7 @@ export const isAMajorityEnoughLesson: Lesson = {
         },
       ),
       lessonStep(386, 'S1 has crashed again, and **S5 is back**.', {
-        targets: servers(5),
+        targets: highlightServers(5),
         shows: ['logs'],
         question: electionWinnersQuestion(
           'Who can win the next election?',
@@ -71,7 +79,7 @@ export const isAMajorityEnoughLesson: Lesson = {
         499,
         'S5 won and copied its log to the others. y←2 was on a majority, but S2 and S3 have **lost it**.',
         {
-          targets: entry(2, 2, 3, 4, 5),
+          targets: highlightEntry(2, 2, 3, 4, 5),
           shows: ['logs'],
           claims: { leaders: [5], logs: { 2: '13', 3: '13', 4: '13', 5: '13' }, committed: 0 },
         },
@@ -82,17 +90,17 @@ export const isAMajorityEnoughLesson: Lesson = {
         ...figure8Cluster,
         script: [
           ...figure8ScriptPrefix,
-          at(352, tell(1, put('z', '4'))),
-          at(420, crash(1)),
-          at(422, heal),
-          at(425, restart(5)),
+          atMillis(352, clientRequest(1, putCommand('z', '4'))),
+          atMillis(420, crashServer(1)),
+          atMillis(422, healNetwork),
+          atMillis(425, restartServer(5)),
         ],
       },
       lessonStep(
         426,
         'The same again, with one difference. Before S1 crashed, it also copied **z←4** to S2 and S3. z←4 is of S1’s own term, term 4.',
         {
-          targets: entry(3, 1, 2, 3),
+          targets: highlightEntry(3, 1, 2, 3),
           shows: ['logs'],
           question: electionWinnersQuestion(
             'Who can win now?',
@@ -104,7 +112,11 @@ export const isAMajorityEnoughLesson: Lesson = {
       lessonStep(
         427,
         'So three copies of an **old** entry are not enough. A leader counts copies only of entries of its **own term**. Once z←4 gets committed, y←2 before it is committed too.',
-        { targets: [...entry(2, 2, 3), ...entry(3, 2, 3)], shows: ['logs'], claims: { committed: 3 } },
+        {
+          targets: [...highlightEntry(2, 2, 3), ...highlightEntry(3, 2, 3)],
+          shows: ['logs'],
+          claims: { committed: 3 },
+        },
       ),
     ),
   ],

@@ -1,6 +1,12 @@
 import { millis } from '../../../../core/base/ids.ts'
-import { at, put, steadfast, tell, timeOut } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import {
+  atMillis,
+  clientRequest,
+  forceElectionTimeout,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
+} from '../../../../core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -26,23 +32,23 @@ export const lateMessageLesson: Lesson = {
       {
         seed: 4,
         servers: 3,
-        settings: steadfast,
+        settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          at(10, timeOut(1)),
-          at(100, tell(1, put('x', '1'))),
-          at(114, duplicateFirst),
-          at(115, delayCopy(1, 110)),
-          at(116, duplicateFirst),
-          at(117, delayCopy(2, 290)),
-          at(160, tell(1, put('y', '2'))),
-          at(290, timeOut(3)),
+          atMillis(10, forceElectionTimeout(1)),
+          atMillis(100, clientRequest(1, putCommand('x', '1'))),
+          atMillis(114, duplicateFirst),
+          atMillis(115, delayCopy(1, 110)),
+          atMillis(116, duplicateFirst),
+          atMillis(117, delayCopy(2, 290)),
+          atMillis(160, clientRequest(1, putCommand('y', '2'))),
+          atMillis(290, forceElectionTimeout(3)),
         ],
       },
       lessonStep(
         165,
         'S1 sent entry 1 to S2, and S2 stored it. But the network made **two copies** of this message. They are still on their way.',
         {
-          targets: entry(1, 2),
+          targets: highlightEntry(1, 2),
           shows: ['logs'],
           claims: { leaders: [1], logs: { 1: '1', 2: '1' } },
         },
@@ -51,7 +57,7 @@ export const lateMessageLesson: Lesson = {
         200,
         'By now S2 has stored **entry 2** as well. The first copy will soon arrive, and it has only entry 1.',
         {
-          targets: entry(2, 2),
+          targets: highlightEntry(2, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'What does S2 do with the copy?',
@@ -69,7 +75,7 @@ export const lateMessageLesson: Lesson = {
         249.5,
         'The copy has arrived, and S2 **still has both entries**. A server erases nothing unless an entry differs from the leader’s.',
         {
-          targets: [...entry(1, 2), ...entry(2, 2)],
+          targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
           claims: { logs: { 2: '11' } },
         },
@@ -78,7 +84,7 @@ export const lateMessageLesson: Lesson = {
         317,
         'Now **S3 leads term 2**. But the second copy is still on its way. It is from S1, of term 1.',
         {
-          targets: servers(3),
+          targets: highlightServers(3),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'What will S2 do with it?',
@@ -92,7 +98,7 @@ export const lateMessageLesson: Lesson = {
         432,
         'S2 has **refused** the copy. Messages from older terms are rejected, and duplicates from the current term change nothing.',
         {
-          targets: servers(2),
+          targets: highlightServers(2),
           shows: ['logs'],
           claims: { leaders: [3], logs: { 2: '11' } },
         },

@@ -1,18 +1,18 @@
 import {
-  at,
-  crash,
-  heal,
-  isolate,
-  put,
-  steadfast,
-  tell,
-  timeOut,
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  healNetwork,
+  isolateServer,
+  LONG_CLIENT_TIMEOUTS,
+  putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-const cluster = { seed: 4, settings: steadfast }
-const upToPut = [at(10, timeOut(1)), at(120, tell(1, put('x', '5')))]
+const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
+const upToPut = [atMillis(10, forceElectionTimeout(1)), atMillis(120, clientRequest(1, putCommand('x', '5')))]
 
 export const whenIsACommandSafeLesson: Lesson = {
   id: 'when-is-a-command-safe',
@@ -24,12 +24,20 @@ export const whenIsACommandSafeLesson: Lesson = {
   misconception: 'A command is safe as soon as the leader has it.',
   scenes: [
     lessonScene(
-      { ...cluster, script: [...upToPut, at(133, isolate(1)), at(133.5, crash(1)), at(200, heal)] },
+      {
+        ...cluster,
+        script: [
+          ...upToPut,
+          atMillis(133, isolateServer(1)),
+          atMillis(133.5, crashServer(1)),
+          atMillis(200, healNetwork),
+        ],
+      },
       lessonStep(
         132,
         'The client C1 sends the command x←5 to the leader S1. S1 writes it into **its own log**.',
         {
-          targets: entry(1, 1),
+          targets: highlightEntry(1, 1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'If S1 crashes now, is the command safe?',
@@ -43,7 +51,7 @@ export const whenIsACommandSafeLesson: Lesson = {
         318,
         'S1 crashed, and its copies of x←5 never arrived. S2 leads now, and its log is **empty**.',
         {
-          targets: [...servers(2), ...entry(1, 1)],
+          targets: [...highlightServers(2), ...highlightEntry(1, 1)],
           shows: ['logs'],
           claims: { down: [1], leaders: [2], logs: { 2: '', 3: '', 4: '', 5: '' } },
         },
@@ -55,7 +63,7 @@ export const whenIsACommandSafeLesson: Lesson = {
         146,
         'The same again, but S1 does not crash. Now **three of five** servers have stored x←5.',
         {
-          targets: entry(1, 1, 2, 4),
+          targets: highlightEntry(1, 1, 2, 4),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'Is it safe now, even if S1 crashes?',
@@ -76,7 +84,7 @@ export const whenIsACommandSafeLesson: Lesson = {
         165,
         'S1 has counted three copies: the entry is **committed**. So S1 carries it out. Now x is 5 on S1.',
         {
-          targets: entry(1, 1),
+          targets: highlightEntry(1, 1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'Do the followers know that it is committed?',
@@ -96,7 +104,7 @@ export const whenIsACommandSafeLesson: Lesson = {
         220,
         'The leader’s next message told them. **Stored** means: it is in a log. **Committed**: it can no longer be lost. **Applied**: a server has carried it out.',
         {
-          targets: entry(1),
+          targets: highlightEntry(1),
           shows: ['logs'],
           claims: {
             committed: 1,

@@ -1,4 +1,4 @@
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { figure7Scenario } from '../../../library/figure-7.ts'
 import {
   electionWinnersQuestion,
@@ -30,7 +30,7 @@ export const electionRestrictionLesson: Lesson = {
         },
       ),
       lessonStep(2, 'S7 has eleven entries, and S1 has only ten.', {
-        targets: [...entry(10, 1), ...entry(11, 7)],
+        targets: [...highlightEntry(10, 1), ...highlightEntry(11, 7)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Can S7 win an election?',
@@ -48,13 +48,13 @@ export const electionRestrictionLesson: Lesson = {
         'The log whose last entry has the **later term** is newer. If these terms are equal, the **longer** log is newer. _A candidate sends both: lastLogTerm and lastLogIndex._',
         {
           targets: [
-            ...entry(10, 1),
-            ...entry(9, 2),
-            ...entry(4, 3),
-            ...entry(11, 4),
-            ...entry(12, 5),
-            ...entry(7, 6),
-            ...entry(11, 7),
+            ...highlightEntry(10, 1),
+            ...highlightEntry(9, 2),
+            ...highlightEntry(4, 3),
+            ...highlightEntry(11, 4),
+            ...highlightEntry(12, 5),
+            ...highlightEntry(7, 6),
+            ...highlightEntry(11, 7),
           ],
           shows: ['logs'],
         },
@@ -68,7 +68,12 @@ export const electionRestrictionLesson: Lesson = {
         46,
         'S1 asked first, and **S1 leads** now. Only S4 and S5 refused: S4’s log is longer than S1’s, and S5’s ends with term 7.',
         {
-          targets: [...servers(1), ...entry(10, 1), ...entry(11, 4), ...entry(12, 5)],
+          targets: [
+            ...highlightServers(1),
+            ...highlightEntry(10, 1),
+            ...highlightEntry(11, 4),
+            ...highlightEntry(12, 5),
+          ],
           shows: ['logs'],
           claims: { leaders: [1], logs: { 1: '1114455666', 4: '11144556666', 5: '111445566677' } },
         },

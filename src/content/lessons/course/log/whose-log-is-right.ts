@@ -1,4 +1,4 @@
-import { entry, servers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
 import { figure7Scenario } from '../../../library/figure-7.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -16,7 +16,7 @@ export const whoseLogIsRightLesson: Lesson = {
     lessonScene(
       { seed, servers: size, initial: initial ?? [], script },
       lessonStep(42, 'S1 leads term 8, and **six logs differ** from its own.', {
-        targets: servers(1),
+        targets: highlightServers(1),
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'Whose log is right?',
@@ -29,10 +29,10 @@ export const whoseLogIsRightLesson: Lesson = {
       lessonStep(
         53,
         'Before S1 sends new entries, it asks S7: “Is your entry 10 of **term 6**, like mine?” _In the message: prevLogIndex 10, prevLogTerm 6. (lastLogIndex is for votes.)_',
-        { targets: entry(10, 1, 7), shows: ['logs'] },
+        { targets: highlightEntry(10, 1, 7), shows: ['logs'] },
       ),
       lessonStep(54.6, 'S7’s entry 10 is of **term 3**, so S7 says no.', {
-        targets: [...servers(7), ...entry(10, 1, 7)],
+        targets: [...highlightServers(7), ...highlightEntry(10, 1, 7)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
           'What does S1 do now?',
@@ -49,7 +49,7 @@ export const whoseLogIsRightLesson: Lesson = {
         97,
         'S1 has come back to **entry 3**: up to there, the two logs are equal. S7 will erase the crossed-out entries after it.',
         {
-          targets: [1, 2, 3].flatMap((index) => entry(index, 1, 7)),
+          targets: [1, 2, 3].flatMap((index) => highlightEntry(index, 1, 7)),
           shows: ['logs'],
           claims: { logs: { 1: '1114455666', 7: '11122233333' } },
         },
@@ -58,7 +58,7 @@ export const whoseLogIsRightLesson: Lesson = {
         106.1,
         'S7 has **erased** all its entries after entry 3, and has taken S1’s entries instead.',
         {
-          targets: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => entry(index, 7)),
+          targets: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => highlightEntry(index, 7)),
           shows: ['logs'],
           question: multipleChoiceQuestion(
             'Could a committed entry be erased like this?',
@@ -76,7 +76,7 @@ export const whoseLogIsRightLesson: Lesson = {
         },
       ),
       lessonStep(144, 'S1 gets a command and adds it as **entry 11**. S4 and S5 have other entries there.', {
-        targets: entry(11, 1, 4, 5),
+        targets: highlightEntry(11, 1, 4, 5),
         shows: ['logs'],
         claims: { logs: { 1: '11144556668', 4: '11144556666', 5: '111445566677' } },
       }),
@@ -84,7 +84,7 @@ export const whoseLogIsRightLesson: Lesson = {
         240,
         '**All seven logs are equal.** Each entry that was erased had been on one server only, so none was committed.',
         {
-          targets: entry(11),
+          targets: highlightEntry(11),
           shows: ['logs'],
           claims: {
             committed: 11,
