@@ -14,7 +14,7 @@ function logs(...args: string[]) {
   return { status, stdout: stdout.trim(), stderr: stderr.trim() }
 }
 
-test('--json says all about some logs, with a link to a run that ends in them', async () => {
+test('--json prints the analysis and a link to a run that produces the logs', async () => {
   const { link, ...rest } = JSON.parse(logs('1,1,2', '1,1', '-', '--down', '3', '--json').stdout)
   expect(rest).toEqual({
     reachable: true,
@@ -30,12 +30,12 @@ test('--json says all about some logs, with a link to a run that ends in them', 
   expect(world.hosts.map(({ up }) => up)).toEqual([true, true, false])
 })
 
-test('logs that cannot occur have no other answers', () => {
+test('unreachable logs have no link, electable servers or commit statuses', () => {
   const { stdout } = logs('1', '2', '3', '--json')
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })
 })
 
-test('a mistake is a sentence', () => {
+test('invalid arguments print a usage error', () => {
   expect(logs('1,x')).toEqual({
     status: 2,
     stdout: '',

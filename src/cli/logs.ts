@@ -1,3 +1,5 @@
+// `whitewater logs`: reports whether a set of logs is reachable, and which servers could win an election.
+
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/answer.ts'
 import type { LogBoardState } from '../analysis/log-board/board.ts'
@@ -47,7 +49,7 @@ function parseArguments(args: readonly string[]) {
       down: { type: 'string', default: '' },
       json: { type: 'boolean', default: false },
     } satisfies ParseArgsConfig['options']
-    // An empty log is written as "-", which is no option.
+    // parseArgs treats a lone "-" (an empty log) as a positional argument.
     return parseArgs({ args: [...args], options, allowPositionals: true })
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

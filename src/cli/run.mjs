@@ -1,5 +1,5 @@
-// Runs one of the command-line tools, which are TypeScript: `node src/cli/run.mjs NAME [args…]` bundles
-// src/cli/NAME.ts, or src/NAME.ts where NAME has a folder (`bench/bench`), and imports the result.
+// Runs a TypeScript entry point without a separate build step. `node src/cli/run.mjs NAME [args…]` bundles
+// src/cli/NAME.ts (or src/NAME.ts if NAME contains a slash) and imports the bundle.
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -31,7 +31,7 @@ async function bundle(name) {
 }
 
 /**
- * Written aside and renamed, so that two runs at once never read half a file.
+ * Writes to a temporary file and renames it, so that concurrent runs never read a partial bundle.
  * @param {string} path
  * @param {string} code
  */

@@ -12,7 +12,7 @@ function search(...args: string[]) {
   return { status, stdout, stderr: stderr.trim(), lines: stdout.trimEnd().split('\n') }
 }
 
-test('a broken rule is found, and told of, and its link is the scenario', async () => {
+test('finds a counterexample for a broken rule and prints a working link to it', async () => {
   const { status, lines } = search('--break', 'count-minority', '--seconds', '5', '--seed', '4')
   expect(status).toBe(0)
   expect(lines[0]).toMatch(/^Found in [\d,]+ scenarios?, [\d,]+ events, [\d,]+ a second, [\d.]+ s\.$/)
@@ -24,7 +24,7 @@ test('a broken rule is found, and told of, and its link is the scenario', async 
   expect([sim.status, sim.stderr]).toEqual([0, ''])
 })
 
-test('--json gives one object', () => {
+test('--json prints a single object', () => {
   const { stdout } = search('--break', 'vote-twice', '--property', 'OneVote', '--json')
   const { finding, scenario, captions, link, sizes } = JSON.parse(stdout)
   expect(finding.kind).toBe('OneVote')
@@ -33,13 +33,13 @@ test('--json gives one object', () => {
   expect(link).toMatch(/^#w[01]\./)
 })
 
-test('of a correct cluster it says what was tried', () => {
+test('prints search statistics when it finds no violation', () => {
   const { status, lines } = search('--seconds', '1')
   expect(status).toBe(0)
   expect(lines).toEqual([expect.stringMatching(/^No violation in [\d,]+ scenarios, [\d,]+ events, /)])
 })
 
-test.each(['--help', '-h'])('%s lists the options and the names', (option) => {
+test.each(['--help', '-h'])('%s lists the options and the breakable rules', (option) => {
   const { status, stdout, stderr } = search(option)
   expect([status, stderr]).toEqual([0, ''])
   expect(stdout).toMatch(/^Usage: search[\s\S]*vote-twice[\s\S]*--seconds/)
@@ -51,7 +51,7 @@ test.each([
   [['--seconds', 'few'], /^--seconds needs a whole number from 1 to 86400, not "few"\.$/],
   [['--seed', '-1'], /--seed/],
   [['--fast'], /--fast[\s\S]*Usage: search/],
-])('%j is a mistake', (args, words) => {
+])('%j is a usage error', (args, words) => {
   const { status, stdout, stderr } = search(...args)
   expect([status, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(words)

@@ -1,3 +1,5 @@
+// `whitewater search`: searches random scenarios for a safety violation, shrinks it and prints a link.
+
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import {
   expectedViolationKinds,
@@ -30,10 +32,10 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
   --seed      which scenarios to try; 1 by default
   --json      print one JSON object`
 
-/** How many scenarios are tried between two looks at the clock. */
+/** Number of scenarios to try between checks of the time limit. */
 const BATCH_SIZE = 50
 
-/** Without sessions, Raft promises clients too little for a search (D 6.3). */
+/** Enables sessions, because without them even correct Raft can apply a command twice (Thesis §6.3). */
 const CORRECT_SETTINGS: Settings = { ...defaultSettings, sessions: true }
 
 interface Options {
@@ -45,14 +47,13 @@ interface Options {
   readonly json: boolean
 }
 
-/** What was tried, in how many seconds. */
 interface SearchStats {
   readonly scenarios: number
   readonly events: number
   readonly seconds: number
 }
 
-/** How many interventions there were before and after shrinking. */
+/** Number of interventions before and after shrinking, and how long shrinking took. */
 interface ShrinkStats {
   readonly before: number
   readonly after: number
@@ -136,7 +137,7 @@ function parseInteger(option: string, given: string, min: number, max: number): 
   throw new UsageError(`${option} needs a whole number from ${min} to ${max}, not "${given}".`)
 }
 
-/** Searches until something is found or the time is up. */
+/** Searches until it finds a counterexample or reaches the time limit. */
 function runSearch(options: Options): {
   readonly found: Counterexample | null
   readonly effort: SearchStats
@@ -197,7 +198,6 @@ function formatText(
   ].join('\n')
 }
 
-/** What went wrong. */
 function describeFinding({ finding }: Counterexample): string {
   if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
   const ending = summarizeFinding(finding)

@@ -38,7 +38,7 @@ test('a file, a link and a name give the same history', async () => {
   for (const other of others) expect(other.stdout).toBe(first?.stdout)
 })
 
-test('--json gives an object for each event, and the same hash', () => {
+test('--json prints one object per event and the same hash as the text output', () => {
   const { lines } = sim('fresh', '--until', '200', '--json')
   const objects = lines.map((line) => JSON.parse(line))
   const { hash } = objects.pop()
@@ -49,14 +49,14 @@ test('--json gives an object for each event, and the same hash', () => {
   expect(sim('fresh', '--until', '200').lines.at(-1)).toContain(`state hash ${hash}`)
 })
 
-test('--all tells more, and two seconds is the least it runs', () => {
+test('--all prints more events, and a run lasts at least two seconds by default', () => {
   const usual = sim('fresh')
   const all = sim('fresh', '--all')
   expect(all.lines.length).toBeGreaterThan(usual.lines.length)
   expect(usual.lines.at(-1)).toMatch(/^ {2}2000\.000/)
 })
 
-test('--link prints a link that replays the same here, and another hash is told of', async () => {
+test('--link prints a link that replays identically, and a hash mismatch prints a warning', async () => {
   const { stdout } = sim(file, '--link')
   expect(stdout).toMatch(/^#w[01]\.[\w-]+\n$/)
   expect(sim(stdout.trim(), '--until', '10').stderr).toBe('')
@@ -67,7 +67,7 @@ test('--link prints a link that replays the same here, and another hash is told 
   ])
 })
 
-test.each(['--help', '-h'])('%s lists the options and the names', (option) => {
+test.each(['--help', '-h'])('%s lists the options and the built-in scenarios', (option) => {
   const { status, stdout, stderr } = sim(option)
   expect([status, stderr]).toEqual([0, ''])
   expect(stdout).toMatch(/^Usage: sim[\s\S]*--until[\s\S]*figure-8/)
@@ -84,7 +84,7 @@ test.each([
   [['fresh', '--fast'], /--fast/],
   [['#w9.AAAA'], /^This link was made by a newer version/],
   [['#w1.'], /^This link was cut short/],
-])('%j is a mistake', (args, words) => {
+])('%j is a usage error', (args, words) => {
   const { status, stdout, stderr } = sim(...args)
   expect([status, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(words)

@@ -1,3 +1,5 @@
+// `whitewater sim`: runs a scenario and prints its history as text, JSON or a trace.
+
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { RunWriter } from '../analysis/trace/writing/run-writer.ts'
@@ -62,7 +64,7 @@ function parseArguments(args: readonly string[]) {
 
 interface LoadedScenario {
   readonly scenario: Scenario
-  /** The state hash at the scenario's view, as the link has it; `null` if it has none. */
+  /** The state hash that the link recorded for the scenario's opening position; `null` if there is none. */
   readonly expectedHash: number | null
 }
 
@@ -139,7 +141,7 @@ function run(scenario: Scenario, until: Micros, onEvent: (event: RecordedEvent) 
 const formatJson = ({ what, facts, ...rest }: RecordedEvent): string =>
   JSON.stringify({ ...rest, ...flattenTrigger(what), facts })
 
-/** Of a message, only its name, content and time. */
+/** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
 function flattenTrigger(what: Happening): object {
   if (what.kind === 'Arrival' || what.kind === 'Loss') {
     const { name, message, sentAt } = what.flight

@@ -1,14 +1,17 @@
 import { inspect } from 'node:util'
 import { escapeControls } from '../core/base/visible.ts'
 
-/** A mistake in how a tool is used, as a sentence for the person who made it. */
+/** Invalid command-line arguments or input. The message is shown to the user without a stack trace. */
 export class UsageError extends Error {}
 
-/** Runs a command-line tool: prints its usage if asked to, and a mistake without a stack. */
+/**
+ * Calls `main` with the process's arguments, or prints `usage` for `--help` and `-h`. If `main` rejects,
+ * prints the error and sets the exit code to 2 for a `UsageError` and 1 for anything else.
+ */
 export function runCliCommand(usage: string, main: (args: readonly string[]) => Promise<void>): void {
   const args = process.argv.slice(2)
   if (args.includes('--help') || args.includes('-h')) return printOutput(usage)
-  process.stdout.on('error', () => process.exit(0)) // the reader, such as `head`, has seen enough
+  process.stdout.on('error', () => process.exit(0)) // A consumer such as `head` closed the pipe.
   main(args).catch((error: unknown) => {
     // Node would print an uncaught error unescaped, and its message may quote the input.
     printError(error instanceof UsageError ? error.message : inspect(error))
@@ -22,7 +25,7 @@ export function runCliCommand(usage: string, main: (args: readonly string[]) => 
  */
 export const printOutput = (text: string): void => console.log(escapeLines(text))
 
-/** Like `print`, but writes to stderr. */
+/** Writes lines to stderr, escaping control characters as `printOutput` does. */
 export const printError = (text: string): void => console.error(escapeLines(text))
 
 const escapeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n')

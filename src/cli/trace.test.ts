@@ -34,7 +34,7 @@ function trace(...args: string[]) {
   return { status, stderr, lines: stdout.trimEnd().split('\n') }
 }
 
-test('a problem is told in sentences, with what it led to', () => {
+test('describes a problem, its repetitions and its consequences', () => {
   const file = write('wrong', ...START, asked(3, 2), 'oops', asked(3, 1), leads(3), leads(1))
   const { status, lines } = trace(file)
   expect(status).toBe(1)
@@ -72,7 +72,7 @@ test('--json prints an object for each file', () => {
   })
 })
 
-test('the exit code tells a right trace from what is none', () => {
+test('exits with 0 for a correct trace and 2 for an unreadable or missing file', () => {
   expect(trace(write('right', ...START)).status).toBe(0)
   expect(trace(write('none', 'hello', 'world')).status).toBe(2)
   const missing = trace(join(folder, 'missing'))
@@ -80,13 +80,13 @@ test('the exit code tells a right trace from what is none', () => {
   expect(missing.stderr).toMatch(/^There is no file .*missing\.\n$/)
 })
 
-test('a missing file has its object too, and the next file is still judged', () => {
+test('--json prints an empty report for a missing file and still checks the next one', () => {
   const { status, lines } = trace('--json', join(folder, 'missing'), write('wrong', ...START, asked(3, 2)))
   expect(lines.map((line) => JSON.parse(line).events)).toEqual([0, 4])
   expect(status).toBe(1)
 })
 
-test('what a lost line may explain is undecided, and the trace is not called right', () => {
+test('reports a problem as undecided if a missing line could explain it', () => {
   const heartbeat =
     '{"t":5,"node":2,"event":"recv","peer":1,"type":"AppendEntries","msg":{"Term":1,"PrevLogIndex":2,"PrevLogTerm":1,"Entries":[],"LeaderCommit":0}}'
   const applies = '{"t":7,"node":2,"event":"apply","index":1}'

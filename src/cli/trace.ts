@@ -1,3 +1,5 @@
+// `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules.
+
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
@@ -43,7 +45,7 @@ function parseArguments(args: readonly string[]) {
   }
 }
 
-/** `null` if the file cannot be opened: that is said, and the other files are still judged. */
+/** Parses a trace file. Prints an error and returns `null` if it cannot be read. */
 async function readTraceFile(file: string): Promise<Recording | null> {
   const parser = new Reading()
   try {
@@ -96,7 +98,6 @@ function formatProblem(problem: ReportedTraceProblem): string[] {
 const formatHeadline = ({ line, sentence, section }: TraceProblemSummary): string =>
   `Line ${formatCount(line)}: ${sentence} ${section}`
 
-/** `4,812` */
 const formatCount = (count: number): string => count.toLocaleString('en')
 
 runCliCommand(USAGE, main)

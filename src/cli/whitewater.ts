@@ -8,7 +8,7 @@ const USAGE = `Usage: whitewater TOOL …
   logs    says whether logs can occur, and who could win with them
 whitewater TOOL --help says more.`
 
-/** Each runs as soon as it is loaded, and reads the arguments itself. */
+/** Importing a subcommand runs it. Each one reads `process.argv` itself. */
 const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   sim: () => import('./sim.ts'),
   search: () => import('./search.ts'),

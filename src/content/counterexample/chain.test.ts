@@ -21,7 +21,7 @@ const history = () =>
     (world) => new SafetyChecker(world),
   )
 
-test('a chain leads from what somebody did to an event, each the cause of the next', () => {
+test('a causal chain leads from an intervention to the given event', () => {
   const run = history()
   run.seek(60)
   const elected = run.recording.facts.find(({ fact }) => fact.kind === 'BecameLeader')
@@ -37,7 +37,7 @@ test('a chain leads from what somebody did to an event, each the cause of the ne
   expect(run.world.events).toBe(elected.event + 1)
 })
 
-test('what is routine is told where there is nothing else', () => {
+test('routine facts are captioned when an event has no others', () => {
   const run = history()
   run.seek(200)
   const descriptions = captionCausalChain(run, 199)
@@ -63,7 +63,7 @@ test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   ['truncate-always', 'CommittedStays', [/ committed entr/, /erases entries/]],
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
   ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
-])('the steps of %s to %s tell both sides of the contradiction', (name, kind, descriptions) => {
+])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
   const breakage = findBugByName(name)
   if (breakage === undefined) throw new Error(`there is no ${name}`)
   const settings = settingsWithBugs([breakage])
@@ -77,7 +77,7 @@ test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   const steps = captions
     .filter(({ isStep }) => isStep)
     .map(({ sentences }) => sentences.map(toPlainText).join(' '))
-  // In this order, each in a step of its own.
+  // Each pattern must match a separate step, in this order.
   let from = 0
   for (const words of descriptions) {
     const at = steps.findIndex((step, i) => i >= from && words.test(step))

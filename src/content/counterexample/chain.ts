@@ -10,22 +10,22 @@ import { describeFact } from '../narration/facts/tell.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 import { findHighlightTargets } from '../narration/targets.ts'
 
-/** One event of how something came about, in words. */
+/** The narration of one simulation event, with the event's position in the run. */
 export interface EventCaption {
   readonly event: number
   readonly at: Micros
-  /** How many of the events at exactly `at` are over behind it. */
+  /** How many events with timestamp `at` have run, including this one. */
   readonly skip: number
   readonly sentences: readonly EventSentence[]
-  /** What the weightiest of them speak of. */
+  /** The servers and log entries to highlight, taken from the event's notable facts. */
   readonly targets: readonly HighlightTarget[]
-  /** One of those that are enough to follow the story; the others only lead from one to the next. */
+  /** Whether the event is important enough to become a tour step. */
   readonly isStep: boolean
 }
 
 /**
- * The events that led to one, oldest first, that one included: each is the cause of the next. The history's cursor is
- * left behind the event.
+ * Returns captions for `event` and its chain of causes, oldest first. Leaves `history` positioned just after
+ * `event`.
  */
 export function captionCausalChain<Verdict>(history: History<Verdict>, event: number): EventCaption[] {
   const chain: EventCaption[] = []
@@ -39,7 +39,11 @@ export function captionCausalChain<Verdict>(history: History<Verdict>, event: nu
   return chain.reverse()
 }
 
-/** How a violation came about: what led to it, what it contradicts and what led there, and all that was done by hand. */
+/**
+ * Returns captions, in event order, that explain a violation: its causal chain, the chains of the earlier
+ * events it conflicts with, and all preceding interventions. Leaves `history` positioned just after the
+ * violation.
+ */
 export function captionCounterexample<Verdict>(
   history: History<Verdict>,
   finding: SearchFinding,
@@ -69,7 +73,10 @@ function replayEvent<Verdict>(history: History<Verdict>, event: number): Happene
   return history.happened?.event === event ? history.happened : null
 }
 
-/** What is routine is told only where there is nothing else to tell. */
+/**
+ * Builds the caption for one event. Routine facts are omitted, unless the event has no others. An
+ * intervention always counts as a tour step.
+ */
 export function captionEvent(
   { event, at, facts }: Pick<Happened, 'event' | 'at' | 'facts'>,
   skip: number,
@@ -90,7 +97,7 @@ export function captionEvent(
   }
 }
 
-/** What the next turn of the story tells again: who was elected, or that something was tried once more. */
+/** Facts that need no tour step of their own, because a later step (such as a won election) implies them. */
 const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteGranted',
   'VoteRefused',
@@ -101,7 +108,7 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'CommandRedirected',
 ])
 
-/** An answer given without asking the others is where many a story turns, however small it is (D 6.4). */
+/** Answering a read is normally a minor fact, but it is the key step in a stale read (Thesis §6.4). */
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 
 const isTurningPoint = (fact: Fact): boolean =>

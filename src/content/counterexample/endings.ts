@@ -23,7 +23,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchFindingKind, string>> = {
   Linearizability: 'an impossible answer',
 }
 
-/** How a scenario ends, in a few words for its name. */
+/** Returns a short lowercase phrase for a violation, such as `two leaders in one term`. */
 export function summarizeFinding({ kind, violation }: SearchFinding): string {
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return 'a committed entry is lost'

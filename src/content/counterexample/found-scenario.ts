@@ -8,14 +8,17 @@ import { captionCounterexample, type EventCaption } from './chain.ts'
 import { summarizeFinding } from './endings.ts'
 import { captionsToTourSteps } from './stops.ts'
 
-/** What a search found, to be opened: a scenario like any other, with a stop at each step to what was broken. */
+/** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
   readonly scenario: Scenario
-  /** The whole chain of causes. */
+  /** Captions for the full causal chain, including events that are not tour steps. */
   readonly captions: readonly EventCaption[]
 }
 
-/** `title` says which rule is broken; empty where none is. */
+/**
+ * Turns a counterexample into a scenario that opens at the violation. `title` names the deliberately broken
+ * rule, or is empty if there is none.
+ */
 export function buildCounterexampleScenario(
   counterexample: Counterexample,
   title: string,
@@ -47,7 +50,7 @@ export function buildCounterexampleScenario(
   return { scenario, captions }
 }
 
-/** The part of a link from `#` on. */
+/** Encodes a counterexample as a URL fragment (`#w…`) that includes the state hash at the violation. */
 export const encodeCounterexampleLink = (
   counterexample: Counterexample,
   { scenario }: CounterexampleScenario,
@@ -59,10 +62,10 @@ function replayToViolation({ setup, finding }: Counterexample): World {
   return world
 }
 
-/** The run has been judged already: now it is only played again. */
+/** The search has already checked the run, so the replay needs no checker. */
 const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
 
-/** The scenario's name: what was done, and what came of it. */
+/** Formats a scenario name as `Title: summary`, or just `Summary` if `title` is empty. */
 export function formatCounterexampleName(title: string, summary: string): string {
   const name = title === '' ? summary : `${title}: ${summary}`
   return name.charAt(0).toUpperCase() + name.slice(1)

@@ -1,2 +1,2 @@
-// Registers the tests of this file, which tries many more scenarios of a correct cluster here.
+// Runs the same tests with many more scenarios per correct cluster.
 import './search.test.ts'

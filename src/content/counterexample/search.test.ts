@@ -45,7 +45,7 @@ function searchFor(name: string, seed: number): { search: CounterexampleSearch; 
   return { settings, search: new CounterexampleSearch({ settings, wanted, beyond: extraFaults, seed }) }
 }
 
-/** Found within `most` scenarios. */
+/** Searches up to `limit` scenarios, and throws if none is a counterexample. */
 function find(name: string, seed: number, limit: number): { found: Counterexample; settings: Settings } {
   const { search, settings } = searchFor(name, seed)
   const { found } = search.step(limit)
@@ -53,7 +53,7 @@ function find(name: string, seed: number, limit: number): { found: Counterexampl
   return { found, settings }
 }
 
-/** What the page's judges say of a replay: the first time that this is broken; `null` if the run is over before. */
+/** Replays a counterexample with the app's checker. Returns the first violation of the same kind, or `null`. */
 function replay({ setup, finding }: Counterexample): { kind: string; event: number } | null {
   const world = new World(setup)
   const checker = new RunChecker(world)
@@ -66,7 +66,7 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
   return null
 }
 
-/** The same setup with the rule kept: its settings, or what is done to clocks and disks. */
+/** Undoes a breakage by restoring its settings or removing its clock and disk faults. */
 function withRuleRestored({ name, extraFaults }: SearchableBug, setup: Setup): Setup {
   const isBeyond = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
   if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
@@ -74,7 +74,7 @@ function withRuleRestored({ name, extraFaults }: SearchableBug, setup: Setup): S
   return { ...setup, settings: { ...setup.settings, ...way?.safeSettings } }
 }
 
-/** The rules that are told to be broken up to what was found. */
+/** Returns the rules named by `RuleBroken` facts up to the violation. */
 function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
   const world = new World(setup)
   const last = new LastEventRecorder()
@@ -85,7 +85,7 @@ function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
   return reported
 }
 
-/** The test has to show what is to blame, not only that something goes wrong. */
+/** Asserts that the breakage causes the violation: it disappears once the rule is restored. */
 function expectBlame(breakage: SearchableBug, minimized: Counterexample): void {
   const setup = withRuleRestored(breakage, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
@@ -96,7 +96,7 @@ function expectBlame(breakage: SearchableBug, minimized: Counterexample): void {
 }
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
-/** In each way, what it can show, in how many scenarios at most, and a seed that finds it sooner than the first. */
+/** Columns: breakage, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
 const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
@@ -120,7 +120,7 @@ const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], n
   ['faulty-disks', 500, CORE_PROPERTIES],
 ]
 
-describe('every way to break Raft is found', { timeout: 120_000 }, () => {
+describe('the search finds a counterexample for each breakage', { timeout: 120_000 }, () => {
   test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
@@ -142,7 +142,7 @@ describe('every way to break Raft is found', { timeout: 120_000 }, () => {
     expect(opened.captions.at(-1)?.event).toBe(event)
   })
 
-  it('and the table above has them all', () => {
+  it('covers every breakage', () => {
     const ways = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
     expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...ways, 'faulty-disks']))
     expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...ways, 'faulty-disks'])
@@ -159,7 +159,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
       seed,
     })
 
-  it('what comes of a command applied twice is found where no rule is broken, and asked for', () => {
+  it('finds a linearizability violation from a duplicate command only on request', () => {
     const { found } = searchIn({ reads: 'readIndex' }, 1).step(20_000)
     expect(found?.finding.kind).toBe('Linearizability')
     if (found === null) return
@@ -175,7 +175,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     ['ignore-terms-in-replies', 2],
     ['read-locally', 3],
     ['read-locally', 4],
-  ] as const)('it is not held against %s, seed %i', ([name, seed]) => {
+  ] as const)('does not blame %s for a duplicate command (seed %i)', ([name, seed]) => {
     const settings = { ...defaultSettings, ...getBreakage(name).settings }
     const { found } = searchIn(settings, seed).step(20_000)
     if (found === null) throw new Error('nothing is found')
@@ -183,7 +183,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
   })
 })
 
-describe('a correct cluster is not accused', () => {
+describe('the search finds no violation in a correct cluster', () => {
   const tries = process.env['WHITEWATER_LONG'] === '1' ? 20_000 : 500
   test.for<Partial<Settings>>([
     {},
@@ -204,7 +204,7 @@ describe('a correct cluster is not accused', () => {
 })
 
 describe('a search', { timeout: 60_000 }, () => {
-  it('does the same in steps, and again', () => {
+  it('gives the same result regardless of batch size', () => {
     const whole = searchFor('commit-old-terms', 7).search.step(600)
     const { search } = searchFor('commit-old-terms', 7)
     for (let i = 0; i < 6; i++) search.step(100)
@@ -212,21 +212,21 @@ describe('a search', { timeout: 60_000 }, () => {
     expect(whole.events).toBeGreaterThan(600 * 20)
   })
 
-  it('stays at what it has found', () => {
+  it('stops at the first counterexample', () => {
     const { search } = searchFor('count-minority', 1)
     const first = search.step(200)
     expect(first.found).not.toBeNull()
     expect(search.step(200)).toEqual(first)
   })
 
-  it('can be shared out: each does the scenarios that are its own', () => {
+  it('can be split across workers without overlap', () => {
     const settings = { ...defaultSettings }
     const events = (first: number, stride: number, count: number) =>
       new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).events
     expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
   })
 
-  it('looks only for what is wanted', () => {
+  it('looks only for the requested properties', () => {
     const settings = { ...defaultSettings, forgetVote: true }
     const kindFor = (wanted: readonly SearchFindingKind[] | null) =>
       new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
@@ -234,14 +234,14 @@ describe('a search', { timeout: 60_000 }, () => {
     expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
   })
 
-  it('holds against a cluster without sessions only what was asked for (§8)', () => {
+  it('reports duplicate commands without sessions only on request (§8)', () => {
     const find = (wanted: readonly SearchFindingKind[] | null) =>
       new CounterexampleSearch({ settings: defaultSettings, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()
     expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
   })
 
-  it('gives every finding a name that is not too long', () => {
+  it('keeps every scenario name within the length limit', () => {
     for (const { title } of SEARCHABLE_BUGS) {
       for (const kind of SEARCH_FINDING_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never

@@ -7,7 +7,7 @@ import {
 import type { EventSentence } from '../narration/sentence.ts'
 import type { EventCaption } from './chain.ts'
 
-/** How something came about, as stops: of the chain of causes what is enough to follow it. What happens at one time is one. */
+/** Converts the captions marked `isStep` to tour steps. Captions with the same timestamp share one step. */
 export function captionsToTourSteps(captions: readonly EventCaption[]): TourStep[] {
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
@@ -27,11 +27,11 @@ export function captionsToTourSteps(captions: readonly EventCaption[]): TourStep
       notes: '',
     })
   }
-  // What it has led to is the last of them.
+  // If there are too many, keep the steps closest to the violation.
   return steps.slice(-MAX_TOUR_STEPS + 1)
 }
 
-/** In plain words, if there are any; a stop has no room for the paper's terms as well. */
+/** Uses the beginner-friendly summary if there is one, and the technical wording otherwise. */
 function formatStepText({ summary: [what, why], subject, parts, rule }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
   const words = what === undefined ? [subject, withPeriod(technical)] : [`**${what}**`, why]
@@ -40,7 +40,7 @@ function formatStepText({ summary: [what, why], subject, parts, rule }: EventSen
 
 const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `${text}.`)
 
-/** As many sentences as a stop has room for. */
+/** Joins as many leading sentences as fit in a tour step. */
 function joinWithinLimit(sentences: readonly string[]): string {
   const text = sentences.join(' ')
   return text.length <= MAX_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))

@@ -29,7 +29,7 @@ function forkAt(setup: Setup, ms: number): ForkPoint {
 const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
 const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
 
-/** The future as the page plays it: a scenario from its start. */
+/** Replays a future from time 0 as a complete scenario, as the app does. */
 function replayFuture({ setup, state }: ForkPoint, { script, until }: FutureScript): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   runTo(world, until, null)
@@ -55,7 +55,7 @@ describe('Can this entry still be lost?', () => {
       })
   })
 
-  test('an entry of a leader in the minority can; later it is', () => {
+  test('a minority leader’s entry can be lost, and later is', () => {
     expect(analyzeEntryLoss(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({
       leader: 3,
       term: 2,
@@ -63,7 +63,7 @@ describe('Can this entry still be lost?', () => {
     expect(analyzeEntryLoss(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
   })
 
-  test('what all servers have, but not on disk, may be lost in a crash', () => {
+  test('an entry that every server has only in memory is not reported as safe', () => {
     const { settings, ...rest } = scenarioOf('first-election')
     const setup = { ...rest, settings: { ...settings, noOp: true, diskLatency: millis(20) } }
     const world = new World(setup)
@@ -76,7 +76,7 @@ describe('Can this entry still be lost?', () => {
     expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
   })
 
-  test('what is committed is not promised to last where a rule is broken', () => {
+  test('a committed entry is not guaranteed to survive when a rule is broken', () => {
     const lost = analyzeEntryLoss(at('disjoint-majorities', 1), entry(1, 1))
     expect(lost.rulesIntact).toBe(false)
   })
@@ -105,7 +105,7 @@ describe('What must happen before this is committed?', () => {
 })
 
 describe('Can the cluster still make progress?', () => {
-  test('with a leader and a majority it can, by itself', () => {
+  test('it can without help when there is a leader and a majority', () => {
     expect(analyzeProgress(at('first-election', 900)).found?.steps).toEqual([])
   })
 
@@ -124,7 +124,7 @@ describe('Can the cluster still make progress?', () => {
   })
 })
 
-test('the election of a server can be watched, won or lost', () => {
+test('simulates a given server’s election, whether it wins or loses', () => {
   const fork = at('figure-8-overwritten', 386)
   const won = simulateElection(fork, serverId(5))
   expect(won.wins).toBe(true)
@@ -133,7 +133,7 @@ test('the election of a server can be watched, won or lost', () => {
 })
 
 test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
-  'in %s each future shows what is said of it',
+  'in %s, replaying each future produces the claimed outcome',
   (id) => {
     for (const ms of [60, 220, 410]) {
       const { hosts } = at(id, ms).state

@@ -20,7 +20,7 @@ const crash = (server: number, ms: number): ScriptItem => ({
 })
 const withScript = (...script: ScriptItem[]): Setup => ({ ...DEFAULT_SCENARIO, script })
 
-/** A run at a time, as far as it is compared. */
+/** Runs to `ms` and returns the parts of the state that a comparison uses. */
 function stateAt(setup: Setup, ms: number): ComparedClusterState {
   const world = new World(setup)
   while (world.nextAt() <= millis(ms) && world.advance());
@@ -45,8 +45,8 @@ function stateAt(setup: Setup, ms: number): ComparedClusterState {
   }
 }
 
-describe('one moment of two runs', () => {
-  test('is the same up to the change', () => {
+describe('comparing two runs at the same time', () => {
+  test('finds no difference before the change', () => {
     expect(
       diffClusterStates(stateAt(DEFAULT_SCENARIO, 499), stateAt(withScript(crash(3, 500)), 499)),
     ).toEqual({
@@ -57,13 +57,13 @@ describe('one moment of two runs', () => {
     })
   })
 
-  test('differs in the server that crashed, and in nothing that this did not cause', () => {
+  test('reports only the crashed server right after a crash', () => {
     const [original, variant] = [stateAt(DEFAULT_SCENARIO, 500), stateAt(withScript(crash(1, 500)), 500)]
     expect(diffClusterStates(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
     expect(diffClusterStates(original, variant).entries).toEqual([])
   })
 
-  test('names the links that are cut on one side alone', () => {
+  test('lists links that are cut in only one run', () => {
     const cut = (from: number, to: number): ScriptItem => ({
       at: millis(500),
       skip: 0,
@@ -80,7 +80,7 @@ describe('one moment of two runs', () => {
     expect(diffClusterStates(variant, variant).links).toEqual([])
   })
 
-  test('does not count how many messages went before one', () => {
+  test('ignores message serial numbers and RPC IDs', () => {
     const original = stateAt(DEFAULT_SCENARIO, 500)
     const flights = original.flights.map((flight) => ({
       ...flight,
@@ -91,7 +91,7 @@ describe('one moment of two runs', () => {
     expect(diffClusterStates(original, { ...original, flights }).messages).toEqual([[], []])
   })
 
-  test('names the messages that only one side has', () => {
+  test('lists messages that exist in only one run', () => {
     const act: Intervention = { kind: 'TimeOut', server: serverId(1) }
     const { messages } = diffClusterStates(
       stateAt(DEFAULT_SCENARIO, 500),
@@ -102,21 +102,21 @@ describe('one moment of two runs', () => {
   })
 })
 
-describe('the course of two runs', () => {
-  test('parts at the change', () => {
+describe('two runs', () => {
+  test('diverge at the change', () => {
     const { times } = compareRunsUntil(DEFAULT_SCENARIO, withScript(crash(3, 500)), millis(2000))
     expect(times[0]).toBe(millis(500))
     expect(times.length).toBeGreaterThan(1)
   })
 
-  test('never parts without one', () => {
+  test('never diverge without a change', () => {
     for (const { scenario } of SCENARIO_LIBRARY.slice(0, 6))
       expect(compareRunsUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
         { times: [], lags: [] },
       )
   })
 
-  test('parts nowhere before a change, whatever the scenario', () => {
+  test('never diverge before the change in library scenarios', () => {
     for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % 3 === 0)) {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
@@ -127,24 +127,24 @@ describe('the course of two runs', () => {
   })
 })
 
-describe('what was changed', () => {
+describe('script changes', () => {
   const script = [crash(1, 100), crash(2, 300)]
 
-  test('is what one script has alone', () => {
+  test('are the interventions that only one script contains', () => {
     const added = crash(3, 200)
     const other = { script: [script[0] as ScriptItem, added, { ...(script[1] as ScriptItem), skip: 4 }] }
     expect(subtractScript(other, { script })).toEqual([added])
     expect(subtractScript({ script }, other)).toEqual([])
   })
 
-  test('can be moved past other lines', () => {
+  test('can be moved past other interventions', () => {
     const [first, second] = script as [ScriptItem, ScriptItem]
     expect(rescheduleScriptItem(script, first, millis(400))).toEqual([second, { ...first, at: millis(400) }])
     expect(rescheduleScriptItem(script, second, millis(50))).toEqual([{ ...second, at: millis(50) }, first])
   })
 })
 
-test('a stretch without a leader is measured', () => {
+test('measures leaderless time and the intervals in which leadership differs', () => {
   const condition = (
     ms: number,
     server: number,

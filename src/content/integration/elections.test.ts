@@ -39,6 +39,6 @@ test('Figure 7: a loser hears from every server with a newer log, not only from 
   expect(refusers?.sort()).toEqual([1, 2, 3, 4, 5, 6])
 })
 
-test('a leader need not ask, and with most servers cut off nobody can win', () => {
+test('the current leader is reported as already leading', () => {
   expect(at('first-election', 900).filter(({ instead }) => instead === 'leads')).toHaveLength(1)
 })

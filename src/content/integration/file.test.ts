@@ -8,13 +8,13 @@ import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 describe('a scenario file', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
-    '%s is read as it was written',
+    'round-trips %s',
     (_, scenario) => {
       expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
     },
   )
 
-  it('names only the settings that were changed, and has a line for each of the script', () => {
+  it('lists only non-default settings, and one intervention per line', () => {
     const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
     expect(
       serializeScenario({ ...scenario, stops: [], settings: { ...section5Defaults, loss: 5 } }).split('\n'),
@@ -39,7 +39,7 @@ describe('a scenario file', () => {
     ])
   })
 
-  it('may leave out all that is as usual', () => {
+  it('may omit fields that have defaults', () => {
     const read = parseScenarioFile(
       '{"whitewater": 1, "seed": 3, "script": [{"at": 5, "act": {"kind": "Heal"}}]}',
     )
@@ -49,7 +49,7 @@ describe('a scenario file', () => {
     })
   })
 
-  it('is opened or refused with a sentence, whatever stands in it', () => {
+  it('loads or fails with a readable message for arbitrary field values', () => {
     const odd = fc.constantFrom<unknown>(
       null,
       -1,
@@ -111,7 +111,7 @@ describe('a scenario file', () => {
 
 type Path = readonly string[]
 
-/** Where in a JSON value there is another, itself included. */
+/** Returns the path of every value in a JSON tree, including the root. */
 const pathsIn = (value: unknown): Path[] => [
   [],
   ...Object.entries(value instanceof Object ? value : {}).flatMap(([name, inner]) =>

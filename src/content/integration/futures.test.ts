@@ -33,8 +33,8 @@ function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCur
   return { course, points: curve.points(), tried: curve.tried }
 }
 
-describe('futures', { timeout: 60_000 }, () => {
-  it('of a broken Figure 8 all lose the entry, from one event on', () => {
+describe('sampling futures', { timeout: 60_000 }, () => {
+  it('finds the event after which Figure 8 with a broken commit rule always loses the entry', () => {
     const { course, points } = sampleCurve(figure8Broken, 'violation')
     expect(course.happened?.at).toBe(451_828)
     const turn = findTurningPoint(points)
@@ -46,7 +46,7 @@ describe('futures', { timeout: 60_000 }, () => {
     for (const { tried, certain } of points) expect(tried).toBe(certain ? 0 : MAX_SAMPLES_PER_POINT)
   })
 
-  it('of a correct cluster break nothing, at any moment', () => {
+  it('finds no violation at any point in a correct cluster', () => {
     const { course, points, tried } = sampleCurve(figure8, 'violation')
     expect(course.happened).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
@@ -54,7 +54,7 @@ describe('futures', { timeout: 60_000 }, () => {
     expect(findTurningPoint(points)).toBeNull()
   })
 
-  it('that are all but certain from the start do not turn where chance makes the last difference', () => {
+  it('does not mistake sampling noise near 100% for a turning point', () => {
     const point = (events: number, hits: number): LikelihoodPoint => ({
       events,
       at: micros(1000 * events),
@@ -70,7 +70,7 @@ describe('futures', { timeout: 60_000 }, () => {
     })
   })
 
-  it('of a stale read turn at one event, which is searched out', () => {
+  it('narrows the turning point of a stale read down to one event', () => {
     const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
     const turn = findTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
@@ -80,7 +80,7 @@ describe('futures', { timeout: 60_000 }, () => {
     expect(tried).toBe((points.length - 1) * MAX_SAMPLES_PER_POINT)
   })
 
-  it('have two leaders from the event before a partition on, after which nobody’s luck can help', () => {
+  it('finds that two leaders are unavoidable from just before a partition', () => {
     const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
     expect(findTurningPoint(points)).toMatchObject({
       unavoidable: true,
@@ -89,7 +89,7 @@ describe('futures', { timeout: 60_000 }, () => {
     })
   })
 
-  it('are without a leader for a second where a majority is down', () => {
+  it('finds a second without a leader when a majority is down', () => {
     const script = [
       ...firstLeader,
       at(300, { kind: 'Crash', server: 1 }),
@@ -107,7 +107,7 @@ describe('futures', { timeout: 60_000 }, () => {
     for (const { share } of others) expect(share).toBeLessThan(0.02)
   })
 
-  it('are the same ones each time, however they are handed out', () => {
+  it('gives the same results regardless of batching', () => {
     const { horizon } = createSamplingPlan(figure8Broken, 'violation', 0 as Micros)
     const whole = new OutcomeSampler(figure8Broken, 'violation', horizon)
     const parts = new OutcomeSampler(figure8Broken, 'violation', horizon)
@@ -119,9 +119,9 @@ describe('futures', { timeout: 60_000 }, () => {
     expect(inParts.reduce((sum, [, other = 0]) => sum + other, 0)).toBe(later)
   })
 
-  it('break no promise by what was never promised: a command applied twice without sessions', () => {
+  it('does not count a duplicate command as a violation when sessions are off', () => {
     const lostReply = fromLibrary('lost-reply')
-    // It is applied twice in event 73; an answer that contradicts another comes in event 102.
+    // The command is applied twice in event 73, but the first non-linearizable reply comes in event 102.
     expect(createSamplingPlan(lostReply, 'violation', lostReply.view.at).happened?.events).toBe(103)
   })
 })

@@ -34,7 +34,7 @@ const FOLDER = fileURLToPath(new URL('testing/golden/', import.meta.url))
 describe('golden traces', () => {
   const files = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'))
 
-  it('are there', () => {
+  it('exist', () => {
     expect(files.length).toBeGreaterThanOrEqual(30)
   })
 
@@ -43,7 +43,7 @@ describe('golden traces', () => {
   })
 })
 
-/** The same file with the words that the run gives now. */
+/** Runs the scenario in a golden file and returns the file with regenerated narration. */
 function replay(given: string): string {
   const lines = given.split('\n')
   const directives = lines.filter((line) => line.startsWith('> '))
@@ -58,7 +58,7 @@ function replay(given: string): string {
 }
 
 interface NarratedLine {
-  /** How many interventions came before it. */
+  /** Number of interventions applied before this line. */
   readonly interventionCount: number
   readonly text: string
 }
@@ -194,14 +194,14 @@ function parseIntervention([verb = '', ...words]: readonly string[]): Interventi
   }
 }
 
-/** `+S4 -S2`: S4 comes and S2 goes. */
+/** Parses `+S4 -S2`, which adds S4 and removes S2. */
 function changeOf(words: readonly string[]): Intervention {
   const those = (sign: string) =>
     words.filter((word) => word.startsWith(sign)).map((word) => serverOf(word.slice(1)))
   return { kind: 'ChangeMembers', add: those('+'), remove: those('-') }
 }
 
-/** `put x 3`, or `put x 3 to S4` */
+/** Parses `put x 3` or `put x 3 to S4`. */
 function commandOf(words: readonly string[]): Intervention {
   const to = words.indexOf('to')
   const parsed = parseClientCommand(words.slice(0, to < 0 ? words.length : to).join(' '))
@@ -214,7 +214,7 @@ function serverOf(word: string | undefined): ServerId {
   return serverId(Number(word.slice(1)))
 }
 
-/** `S1→S2 3`: the third message from S1 to S2. One end may be C1. */
+/** Parses `S1→S2 3`, the third message from S1 to S2. Either end may be C1. */
 function messageOf(link = '', n = ''): MessageName {
   const [from, to] = link.split('→').map((word) => (word === 'C1' ? MANUAL_CLIENT : serverOf(word)))
   if (from === undefined || to === undefined) throw new Error(`not a link: ${link}`)

@@ -18,21 +18,21 @@ const lecture: Lecture = {
 }
 const withoutNotes: Lecture = { ...lecture, parts: lecture.parts.map((part) => ({ ...part, notes: '' })) }
 
-describe('a link to a lecture', () => {
-  it('opens as the lecture it was made from, without the speaker’s notes', async () => {
+describe('a lecture link', () => {
+  it('round-trips without the speaker notes', async () => {
     expect(await decodeLectureLink(await encodeLectureLink(lecture))).toEqual({
       ok: true,
       lecture: withoutNotes,
     })
   })
 
-  it('stays short while it only names lessons and scenarios', async () => {
+  it('stays short if it only references built-in content', async () => {
     const ids = Array.from({ length: 12 }, (_, i) => `a-lesson-with-a-name-${i}`)
     const parts = ids.map((id) => ({ kind: 'lesson', id, notes: 'x'.repeat(500) }) as const)
     expect((await encodeLectureLink({ ...lecture, parts })).length).toBeLessThan(300)
   })
 
-  it('says so wherever it was cut short', async () => {
+  it('detects truncation at any length', async () => {
     const link = await encodeLectureLink(lecture)
     for (let length = 1; length < link.length; length += 7)
       expect(await decodeLectureLink(link.slice(0, length))).toMatchObject({
@@ -40,16 +40,19 @@ describe('a link to a lecture', () => {
       })
   })
 
-  it.each(['w1.abc', 'l1.!!', 'l9.AAAA', '', 'hello'])('is refused with a sentence: %s', async (text) => {
-    expect(await decodeLectureLink(text)).toMatchObject({
-      ok: false,
-      sentence: expect.stringMatching(/^This link .*\.$/),
-    })
-  })
+  it.each(['w1.abc', 'l1.!!', 'l9.AAAA', '', 'hello'])(
+    'is rejected with a readable message: %s',
+    async (text) => {
+      expect(await decodeLectureLink(text)).toMatchObject({
+        ok: false,
+        sentence: expect.stringMatching(/^This link .*\.$/),
+      })
+    },
+  )
 })
 
-describe('a lecture’s file', () => {
-  it('opens as the lecture it was made from, notes and all', () => {
+describe('a lecture file', () => {
+  it('round-trips with the speaker notes', () => {
     const text = serializeLecture(lecture)
     expect(isLectureFile(text)).toBe(true)
     expect(parseLectureFile(text)).toEqual({ ok: true, lecture })
@@ -67,11 +70,11 @@ describe('a lecture’s file', () => {
     ['{"whitewaterLecture":1,"parts":[{"kind":"own"}]}', 'Part 1: scenario'],
     ['{"whitewaterLecture":1,"parts":[null]}', 'Part 1: It must be an object.'],
     ['{"whitewaterLecture":1,"parts":[],"name":{"toString":1}}', 'name must be a text'],
-  ])('%s is refused: %s', (text, sentence) => {
+  ])('rejects %s: %s', (text, sentence) => {
     expect(parseLectureFile(text)).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) })
   })
 
-  it('is not taken for a scenario’s', () => {
+  it('is distinguished from a scenario file', () => {
     expect(isLectureFile('{"whitewater": 1, "seed": 1}')).toBe(false)
   })
 })

@@ -65,7 +65,7 @@ const times = fc.oneof(
   fc.nat(5000).map((n) => n * 1000),
 )
 
-/** Interventions of a kind; undefined where there are too few servers for it. */
+/** Generates interventions of one kind, or `undefined` if the cluster is too small for that kind. */
 function arbitraryIntervention(
   kind: Intervention['kind'],
   servers: number,
@@ -105,7 +105,7 @@ const arbitraryScript = (servers: number) => {
     .map((items) => items.filter((one) => one.act !== undefined).sort((a, b) => a.at - b.at))
 }
 
-/** Logs cut from one sequence of entries hold to the Log Matching Property. */
+/** Generates logs as prefixes of one sequence, so they satisfy the Log Matching Property. */
 const arbitraryDisks = (servers: number) =>
   fc
     .array(fc.record({ step: fc.nat(2), command: commands }), { maxLength: 12 })
@@ -175,7 +175,7 @@ const hashes = fc.option(fc.integer({ min: 0, max: 0xffff_ffff }))
 const sample = fc.sample(scenarios, { seed: 5, numRuns: 12 })
 
 describe('a link', () => {
-  it('opens as the scenario it was made from', async () => {
+  it('round-trips any scenario', async () => {
     await fc.assert(
       fc.asyncProperty(scenarios, hashes, async (scenario, stateHash) => {
         const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
@@ -185,7 +185,7 @@ describe('a link', () => {
     )
   })
 
-  it.each(KINDS)('carries the intervention %s', async (kind) => {
+  it.each(KINDS)('round-trips the %s intervention', async (kind) => {
     const acts = fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
     const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
     const checked = validateScenario({ ...SCENARIO_LIBRARY[0]?.scenario, script })
@@ -194,7 +194,7 @@ describe('a link', () => {
     expect(opened).toEqual({ ok: true, scenario: checked.scenario, stateHash: null })
   })
 
-  it('opens with what a message puts around it', async () => {
+  it('tolerates punctuation and line breaks added by email or chat', async () => {
     const scenario = sample[0] as Scenario
     const link = await encodeScenarioLink(scenario, 7)
     const half = Math.floor(link.length / 2)
@@ -207,7 +207,7 @@ describe('a link', () => {
 describe('a damaged link', () => {
   const links = [...SCENARIO_LIBRARY.map((entry) => entry.scenario), ...sample]
 
-  it('is known for cut short wherever it was cut', async () => {
+  it('is reported as truncated at any length', async () => {
     for (const scenario of links) {
       const link = await encodeScenarioLink(scenario, 0xdead_beef)
       for (let length = 0; length < link.length; length++) {
@@ -216,12 +216,12 @@ describe('a damaged link', () => {
     }
   })
 
-  it('never opens as another scenario, whichever character is wrong', async () => {
+  it('is rejected if any single character is wrong', async () => {
     let tried = 0
     for (const scenario of SCENARIO_LIBRARY.map((entry) => entry.scenario)) {
       const link = await encodeScenarioLink(scenario, 1)
       for (let i = 1; i < link.length; i++) {
-        // Two characters at each place, others at the next: all of them at all places would take minutes.
+        // Try only two substitutions per position; trying all of them would take minutes.
         for (const wrong of ['AQgw0'.charAt(i % 5), '19_-.'.charAt(i % 5)]) {
           if (wrong === link[i]) continue
           const opened = await decodeScenarioLink(link.slice(0, i) + wrong + link.slice(i + 1))
@@ -233,7 +233,7 @@ describe('a damaged link', () => {
     expect(tried).toBeGreaterThan(5000)
   })
 
-  it('is refused where characters are missing or doubled inside', async () => {
+  it('is rejected if a character is missing or duplicated', async () => {
     const link = await encodeScenarioLink(sample[1] as Scenario, null)
     for (let i = 4; i < link.length - 1; i++) {
       const missing = await decodeScenarioLink(link.slice(0, i) + link.slice(i + 1))
@@ -254,14 +254,14 @@ describe('a damaged link', () => {
     '#w0.%00%00',
     `#w1.${'A'.repeat(20_000)}`,
     '#w١.abc',
-  ])('%s is no scenario', async (text) => {
+  ])('is rejected with a readable message: %s', async (text) => {
     expect(await decodeScenarioLink(text)).toMatchObject({
       ok: false,
       sentence: expect.stringMatching(/^This link .*\.$/),
     })
   })
 
-  it('is refused at once, however much punctuation is in it', async () => {
+  it('is rejected quickly even with a long run of punctuation', async () => {
     const start = performance.now()
     expect(await decodeScenarioLink(`#w1.${'!'.repeat(16_000)}a`)).toMatchObject({
       problem: 'not a scenario',
@@ -269,7 +269,7 @@ describe('a damaged link', () => {
     expect(performance.now() - start).toBeLessThan(100)
   })
 
-  it('is refused, whatever it is', async () => {
+  it('is rejected for arbitrary text', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string(), fc.constantFrom('', '#', '#w0.', '#w1.'), async (text, tag) => {
         expect((await decodeScenarioLink(tag + text)).ok).toBe(false)
@@ -278,14 +278,14 @@ describe('a damaged link', () => {
   })
 })
 
-/** An envelope as `encodeLink` makes it, around any body. */
+/** Wraps arbitrary bytes in a valid link envelope (codec tag, length and checksum). */
 function forged(codec: number, body: Uint8Array): string {
   const to = new ByteWriter().varint(body.length).uint32(crc32(body, crc32(Uint8Array.of(codec))))
   for (const byte of body) to.byte(byte)
   return `#w${codec}.${toBase64url(to.toBytes())}`
 }
 
-describe('what was written at first', () => {
+describe('links from the first version', () => {
   const start = [2, 1, 0, 0, 0, 3, 9]
   it.each([
     ['Crash', [1, 4], { server: 4 }],
@@ -294,27 +294,27 @@ describe('what was written at first', () => {
     ['Delay', [16, 1, 2, 5, 3, 14], { message: { from: 1, to: 2, n: 5, copy: 3 }, by: 7000 }],
     ['Duplicate', [17, 9, 8, 7, 31], { message: { from: 9, to: 8, n: 7, copy: 31 } }],
     ['Deliver', [18, 11, 3, 5, 0], { message: { from: 11, to: 3, n: 5, copy: 0 } }],
-  ])('opens: the intervention %s', async (kind, bytes, fields) => {
+  ])('decode the %s intervention', async (kind, bytes, fields) => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 7, 1, 0, ...bytes)))
     const script = [{ at: 0, skip: 0, act: { kind, ...fields } }]
     expect(opened).toMatchObject({ ok: true, scenario: { script } })
   })
 
-  it('opens with every rule kept, as links from before there were rules to break', async () => {
+  it('decode with no rule broken', async () => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
     if (!opened.ok) throw new Error(opened.sentence)
     expect(opened.scenario.settings).toEqual({ ...section5Defaults, noOp: true })
     for (const rule of BREAKABLE_RULES) expect(opened.scenario.settings[rule]).toBe(false)
   })
 
-  it('opens: a message that is selected', async () => {
+  it('decode a selected message', async () => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 8, 0, 0, 1, 2, 1, 12, 5, 0, 0)))
     const selection = { kind: 'message', message: { from: 1, to: 12, n: 5, copy: 0 } }
     expect(opened).toMatchObject({ ok: true, scenario: { view: { selection } } })
   })
 })
 
-describe('a forged link with a right checksum', () => {
+describe('a forged link with a valid checksum', () => {
   it('cannot inflate to more than 64 KiB', async () => {
     const bomb = deflateRawSync(new Uint8Array(8_000_000))
     expect(bomb.length).toBeLessThan(10_000)
@@ -332,11 +332,11 @@ describe('a forged link with a right checksum', () => {
     ['an unknown intervention', forged(0, Uint8Array.of(7, 1, 0, 99)), 'newer version'],
     ['a server that is not there', forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7)), 'not a scenario'],
     ['a later tag', '#w2.AAAA', 'newer version'],
-  ])('and %s is refused', async (_, link, problem) => {
+  ])('is rejected if it contains %s', async (_, link, problem) => {
     expect(await decodeScenarioLink(link)).toMatchObject({ ok: false, problem })
   })
 
-  it('is opened or refused with a sentence, whatever it holds', async () => {
+  it('loads or fails with a readable message for any payload', async () => {
     const payloads = SCENARIO_LIBRARY.map(({ scenario }) => encodeScenarioBytes(scenario, 7))
     const change = fc.tuple(fc.nat(), fc.constantFrom(0, 1, 2, 99, 127, 128, 255))
     const damaged = fc
@@ -357,7 +357,7 @@ describe('a forged link with a right checksum', () => {
     )
   })
 
-  it('says what is wrong with the scenario in it', async () => {
+  it('reports the scenario’s validation error', async () => {
     const link = forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7))
     expect(await decodeScenarioLink(link)).toMatchObject({
       sentence: 'This link does not hold a scenario. Script line 1: there is no S7 in a cluster of 5.',
@@ -365,9 +365,9 @@ describe('a forged link with a right checksum', () => {
   })
 })
 
-describe('the size of a link', () => {
+describe('link length in characters', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
-    '%s: at most 300, and 800 with its story',
+    '%s: at most 300, or 800 with its tour',
     async (_, scenario) => {
       const bare = await encodeScenarioLink({ ...scenario, stops: [] }, 0xdead_beef)
       expect(bare.length).toBeLessThanOrEqual(300)
@@ -408,9 +408,9 @@ describe('the size of a link', () => {
     expect(link.length).toBeLessThanOrEqual(500)
   })
 
-  it.each(BREAKABLE_RULES)('a broken rule, %s, costs at most 6', async (rule) => {
+  it.each(BREAKABLE_RULES)('breaking the rule %s adds at most 6', async (rule) => {
     for (const entry of SCENARIO_LIBRARY) {
-      // How well words are deflated depends on what stands before them.
+      // Drop the tour, because how well its text compresses depends on the preceding bytes.
       const scenario = { ...entry.scenario, stops: [] }
       const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }
       const link = await encodeScenarioLink(broken, 1)
@@ -419,7 +419,7 @@ describe('the size of a link', () => {
     }
   })
 
-  it('has a budget', () => {
+  it('fits up to the budget and no further', () => {
     expect([
       fitsShareUrlLimit('x'.repeat(MAX_SHARE_URL_LENGTH)),
       fitsShareUrlLimit('x'.repeat(MAX_SHARE_URL_LENGTH + 1)),
@@ -427,7 +427,7 @@ describe('the size of a link', () => {
   })
 })
 
-test('what links leave out never changes: raise the tag instead', () => {
+test('the defaults that links omit never change (bump the link version instead)', () => {
   expect(section5Defaults).toEqual({
     electionTimeoutMin: 150_000,
     electionTimeoutMax: 300_000,
@@ -476,6 +476,6 @@ test('what links leave out never changes: raise the tag instead', () => {
   })
 })
 
-test('a link that replays differently says where', () => {
+test('the replay mismatch warning includes the time', () => {
   expect(describeReplayMismatch(micros(1_234_500))).toContain('1234.5 ms')
 })

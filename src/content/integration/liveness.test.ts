@@ -15,7 +15,9 @@ const RUNS = LONG ? 20_000 : 150
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
 const ELECTION_DEADLINE_MICROS = 12 * defaultSettings.electionTimeoutMax
 
-/** The leaders, with their terms. A server leads a term at most once, so the same list again means that they stayed. */
+/**
+ * Returns each leader with its term. A server wins a term only once, so equal results mean no leader changed.
+ */
 const leadersOf = ({ hosts }: World): [ServerId, number][] =>
   hosts.filter(({ server }) => isEstablishedLeader(server)).map(({ id, server }) => [id, server.currentTerm])
 
@@ -25,7 +27,7 @@ function runUntil(world: World, time: number): void {
   while (world.nextAt() <= time && world.advance());
 }
 
-/** One leader is elected in time after the last line of the script, and stays. */
+/** Asserts that one leader emerges within the deadline after the last intervention, and remains leader. */
 function expectLeader(setup: Setup): void {
   const world = new World(setup)
   const last = setup.script.at(-1)?.at ?? 0
@@ -45,7 +47,9 @@ interface Cuts {
   readonly cut: readonly boolean[]
 }
 
-/** At that time these links are cut and no others. `whole`: servers that can still talk to each other. */
+/**
+ * Returns interventions that heal the network and then cut the given links, except among `connected` servers.
+ */
 function cutLinks({ time, cut }: Cuts, servers: number, connected: readonly ServerId[]): ScriptItem[] {
   const ids = idsOf(servers)
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
@@ -65,7 +69,7 @@ const settings: fc.Arbitrary<Partial<Settings>> = fc.record({
   clientRate: fc.constantFrom(0, 20),
 })
 
-/** Links are cut again and again, which lets the logs differ; at last, a majority is whole. */
+/** Cuts random links several times so that the logs diverge. The last round leaves a majority connected. */
 const setups: fc.Arbitrary<Setup> = fc.integer({ min: 3, max: 7 }).chain((servers) => {
   const cut = fc.array(fc.boolean(), { minLength: servers ** 2, maxLength: servers ** 2 })
   const time = fc.integer({ min: 0, max: 3_000_000 }) as fc.Arbitrary<Micros>
@@ -87,13 +91,13 @@ const setups: fc.Arbitrary<Setup> = fc.integer({ min: 3, max: 7 }).chain((server
     })
 })
 
-describe('a leader is elected in time, and stays,', { timeout: 3_600_000 }, () => {
-  it('as long as a majority can talk to each other, with PreVote and CheckQuorum (D 6.2, D 9.6)', () => {
+describe('a stable leader is elected within the deadline', { timeout: 3_600_000 }, () => {
+  it('whenever a majority is connected, with PreVote and CheckQuorum (Thesis §6.2, §9.6)', () => {
     fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, ...(LONG ? {} : { seed: 1 }) })
   })
 
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(
-    'with CheckQuorum alone, though S1 goes on asking for votes that it cannot hear: seed %i',
+    'with CheckQuorum alone, although S1 keeps requesting votes it cannot receive (seed %i)',
     (seed) => {
       const entry = oneWayCutExamples.find(({ id }) => id === 'one-way-cut-check-quorum')
       if (entry === undefined) throw new Error('it is in the library')

@@ -3,15 +3,15 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
 
-/** Something to bring about by hand. A check on the state of the cluster says when it is done. */
+/** An exercise in which the user has to steer the cluster into a goal state. */
 export interface Challenge {
-  /** Never changed: progress and checks use it. */
+  /** Must never change: saved progress and the goal checks refer to it. */
   readonly id: string
   readonly title: string
   readonly task: string
-  /** Shown one by one, on demand. */
+  /** Revealed one at a time, on request. */
   readonly hints: readonly string[]
-  /** Where it begins. */
+  /** The starting scenario. */
   readonly scenario: Scenario
 }
 
@@ -29,6 +29,7 @@ const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): Chall
   },
 })
 
+/** All built-in challenges, in display order. */
 export const CHALLENGES: readonly Challenge[] = [
   defineChallenge({
     id: 'elect-s4',

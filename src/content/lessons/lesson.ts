@@ -4,51 +4,58 @@ import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-
 import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 
-/** Lessons in the order in which they are best taken. */
+/** The course's chapter titles, in order. */
 export const LESSON_CHAPTERS = ['Elections', 'The log', 'Crashes', 'Clients and reads', 'Growing up'] as const
 
+/** A guided lesson: one or more scenarios with narrated steps and quiz questions. */
 export interface Lesson {
-  /** Never changed: addresses and progress use it. */
+  /** Must never change: URLs and saved progress refer to it. */
   readonly id: string
-  /** A question that people really ask. */
+  /** Usually phrased as a common question about Raft. */
   readonly title: string
-  /** What it is about, in a few words. */
+  /** A short subtitle for the lesson list. */
   readonly description: string
-  /** `null` for the one that begins the course. */
+  /** `null` for the introductory lesson. */
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | null
   readonly minutes: number
-  /** A small picture of the cluster: `L1 f1 f1 f1 x` (views/learn/Vignette.tsx). */
+  /**
+   * The cluster drawn on the lesson's card, in the thumbnail notation: one token per server, as in `L1 f1 x`.
+   */
   readonly thumbnail: string
-  /** The mistaken belief that it corrects. */
+  /** The mistaken belief that the lesson corrects. */
   readonly misconception: string
-  /** Scenarios with stops, one after the other: mostly one, more where the same run goes another way. */
+  /** Played in order. Later scenes usually repeat the first with one thing changed. */
   readonly scenes: readonly LessonScene[]
 }
 
+/** One scenario within a lesson. Its tour holds the lesson's steps. */
 export interface LessonScene {
   readonly scenario: Scenario
-  /** What the words of each stop claim of the run; a test holds them against it. */
+  /** The claims of each tour step, in the same order as `scenario.stops`. */
   readonly claims: readonly StepClaims[]
 }
 
-/** What can be computed of a moment. Servers are numbers, logs are written as their terms. */
+/**
+ * What a lesson step's text asserts about the cluster, in a form that course.test.ts verifies against the
+ * simulation. Servers are numeric IDs, and a log is a string of its entries' terms, such as `'112'`.
+ */
 export interface StepClaims {
-  /** Every server that takes itself for the leader. */
+  /** Every running server in the leader role, including stale leaders. */
   readonly leaders?: readonly number[]
   readonly terms?: Readonly<Record<number, number>>
   readonly down?: readonly number[]
-  /** The highest index that is committed. */
+  /** The highest committed log index. */
   readonly committed?: number
-  /** Which servers store the entry that a leader of this term put at this index. */
+  /** The servers (`on`) that store the entry with this index and term. */
   readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
   readonly logs?: Readonly<Record<number, string>>
-  /** Who could win an election now. */
+  /** The servers that could win an election at this step. */
   readonly winners?: readonly number[]
-  /** What a server's own copy of the data says; `null` for nothing. */
+  /** Values in each server's key-value store; `null` means the key is absent. */
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
-  /** The promises that have been broken. */
+  /** The safety properties violated so far. */
   readonly violations?: readonly string[]
-  /** What is so at the end of what is tried there. */
+  /** Claims about the end of the alternative run, if the step asks a what-if question. */
   readonly afterWhatIf?: StepClaims
 }
 
@@ -59,12 +66,13 @@ interface StepOptions {
   readonly claims?: StepClaims
 }
 
-/** A stop as it is written: the moment in ms, the words, and what they point at and claim. */
+/** A tour step together with the testable claims that its text makes. */
 export interface LessonStep {
   readonly step: TourStep
   readonly claims: StepClaims
 }
 
+/** Creates a lesson step that pauses at `ms` milliseconds of simulated time and shows `text`. */
 export const lessonStep = (ms: number, text: string, options: StepOptions = {}): LessonStep => ({
   step: {
     at: micros(Math.round(ms * 1000)),
@@ -78,6 +86,7 @@ export const lessonStep = (ms: number, text: string, options: StepOptions = {}):
   claims: options.claims ?? {},
 })
 
+/** Creates a scene that starts at time 0 and has `steps` as its tour. */
 export const lessonScene = (
   definition: Omit<ScenarioOptions, 'name' | 'view'>,
   ...steps: readonly LessonStep[]
@@ -93,11 +102,10 @@ export const lessonScene = (
   claims: steps.map(({ claims }) => claims),
 })
 
-// ── Questions ──
-
-/** An option and what is said of it once it is chosen; the right one is marked. */
+/** An answer and the feedback shown when it is chosen. `'right'` marks the correct answer. */
 type Option = readonly [text: string, reply: string, right?: 'right']
 
+/** Creates a multiple-choice question. If no option is marked `'right'`, the question is ungraded. */
 export const multipleChoiceQuestion = (text: string, ...options: readonly Option[]): TourQuestion => {
   const right = options.findIndex(([, , mark]) => mark === 'right')
   return {
@@ -108,6 +116,7 @@ export const multipleChoiceQuestion = (text: string, ...options: readonly Option
   }
 }
 
+/** Creates a question that the user answers by selecting servers. `right` lists the correct server IDs. */
 export const pickServersQuestion = (text: string, right: readonly number[], reply = ''): TourQuestion => ({
   kind: 'servers',
   text,
@@ -115,14 +124,16 @@ export const pickServersQuestion = (text: string, right: readonly number[], repl
   reply,
 })
 
-/** The cluster itself answers who can win an election now. */
+/** Creates a question about which servers can win an election. The simulator computes the correct answer. */
 export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion => ({
   kind: 'winners',
   text,
   reply,
 })
 
-/** Two runs on one clock show what happens if this is done now, up to a time in ms. */
+/**
+ * Creates a question that is answered by comparing the run with and without `act`, up to time `until` in ms.
+ */
 export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({
   kind: 'what if',
   text,
@@ -131,7 +142,10 @@ export const whatIfQuestion = (text: string, act: Intervention, until: number, r
   reply,
 })
 
-/** Something to do: press the button, or click the server. The script does it right after this stop. */
+/**
+ * Creates a prompt for the user to press `button` or click `server`. The click only advances the lesson, so
+ * the scene's script must perform the action right after this step.
+ */
 export const actionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
   kind: 'do',
   text,

@@ -1,13 +1,14 @@
-/** What people ask about Raft in courses, exams and forums, and the stop that answers it. */
+/** A frequently asked question about Raft, and the lesson step that answers it. */
 export interface FaqEntry {
   readonly text: string
   readonly lesson: string
-  /** Counted from 1. */
+  /** 1-based step number, counted across all scenes of the lesson. */
   readonly step: number
 }
 
 const faq = (text: string, lesson: string, step: number): FaqEntry => ({ text, lesson, step })
 
+/** Common questions from courses, exams and forums, each linked to a lesson step. */
 export const RAFT_FAQ: readonly FaqEntry[] = [
   faq('Can a committed entry be lost?', 'whose-log-is-right', 5),
   faq('Why may a leader not commit entries of old terms by counting?', 'is-a-majority-enough', 7),

@@ -13,7 +13,7 @@ import {
 import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** D 6.2: a leader that is cut off does not notice. */
+/** An isolated leader, without and with CheckQuorum (Thesis §6.2). */
 export const checkQuorumExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
@@ -62,7 +62,10 @@ export const checkQuorumExamples = defineLibraryVariants(
   },
 )
 
-/** D 6.2, 9.6: all servers hear S1, but it hears none of them; neither cure is enough alone. */
+/**
+ * A leader that can send but not receive. Clean recovery needs both PreVote and CheckQuorum (Thesis §6.2,
+ * §9.6).
+ */
 export const oneWayCutExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {

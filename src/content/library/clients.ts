@@ -18,7 +18,7 @@ import { defineLibraryVariants } from './entry.ts'
 const CHAPTER = 'Clients and reads'
 const C1 = clientId(11)
 
-/** §8, D 6.3: S1’s nth answer to C1 is lost, and C1 sends its put once more. Meanwhile others read and write. */
+/** Drops S1's nth reply to C1, so C1 retries its put after a newer write has been applied. */
 const lostReplyScript = (n: number) => [
   atMillis(10, forceElectionTimeout(1)),
   atMillis(60, clientRequest(1, putCommand('x', '0'))),
@@ -29,6 +29,7 @@ const lostReplyScript = (n: number) => [
   atMillis(700, clientRequest(1, getCommand('x'))),
 ]
 
+/** A retried command, applied twice without sessions and once with them (Raft §8, Thesis §6.3). */
 export const clientSessionExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 12, servers: 3, view: initialViewAt(240, 50, 1) },
@@ -73,7 +74,7 @@ export const clientSessionExamples = defineLibraryVariants(
   },
 )
 
-/** D 6.4: S1 is cut off and does not know that S2 has taken over; clients reach them both. */
+/** Isolates leader S1 so that it does not learn that S2 has taken over. Clients can still reach both. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   atMillis(160, forceElectionTimeout(1)),
   atMillis(230, clientRequest(1, putCommand('x', '1'))),
@@ -85,6 +86,7 @@ const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   atMillis(1000, healNetwork),
 ]
 
+/** A read sent to a deposed leader, using local reads, ReadIndex and leases (Thesis §6.4). */
 export const staleReadExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: initialViewAt(685, 50, 1) },

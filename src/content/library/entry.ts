@@ -4,7 +4,7 @@ import type { SettingKey } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { type TourDefinition, withTour } from './story.ts'
 
-/** What a scenario is about, in the order in which it is best learned. */
+/** The scenario library's chapter titles, in recommended order. */
 export const LIBRARY_CHAPTERS = [
   'Leader election',
   'Log replication',
@@ -19,43 +19,42 @@ export const LIBRARY_CHAPTERS = [
 ] as const
 export type LibraryChapter = (typeof LIBRARY_CHAPTERS)[number]
 
-/** A scenario that comes with the program. */
+/** A built-in example scenario, with the metadata that the library lists. */
 export interface LibraryEntry {
-  /** It never changes, as addresses and commands use it. */
+  /** Must never change: URLs and the CLI refer to it. */
   readonly id: string
   readonly title: string
-  /** What to look for. */
+  /** Two or three sentences on what the scenario demonstrates. */
   readonly description: string
   readonly chapter: LibraryChapter
-  /** The scenarios to compare it with; `null` if there are none. */
+  /** The group of variants that this scenario belongs to; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null
-  /** Whether it is there to show how one of Raft's promises is broken. */
+  /** Whether the scenario deliberately violates a safety property. */
   readonly violatesSafety: boolean
   readonly scenario: Scenario
 }
 
-/** Scenarios that differ in one thing, which solves the problem they show. */
+/** Library scenarios that are meant to be compared, such as a problem and its fix. */
 export interface VariantGroup {
-  /** The id of the first of them. */
+  /** The ID of the group's first entry. */
   readonly baselineId: string
-  /** The settings that differ; none if the scripts do. */
+  /** The settings that differ between the variants. Empty if only their scripts differ. */
   readonly settings: readonly SettingKey[]
 }
 
-/** What a scenario is called, and what it tells. */
 interface EntryInfo extends TourDefinition {
   readonly id: string
   readonly title: string
 }
 
-/** How one of several otherwise equal scenarios differs. */
+/** An entry's text, plus the settings and script that override the base scenario. */
 interface Variant extends EntryInfo {
   readonly settings?: Partial<Settings>
   readonly script?: ScenarioOptions['script']
   readonly violatesSafety?: true
 }
 
-/** Several variants of one scenario. If they differ in a rule, the first is without it. */
+/** Creates a group of library entries from one base scenario. The first variant is the group's baseline. */
 export function defineLibraryVariants(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
@@ -66,6 +65,7 @@ export function defineLibraryVariants(
   return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), pair }))
 }
 
+/** Creates a library entry by applying a variant's overrides and tour to a base scenario definition. */
 export function defineLibraryEntry(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
@@ -80,7 +80,7 @@ export function defineLibraryEntry(
   }
 }
 
-/** A scenario that has none to compare it with. */
+/** Wraps an existing scenario as a standalone library entry and attaches its tour. */
 export function toLibraryEntry(chapter: LibraryChapter, scenario: Scenario, info: EntryInfo): LibraryEntry {
   const { id, title, description } = info
   return {

@@ -16,7 +16,7 @@ import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'
 
-/** §5.1, §5.2: S3 has given S1 its vote in term 1, and S2 starts an election in the same term. */
+/** S3 votes for S1 in term 1. After `fault`, S2 starts an election in the same term. */
 const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(5, partitionNetwork([1, 3], [2])),
   atMillis(10, forceElectionTimeout(1)),
@@ -26,6 +26,7 @@ const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(200, healNetwork),
 ]
 
+/** A voter restarts with and without its persisted vote. Losing it elects two leaders (Raft §5.2). */
 export const lostVoteExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 18, servers: 3, view: initialViewAt(72, 50, 3) },
@@ -61,7 +62,7 @@ export const lostVoteExamples = defineLibraryVariants(
   },
 )
 
-/** §5.4.1: the entry is on S1 and S3, a majority. */
+/** Commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
 const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(10, forceElectionTimeout(1)),
   atMillis(80, partitionNetwork([1, 3], [2])),
@@ -71,6 +72,7 @@ const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(900, healNetwork),
 ]
 
+/** A follower restarts with and without its log. Losing it loses a committed entry (Raft §5.4.1). */
 export const lostDiskExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: initialViewAt(202, 50, 3) },

@@ -6,8 +6,6 @@ import type { Fact, FactKind } from '../../core/simulation/facts.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
-/** What each pair of scenarios shows: without the one setting the trouble, with it the cure. */
-
 type TimedFact<K extends FactKind> = Extract<Fact, { kind: K }> & { readonly at: Micros }
 
 class LibraryRun {
@@ -30,7 +28,7 @@ class LibraryRun {
     this.violation = found
   }
 
-  /** Facts of one kind, from a time in milliseconds on. */
+  /** Returns the facts of one kind at or after `from` milliseconds. */
   facts<K extends FactKind>(kind: K, from = 0): TimedFact<K>[] {
     return this.all.filter((fact): fact is TimedFact<K> => fact.kind === kind && fact.at >= millis(from))
   }
@@ -53,7 +51,7 @@ class LibraryRun {
 }
 
 const play = (id: string, until: number) => new LibraryRun(id, until)
-/** How long the answers took that clients got, in milliseconds. */
+/** Returns the latency of each client request answered at or after `from` milliseconds. */
 const latenciesMs = (run: LibraryRun, from = 0) =>
   run.facts('ClientAnswered', from).map(({ took }) => took / 1000)
 
@@ -75,8 +73,8 @@ describe('no-op (§8)', () => {
   })
 })
 
-describe('PreVote (D 9.6)', () => {
-  it('off: who comes back deposes a leader that was fine', () => {
+describe('PreVote (Thesis §9.6)', () => {
+  it('off: a rejoining server deposes a healthy leader', () => {
     const run = play('disruptive-rejoin', 1500)
     expect(run.facts('BecameCandidate', 200).length).toBeGreaterThan(2)
     expect(run.facts('TermAdopted', 980)).toContainEqual(
@@ -96,7 +94,7 @@ describe('PreVote (D 9.6)', () => {
   })
 })
 
-describe('CheckQuorum (D 6.2)', () => {
+describe('CheckQuorum (Thesis §6.2)', () => {
   it('off: the leader that is cut off keeps its client waiting', () => {
     const run = play('lonely-leader', 2350)
     expect(run.facts('SteppedDown')).toEqual([])
@@ -106,7 +104,7 @@ describe('CheckQuorum (D 6.2)', () => {
     expect(latenciesMs(run)[0]).toBeGreaterThan(1200)
   })
 
-  it('on: it steps down, and the client is sent away at once', () => {
+  it('on: it steps down and rejects the client’s request immediately', () => {
     const run = play('lonely-leader-check-quorum', 3000)
     const { at, ...down } = run.first('SteppedDown')
     expect(down).toMatchObject({ server: 1, why: { kind: 'NoQuorum', heard: [] } })
@@ -117,7 +115,7 @@ describe('CheckQuorum (D 6.2)', () => {
   })
 })
 
-describe('a one-way cut (D 6.2, D 9.6)', () => {
+describe('a one-way cut (Thesis §6.2, §9.6)', () => {
   it.each(['one-way-cut', 'one-way-cut-pre-vote'])('%s: nothing is committed while it lasts', (id) => {
     const run = play(id, 1799)
     expect(run.leaders).toEqual([1])
@@ -126,7 +124,7 @@ describe('a one-way cut (D 6.2, D 9.6)', () => {
     expect(run.facts('BecameLeader')).toHaveLength(1)
   })
 
-  it('CheckQuorum alone: another leads, and is deposed when the cut is mended', () => {
+  it('CheckQuorum alone: a new leader is elected, then deposed when the links are restored', () => {
     const run = play('one-way-cut-check-quorum', 3000)
     expect(run.first('SteppedDown').server).toBe(1)
     const second = run.first('BecameLeader', 300)
@@ -136,7 +134,7 @@ describe('a one-way cut (D 6.2, D 9.6)', () => {
     )
   })
 
-  it('both: another leads, and stays', () => {
+  it('PreVote and CheckQuorum: a new leader is elected and remains leader', () => {
     const run = play('one-way-cut-both', 3000)
     const second = run.first('BecameLeader', 300)
     expect(run.facts('Committed').some(({ at }) => at < millis(1800))).toBe(true)
@@ -175,8 +173,8 @@ describe('log compaction (§7)', () => {
   })
 })
 
-describe('membership (§6, D 4)', () => {
-  it('without catching up, an empty newcomer holds up every commit', () => {
+describe('membership (§6, Thesis ch. 4)', () => {
+  it('without catch-up, an empty new server blocks all commits', () => {
     const [off, on] = [play('new-server', 1500), play('new-server-catch-up', 1500)]
     const putOf = (run: LibraryRun) =>
       run.facts('ClientAnswered').find(({ command }) => command.kind === 'Put')?.took ?? NaN
@@ -209,7 +207,7 @@ describe('membership (§6, D 4)', () => {
     expect(joint.first('Committed', 600).storedOn).not.toContain(2)
   })
 
-  it('a jump: two leaders, each with a majority of its own', () => {
+  it('switching configurations directly allows two leaders with disjoint majorities', () => {
     const run = play('disjoint-majorities', 10_000)
     expect(run.leaders).toHaveLength(2)
     expect(run.violation).toMatchObject({ kind: 'LeaderCompleteness', servers: [3, 1], term: 2, index: 3 })
@@ -243,7 +241,7 @@ describe('membership (§6, D 4)', () => {
     expect(run.first('BecameLeader', 480).voters).toEqual([1, 4, 5])
   })
 
-  it('mended: S2 puts its change off', () => {
+  it('with the 2015 fix, S2 postpones its change', () => {
     const run = play('bug-of-2015-mended', 10_000)
     expect(run.violation).toBeNull()
     expect(run.first('ChangeHeld')).toMatchObject({ server: 2, why: 'NoOwnEntry' })
@@ -251,13 +249,13 @@ describe('membership (§6, D 4)', () => {
     expect(run.first('BecameLeader', 480)).toMatchObject({ server: 1, term: 3 })
   })
 
-  it('a removed server deposes one leader after the other', () => {
+  it('a removed server repeatedly deposes the leader', () => {
     const run = play('removed-server', 2499)
     const deposed = run.facts('TermAdopted', 200).filter(({ role, from }) => role === 'leader' && from === 5)
     expect(deposed.length).toBeGreaterThanOrEqual(3)
   })
 
-  it('unless nobody listens to it', () => {
+  it('CheckQuorum or PreVote stops a removed server from disrupting the cluster', () => {
     const deaf = play('removed-server-check-quorum', 2499)
     const refused = deaf.facts('VoteRefused', 200)
     expect(refused.length).toBeGreaterThan(10)
@@ -271,8 +269,8 @@ describe('membership (§6, D 4)', () => {
   })
 })
 
-describe('leadership transfer (D 3.10)', () => {
-  /** How long the cluster took to have a leader that is up, from when it began to lack one. */
+describe('leadership transfer (Thesis §3.10)', () => {
+  /** Returns how long the cluster had no running leader, in microseconds. */
   const gap = (run: LibraryRun) => {
     const elected = run.first('BecameLeader', 290).at
     const lost = run.facts('TermAdopted', 290).find(({ role }) => role === 'leader')?.at
@@ -288,7 +286,7 @@ describe('leadership transfer (D 3.10)', () => {
   })
 })
 
-describe('sessions (§8, D 6.3)', () => {
+describe('sessions (§8, Thesis §6.3)', () => {
   const gets = (run: LibraryRun) =>
     run.facts('ClientAnswered').flatMap(({ result }) => (result.kind === 'Found' ? [result.value] : []))
 
@@ -299,7 +297,7 @@ describe('sessions (§8, D 6.3)', () => {
     expect(gets(run)).toEqual(['1', '1'])
   })
 
-  it('on: it is applied once, and answered all the same', () => {
+  it('on: the put is applied once, and the retry still gets a reply', () => {
     const run = play('lost-reply-session', 1000)
     expect(run.facts('MessageLost').map(({ message }) => message)).toEqual(['ClientReply'])
     expect(run.facts('CommandSkipped')).toMatchObject([{ why: 'Repeated' }])
@@ -308,7 +306,7 @@ describe('sessions (§8, D 6.3)', () => {
   })
 })
 
-describe('reads (§8, D 6.4)', () => {
+describe('reads (§8, Thesis §6.4)', () => {
   const answer = (id: string) =>
     play(id, 1500)
       .facts('ClientAnswered')
@@ -333,7 +331,7 @@ describe('reads (§8, D 6.4)', () => {
   })
 })
 
-describe('performance (D 10.2)', () => {
+describe('performance (Thesis §10.2)', () => {
   const sent = (run: LibraryRun) => run.facts('EntriesSent').length
   const lastCommit = (run: LibraryRun) => run.facts('Committed').at(-1)?.at ?? NaN
 
@@ -355,12 +353,12 @@ describe('performance (D 10.2)', () => {
     expect(stopping.facts('PipelineFull').length).toBeGreaterThan(0)
   })
 
-  it('a disk that writes in parallel commits earlier by one write', () => {
+  it('parallel writes commit one disk write sooner', () => {
     const [one, other] = [play('slow-disks', 600), play('slow-disks-parallel', 600)]
     expect(lastCommit(one) - lastCommit(other)).toBe(millis(30))
   })
 
-  it('what was not written is lost, and was not counted', () => {
+  it('the leader’s unwritten copy does not count toward the quorum and is lost in a crash', () => {
     const run = play('unwritten', 1500)
     expect(run.first('Committed').storedOn).not.toContain(1)
     expect(run.first('ServerCrashed')).toMatchObject({ server: 1, lastIndex: 0 })
@@ -370,7 +368,7 @@ describe('performance (D 10.2)', () => {
 })
 
 describe('storage faults', () => {
-  it('a vote that is kept is given once; one that is lost elects two leaders in a term', () => {
+  it('a persisted vote prevents a second vote; losing it elects two leaders in one term', () => {
     const kept = play('kept-vote', 2000)
     expect(kept.violation).toBeNull()
     expect(kept.first('VoteRefused')).toMatchObject({
@@ -383,7 +381,7 @@ describe('storage faults', () => {
     expect(lost.leaders).toEqual([1, 2])
   })
 
-  it('a disk that is kept stops S2; one that is lost loses a committed entry', () => {
+  it('an intact disk blocks S2’s election; a wiped disk loses a committed entry', () => {
     const kept = play('kept-disk', 3000)
     expect(kept.violation).toBeNull()
     expect(kept.first('VoteRefused')).toMatchObject({ server: 3, candidate: 2, why: { kind: 'LogBehind' } })

@@ -10,7 +10,7 @@ import {
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** Figure 7: S1 is to lead term 8; S2 to S7 are its followers (a) to (f). */
+/** Figure 7 of the Raft paper: S1 is about to lead term 8, and S2 to S7 are followers (a) to (f). */
 export const figure7Scenario = buildScenario({
   name: 'Figure 7: six logs are repaired',
   seed: 7,
@@ -19,15 +19,16 @@ export const figure7Scenario = buildScenario({
     initialDiskState(7, 5, '1114455666'),
     initialDiskState(7, 5, '111445566'), // (a) lacks one entry
     initialDiskState(7, 5, '1114'), // (b) lacks many
-    initialDiskState(6, 4, '11144556666'), // (c) led term 6 and has one too many
-    initialDiskState(7, 5, '111445566677'), // (d) led term 7 and has two too many
-    initialDiskState(4, 6, '1114444'), // (e) led term 4: some too many, some missing
+    initialDiskState(6, 4, '11144556666'), // (c) led term 6 and has one extra entry
+    initialDiskState(7, 5, '111445566677'), // (d) led term 7 and has two extra entries
+    initialDiskState(4, 6, '1114444'), // (e) led term 4 and has both extra and missing entries
     initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
   ],
   script: [atMillis(10, forceElectionTimeout(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
   view: initialViewAt(30, 50),
 })
 
+/** A new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
 export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
   id: 'figure-7',
   title: 'Log repair (Figure 7)',

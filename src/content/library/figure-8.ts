@@ -17,7 +17,10 @@ import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** Figure 8 (a) to (c). A candidacy is forced twice where the others have voted in the first one's term before. */
+/**
+ * The script for stages (a) to (c) of Figure 8 in the Raft paper. In (c), S1 times out twice because S3 and
+ * S4 have already voted in term 3.
+ */
 export const figure8ScriptPrefix: readonly ScriptItem[] = [
   atMillis(10, forceElectionTimeout(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
   atMillis(70, partitionNetwork([1, 2], [3, 4, 5])),
@@ -35,13 +38,14 @@ export const figure8ScriptPrefix: readonly ScriptItem[] = [
   atMillis(292, partitionNetwork([1, 2, 3], [4, 5])),
 ]
 
+/** The seed, initial logs and settings shared by all Figure 8 scenarios. */
 export const figure8Cluster = {
   seed: 1,
   initial: [1, 2, 3, 4, 5].map(() => initialDiskState(1, 1, '1')),
   settings: LONG_CLIENT_TIMEOUTS,
 }
 
-/** Figure 8 (e). */
+/** Figure 8 (e): S1 commits the old entry by replicating an entry from its own term. */
 export const figure8eScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but not committed',
@@ -54,7 +58,7 @@ export const figure8eScenario = buildScenario({
   view: initialViewAt(330, 50),
 })
 
-/** Figure 8 (d). */
+/** Figure 8 (d): S5 overwrites the old entry even though a majority stored it. */
 export const figure8dScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but still erased',
@@ -73,6 +77,7 @@ export const figure8dScenario = buildScenario({
   view: initialViewAt(475, 50),
 })
 
+/** An entry from an old term is committed only along with one from the current term (Raft §5.4.2). */
 export const figure8CommittedExample = toLibraryEntry('Log replication', figure8eScenario, {
   id: 'figure-8',
   title: 'An old entry on a majority (Figure 8)',
@@ -99,6 +104,7 @@ export const figure8CommittedExample = toLibraryEntry('Log replication', figure8
   ],
 })
 
+/** An entry from an old term is overwritten despite being on a majority (Raft §5.4.2). */
 export const figure8OverwrittenExample = toLibraryEntry('Log replication', figure8dScenario, {
   id: 'figure-8-overwritten',
   title: 'Why counting is not enough (Figure 8 d)',

@@ -2,13 +2,13 @@ import { buildScenario, initialViewAt } from '../../core/scenario/script-builder
 import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** §5.2: the first timer to run out makes a candidate, and a majority of votes makes it a leader. */
 const firstElectionScenario = buildScenario({
   name: 'The first election',
   seed: 12,
   view: initialViewAt(165, 100),
 })
 
+/** The first server to time out becomes a candidate and wins a majority of votes (Raft §5.2). */
 export const firstElectionExample = toLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
   title: 'The first election',

@@ -11,7 +11,6 @@ import {
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** §5.2: silence is how followers learn that their leader is gone. */
 const leaderCrashScenario = buildScenario({
   name: 'The leader crashes',
   seed: 12,
@@ -25,6 +24,7 @@ const leaderCrashScenario = buildScenario({
   view: initialViewAt(245, 50),
 })
 
+/** Followers detect a crashed leader by its missing heartbeats and elect a new one (Raft §5.2). */
 export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashScenario, {
   id: 'leader-crash',
   title: 'The leader crashes',

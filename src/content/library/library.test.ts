@@ -38,7 +38,9 @@ const get = (id: string): Scenario => {
   return entry.scenario
 }
 
-/** The facts of some kinds, in the milliseconds after the scenario's view. */
+/**
+ * Returns facts of the given kinds in the first `within` milliseconds after the scenario's opening position.
+ */
 function factsAfterOpening<K extends FactKind>(id: string, within: number, ...kinds: K[]) {
   const { at } = get(id).view
   const { facts } = play(get(id), at / 1000 + within)
@@ -48,7 +50,7 @@ function factsAfterOpening<K extends FactKind>(id: string, within: number, ...ki
   )
 }
 
-/** Each log as its terms. */
+/** Returns each server's log as a string of terms. */
 const logs = (world: World): string[] =>
   world.hosts.map(({ server }) =>
     server.log.buffer
@@ -60,7 +62,7 @@ const commits = (world: World): number[] => world.hosts.map(({ server }) => serv
 const leaders = (world: World): number[] =>
   world.hosts.filter(({ up, server }) => up && server.role === 'leader').map(({ id }) => id)
 
-/** Runs until the judge finds a promise broken. */
+/** Runs until the first safety violation, or until `until` microseconds. */
 function playChecked(scenario: Scenario, until: number) {
   const world = new World(scenario)
   const checker = new RunChecker(world)
@@ -80,7 +82,7 @@ function playChecked(scenario: Scenario, until: number) {
 describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entry) => {
   const { title, description, violatesSafety, scenario } = entry
 
-  it('runs for ten seconds without standing still, or ends where it shall', () => {
+  it('runs for ten seconds, and violates safety only if it is meant to', () => {
     const { world, violation, notes } = playChecked(scenario, 10_000_000)
     expect(world.events).toBeLessThan(20_000)
     expect(world.halted).toBeNull()
@@ -89,24 +91,24 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
     if (violation === null) expect(leaders(world).length).toBe(1)
   })
 
-  it('opens before it ends', () => {
+  it('opens before any violation', () => {
     const { violation, notes } = playChecked(scenario, scenario.view.at)
     expect(violation).toBeNull()
     expect(notes).toEqual([])
   })
 
-  it('does the same each time', () => {
+  it('is deterministic', () => {
     expect(stateHash(playChecked(scenario, 3_000_000).world)).toBe(
       stateHash(playChecked(scenario, 3_000_000).world),
     )
   })
 
-  it('finds something to act on in each line of its script', () => {
+  it('has no intervention without an effect', () => {
     const { told } = playChecked(scenario, 3_000_000)
     expect(told.filter(({ kind }) => kind === 'NothingToDo')).toEqual([])
   })
 
-  it('is named, and described in two or three sentences', () => {
+  it('has a name and a description of two or three sentences', () => {
     expect([title, scenario.name].every((name) => name.length > 0)).toBe(true)
     const sentences = description.replace(/ \([^)]*\)\.$/, '.').split(/(?<=\.) /)
     expect(sentences.length).toBeGreaterThanOrEqual(2)
@@ -116,12 +118,12 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
     }
   })
 
-  it('can be shared, in a short link', async () => {
+  it('is valid and fits in a short link', async () => {
     expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
     expect((await encodeScenarioLink(scenario, 0x9e3779b1)).length).toBeLessThanOrEqual(800)
   })
 
-  it('has sensible settings, but for the rules that it is about', () => {
+  it('has no settings warnings, except for the settings it demonstrates', () => {
     const about: readonly SettingKey[] = ['sessions', ...(entry.variantGroup?.settings ?? [])]
     const odd = findSettingsWarnings(scenario.settings).filter(
       ({ keys }) => !keys.every((key) => about.includes(key)),
@@ -130,33 +132,36 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
   })
 })
 
-test('chapters come in their order', () => {
+test('entries are sorted by chapter, and no chapter is empty', () => {
   const order = SCENARIO_LIBRARY.map(({ chapter }) => LIBRARY_CHAPTERS.indexOf(chapter))
   expect(order).toEqual(order.toSorted((a, b) => a - b))
   expect(new Set(order).size).toBe(LIBRARY_CHAPTERS.length)
 })
 
-describe('pairs', () => {
+describe('variant groups', () => {
   const paired = SCENARIO_LIBRARY.flatMap((entry) =>
     entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
       ? []
       : [[entry.id, entry, entry.variantGroup] as const],
   )
 
-  it('are there', () => {
+  it('exist', () => {
     expect(paired.length).toBeGreaterThan(15)
   })
 
-  it.each(paired)('%s differs from the first of them only in what is named', (_, { scenario }, pair) => {
-    const first = SCENARIO_LIBRARY.find(({ id }) => id === pair.baselineId)
-    if (first === undefined) throw new Error(`no ${pair.baselineId}`)
-    expect(first.variantGroup).toEqual(pair)
-    // Each has a story of its own.
-    const of = { ...first.scenario, stops: scenario.stops }
-    expect({ ...scenario.settings, ...pick(of.settings, pair.settings) }).toEqual(of.settings)
-    expect({ ...scenario, name: of.name }).not.toEqual(of)
-    expect({ ...scenario, name: of.name, settings: of.settings, script: of.script }).toEqual(of)
-  })
+  it.each(paired)(
+    '%s differs from its baseline only in its script and the listed settings',
+    (_, { scenario }, pair) => {
+      const first = SCENARIO_LIBRARY.find(({ id }) => id === pair.baselineId)
+      if (first === undefined) throw new Error(`no ${pair.baselineId}`)
+      expect(first.variantGroup).toEqual(pair)
+      // Ignore the tour, which differs for every variant.
+      const of = { ...first.scenario, stops: scenario.stops }
+      expect({ ...scenario.settings, ...pick(of.settings, pair.settings) }).toEqual(of.settings)
+      expect({ ...scenario, name: of.name }).not.toEqual(of)
+      expect({ ...scenario, name: of.name, settings: of.settings, script: of.script }).toEqual(of)
+    },
+  )
 })
 
 const pick = (settings: Settings, keys: readonly SettingKey[]): Partial<Settings> =>
@@ -166,7 +171,7 @@ test('ids are unique', () => {
   expect(new Set(SCENARIO_LIBRARY.map(({ id }) => id)).size).toBe(SCENARIO_LIBRARY.length)
 })
 
-test('fresh: one candidate, and a leader before 190 ms, that stays', () => {
+test('fresh: a single candidate wins within 190 ms and remains leader', () => {
   const { facts } = play(get('fresh'), 5000)
   expect(facts.filter(({ kind }) => kind === 'BecameCandidate')).toHaveLength(1)
   const elected = facts.filter(({ kind }) => kind === 'BecameLeader')
@@ -174,14 +179,14 @@ test('fresh: one candidate, and a leader before 190 ms, that stays', () => {
   expect(elected[0]?.at).toBeLessThan(190_000)
 })
 
-test('first-election: S4 stands right after the view and leads', () => {
+test('first-election: S4 wins right after the opening position', () => {
   expect(factsAfterOpening('first-election', 50, 'BecameCandidate', 'BecameLeader')).toMatchObject([
     { kind: 'BecameCandidate', server: 4 },
     { kind: 'BecameLeader', server: 4, term: 1 },
   ])
 })
 
-test('split-vote: three stand at once, nobody wins; then one stands alone', () => {
+test('split-vote: three candidates split the vote, then a single candidate wins', () => {
   const stood = factsAfterOpening('split-vote', 200, 'BecameCandidate', 'BecameLeader')
   expect(stood.map(({ kind, term }) => `${kind} ${term}`)).toEqual([
     'BecameCandidate 1',
@@ -193,7 +198,7 @@ test('split-vote: three stand at once, nobody wins; then one stands alone', () =
   expect((stood[2]?.at ?? NaN) - (stood[0]?.at ?? 0)).toBeLessThan(2000)
 })
 
-test('leader-crash: the leader goes, a new one comes, the old one follows', () => {
+test('leader-crash: a new leader takes over, and the old one catches up', () => {
   expect(
     factsAfterOpening(
       'leader-crash',
@@ -214,14 +219,14 @@ test('leader-crash: the leader goes, a new one comes, the old one follows', () =
 })
 
 describe('minority-leader', () => {
-  it('has two leaders at its view; the minority’s has entries that are not committed', () => {
+  it('opens with two leaders, and the minority leader has uncommitted entries', () => {
     const { world } = play(get('minority-leader'), get('minority-leader').view.at / 1000)
     expect(leaders(world)).toEqual([1, 5])
     expect(logs(world)).toEqual(['111', '111', '12', '12', '12'])
     expect(commits(world)).toEqual([1, 1, 2, 2, 2])
   })
 
-  it('heals, and they are erased', () => {
+  it('erases the uncommitted entries when the partition heals', () => {
     expect(factsAfterOpening('minority-leader', 50, 'Healed', 'EntriesErased')).toMatchObject([
       { kind: 'Healed' },
       { kind: 'EntriesErased', server: 2, leader: 5, first: 2, last: 3 },
@@ -255,7 +260,7 @@ describe('figure-7', () => {
     ])
   })
 
-  it('makes all logs the leader’s', () => {
+  it('makes every log match the leader’s', () => {
     const { world } = play(get('figure-7'), 300)
     expect([logs(world), commits(world)]).toEqual([Array(7).fill('11144556668'), Array(7).fill(11)])
   })
@@ -268,7 +273,7 @@ describe('figure-8', () => {
     expect(world.hosts.map(({ up }) => up)).toEqual([false, true, true, true, false])
   })
 
-  it('(c): the entry of term 2 gets onto a majority right after the view and is held back', () => {
+  it('(c): the term 2 entry reaches a majority but is not committed', () => {
     const held = factsAfterOpening('figure-8', 30, 'CommitHeld', 'Committed')
     expect(held).toMatchObject([{ kind: 'CommitHeld', server: 1, index: 2, entryTerm: 2, term: 4 }])
     const { world } = play(get('figure-8'), 355)

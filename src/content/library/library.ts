@@ -31,7 +31,7 @@ import { leadershipTransferExamples } from './transfer.ts'
 
 export type { LibraryEntry }
 
-/** All of them, by chapter, the easiest first. */
+/** All built-in example scenarios, grouped by chapter and ordered from easiest to hardest. */
 export const SCENARIO_LIBRARY: readonly LibraryEntry[] = [
   {
     id: 'fresh',

@@ -2,7 +2,6 @@ import { buildScenario, initialViewAt } from '../../core/scenario/script-builder
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** §5.1, §5.3: messages get lost, doubled and overtaken; the logs agree all the same. */
 const lossyNetworkScenario = buildScenario({
   name: 'A lossy network',
   seed: 4,
@@ -10,6 +9,7 @@ const lossyNetworkScenario = buildScenario({
   view: initialViewAt(285, 50),
 })
 
+/** Logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
 export const lossyNetworkExample = toLibraryEntry('Unreliable networks', lossyNetworkScenario, {
   id: 'lossy-network',
   title: 'A lossy network',

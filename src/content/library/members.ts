@@ -19,7 +19,7 @@ import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Membership changes'
 
-/** D 4.2.1, Figure 4.4: one of three servers is down when an empty fourth one comes. */
+/** Adding an empty fourth server while one of three is down, without and with catch-up (Thesis §4.2.1). */
 export const addServerExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -67,7 +67,7 @@ export const addServerExamples = defineLibraryVariants(
   },
 )
 
-/** D 4.2.2, §6: the third issue of membership changes. */
+/** A leader commits a configuration that excludes itself, then steps down (Raft §6, Thesis §4.2.2). */
 export const removeLeaderExample = defineLibraryEntry(
   CHAPTER,
   {
@@ -99,7 +99,7 @@ export const removeLeaderExample = defineLibraryEntry(
   },
 )
 
-/** §6: three of five servers are replaced in one change. */
+/** Replacing two of three servers at once, which only joint consensus allows (Raft §6). */
 export const jointConsensusExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -149,7 +149,7 @@ export const jointConsensusExamples = defineLibraryVariants(
   },
 )
 
-/** §6, Figure 10: S2 and S3 know nothing of the change yet. */
+/** A partition during a membership change, without and with joint consensus (Raft §6, Figure 10). */
 export const disjointMajoritiesExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -203,7 +203,10 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
   },
 )
 
-/** The bug that D. Ongaro reported in July 2015: D 4.1's changes of one server, under different leaders. */
+/**
+ * The bug in single-server membership changes (Thesis §4.1) that Diego Ongaro reported in July 2015, and its
+ * fix. Competing changes by different leaders can produce majorities that do not overlap.
+ */
 export const singleServerChangeBugExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -269,7 +272,7 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
   },
 )
 
-/** D 4.2.3: S5 has not been told that it is out. */
+/** A removed server keeps starting elections, unless CheckQuorum or PreVote is on (Thesis §4.2.3). */
 export const removedServerExamples = defineLibraryVariants(
   CHAPTER,
   {

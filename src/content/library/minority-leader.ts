@@ -12,7 +12,6 @@ import {
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** §5.2, §5.3, §5.4: a leader without a majority can take commands, but never commit them. */
 const minorityLeaderScenario = buildScenario({
   name: 'A leader in the minority',
   seed: 3,
@@ -29,6 +28,7 @@ const minorityLeaderScenario = buildScenario({
   view: initialViewAt(690, 50),
 })
 
+/** A leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
 export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
   id: 'minority-leader',
   title: 'A leader in the minority',

@@ -10,7 +10,7 @@ import {
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** §8: a client has its answer, but the leader that knew why is gone. */
+/** A new leader inherits an entry from an earlier term, without and with a no-op to commit it (Raft §8). */
 export const noOpEntryExamples = defineLibraryVariants(
   'Log replication',
   {

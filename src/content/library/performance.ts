@@ -17,7 +17,7 @@ const CHAPTER = 'Performance'
 const burst = (start: number) =>
   [1, 2, 3, 4, 5, 6].map((i) => atMillis(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
 
-/** D 10.2.2: many commands, one message. */
+/** A burst of commands, without and with batching (Thesis §10.2.2). */
 export const batchingExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -52,7 +52,7 @@ export const batchingExamples = defineLibraryVariants(
   },
 )
 
-/** D 10.2.2: one message at a time, or several in flight. */
+/** A burst of commands with one or with several AppendEntries in flight per follower (Thesis §10.2.2). */
 export const pipeliningExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -93,7 +93,7 @@ export const pipeliningExamples = defineLibraryVariants(
   },
 )
 
-/** D 10.2.1: the leader's disk and the network work one after the other, or side by side. */
+/** The leader writes to its disk either before replicating or in parallel with it (Thesis §10.2.1). */
 export const parallelWriteExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -142,7 +142,7 @@ export const parallelWriteExamples = defineLibraryVariants(
   },
 )
 
-/** D 10.2.1: what was not durable is gone, and was never counted. */
+/** The leader crashes before writing an entry that a majority of followers already store (Thesis §10.2.1). */
 export const crashBeforeWriteExample = defineLibraryEntry(
   CHAPTER,
   {

@@ -10,7 +10,7 @@ import {
 import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** D 9.6: who was cut off has raised its term all the while. */
+/** An isolated server rejoins. Without PreVote, its higher term deposes a healthy leader (Thesis §9.6). */
 export const preVoteExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {

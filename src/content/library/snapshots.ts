@@ -9,7 +9,7 @@ import {
 import { highlightEntry } from '../../core/scenario/target-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** §7: S3 was down while the others went on. */
+/** A follower catches up after a long outage, from the log, a snapshot or a chunked snapshot (Raft §7). */
 export const snapshotExamples = defineLibraryVariants(
   'Log compaction',
   {

@@ -3,7 +3,7 @@ import { buildScenario, initialViewAt } from '../../core/scenario/script-builder
 import { highlightMessage } from '../../core/scenario/target-builders.ts'
 import { toLibraryEntry } from './entry.ts'
 
-/** §5.2: three of five start an election almost at once, and none gets three votes; the next timeouts decide. */
+/** A scenario seeded so that three of five servers time out almost simultaneously and none wins term 1. */
 export const splitVoteScenario = buildScenario({
   name: 'A split vote',
   seed: 1936,
@@ -11,6 +11,7 @@ export const splitVoteScenario = buildScenario({
   view: initialViewAt(148, 100),
 })
 
+/** Randomized election timeouts resolve a split vote (Raft §5.2). */
 export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScenario, {
   id: 'split-vote',
   title: 'A split vote',

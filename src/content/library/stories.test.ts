@@ -8,13 +8,13 @@ import { toPlainText } from '../narration/sentence.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 /*
- * stories.txt has the words of every story beside what the run itself tells of that moment, to be compared by a reader.
- * `npx vitest run stories --update` writes it anew.
+ * testing/tours.txt lists each tour step next to the latest notable event, so a reviewer can check that they
+ * agree. Regenerate it with `npx vitest run library/tours --update`.
  */
 
 const entriesWithTours = SCENARIO_LIBRARY.filter(({ id }) => id !== 'fresh')
 
-it('every story is as it was read beside its run', async () => {
+it('every tour matches the reviewed snapshot', async () => {
   const text = `${entriesWithTours.map(formatTour).join('\n\n')}\n`
   await expect(text).toMatchFileSnapshot('testing/stories.txt')
 })
@@ -38,7 +38,7 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
 
 const ms = (time: number): string => (time / 1000).toFixed(1)
 
-/** What a stop points at and what is not there at that moment. */
+/** Returns the highlight targets that do not exist in the world's current state. */
 function missingTargets(
   { network, hosts }: World,
   targets: readonly HighlightTarget[],
@@ -65,7 +65,7 @@ const isSame = (a: MessageName, b: MessageName): boolean =>
 describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as const))('%s', (_, scenario) => {
   const { stops, view } = scenario
 
-  it('begins where it opens, says what to watch for, and has an end', () => {
+  it('starts at the opening position with what to watch for, and has 2 to 9 steps in time order', () => {
     expect(stops[0]).toMatchObject({ at: view.at, text: expect.stringMatching(/\*\*(Watch|Count) .*\*\*$/) })
     expect(stops.length).toBeGreaterThanOrEqual(2)
     expect(stops.length).toBeLessThanOrEqual(9)
@@ -73,7 +73,7 @@ describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as cons
     expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
   })
 
-  it('points only at what is there', () => {
+  it('highlights only targets that exist', () => {
     const world = new World(scenario)
     for (const { at, text, targets } of stops) {
       while (world.nextAt() <= at && world.advance());
@@ -81,7 +81,7 @@ describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as cons
     }
   })
 
-  it('points at the entry that a sentence gives the number of', () => {
+  it('highlights every entry that the text mentions by index', () => {
     for (const { text, targets } of stops)
       for (const [, index] of text.matchAll(/\bentry (\d+)/g))
         expect(targets, text).toContainEqual(expect.objectContaining({ kind: 'entry', index: Number(index) }))

@@ -3,22 +3,22 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
 import { highlightServers } from '../../core/scenario/target-builders.ts'
 
-/** What a scenario of the library tells. The events and their times: `npm run sim -- ID`. */
+/** The text of a library scenario's tour. To look up event times, run `npm run sim -- ID`. */
 export interface TourDefinition {
-  /** What it is about. */
+  /** Shown in the library and at the start of the first step. */
   readonly description: string
-  /** What to watch for, and what of it is there already, beside the servers that these words name. */
+  /** The sentence that ends the first step, telling the user where to look. */
   readonly watchFor: string
   readonly targets?: readonly Targets[]
-  /** What has happened by later moments. */
+  /** The steps after the first, in time order. */
   readonly steps: readonly StepDefinition[]
 }
 
-/** The moment in ms, the words, and what they speak of beside the servers that they name. */
+/** A step's time, text and extra highlight targets. Servers named in the text are highlighted automatically. */
 type StepDefinition = readonly [ms: number, text: string, ...points: readonly Targets[]]
 type Targets = readonly HighlightTarget[]
 
-/** The scenario with its story: it begins with what it is about, and rests where something has happened. */
+/** Returns the scenario with a tour: an introduction at its opening position, followed by `steps`. */
 export function withTour(
   scenario: Scenario,
   { description, watchFor, targets = [], steps }: TourDefinition,

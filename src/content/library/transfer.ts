@@ -9,7 +9,7 @@ import {
 } from '../../core/scenario/script-builders.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** D 3.10: S1 has to be switched off at 400 ms. */
+/** Shutting down a leader, without and with a leadership transfer first (Thesis §3.10). */
 export const leadershipTransferExamples = defineLibraryVariants(
   'Handing over leadership',
   { seed: 16, view: initialViewAt(295, 50, 1) },

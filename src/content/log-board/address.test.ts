@@ -6,7 +6,7 @@ test.for([
   ['1124.112.112.11.113d', 'S1: 1 1 2 4\nS2: 1 1 2\nS3: 1 1 2\nS4: 1 1\nS5: 1 1 3 down'],
   ['0.0.0', 'S1: -\nS2: -\nS3: -'],
   ['-9-10-11.9.0t12v0.0t12v2d', 'S1: 9 10 11\nS2: 9\nS3: - term 12 vote none\nS4: - term 12 vote S2 down'],
-] as const)('%s has the logs, and they have it', ([encoded, text]) => {
+] as const)('%s round-trips', ([encoded, text]) => {
   const read = decodeBoardFromUrl(encoded)
   expect(read.ok && formatBoard(read.board)).toBe(text)
   const typed = parseBoard(text)
@@ -21,7 +21,7 @@ test.for([
   expect(decodeBoardFromUrl(encoded)).toEqual({ ok: false, sentence })
 })
 
-test('an oversized address is rejected by its length, before it is parsed', () => {
+test('oversized input is rejected by its length, before it is parsed', () => {
   expect(decodeBoardFromUrl('1'.repeat(200_000))).toEqual({
     ok: false,
     sentence: 'The address of these logs is too long.',

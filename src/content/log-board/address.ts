@@ -2,9 +2,9 @@ import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { type BoardParseResult, MAX_BOARD_TEXT_LENGTH, parseBoard } from './parse.ts'
 
 /**
- * Logs as part of an address, short enough to be read out: `1124.112.0.113d` are four logs, the third one empty and S4
- * down. After the terms there can be a server's own term and its vote, `113t4v2`, and `v0` for no vote. A log with a term
- * above 9 has a dash before each: `-9-10-11`.
+ * Encodes a log board compactly for a URL. `1124.112.0.113d` is four logs, with S3's empty and S4 down. A log
+ * may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term exceeds 9, every
+ * term in that log is prefixed with a dash (`-9-10-11`).
  */
 export function encodeBoardForUrl(board: LogBoardState): string {
   return board
@@ -20,7 +20,7 @@ export function encodeBoardForUrl(board: LogBoardState): string {
     .join('.')
 }
 
-/** The logs in an address, or a sentence about what is wrong with it. */
+/** Parses the output of `encodeBoardForUrl`. Returns a user-facing error message for invalid input. */
 export function decodeBoardFromUrl(encoded: string): BoardParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: 'The address of these logs is too long.' }

@@ -109,7 +109,7 @@ test.each([
   expect(Object.values(explainUnreachableLogs(answer.why)).filter(Boolean).join(' ')).toBe(reason)
 })
 
-test('the cluster that begins with a board is valid, and agrees on who can win', () => {
+test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
   const all = enumerateLogs(2, 3)
   let count = 0
   for (const logs of logCombinations([all, all, all, ['', '12'], ['', '1']])) {

@@ -13,7 +13,7 @@ test.each([
   expect(parseBoard(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
 })
 
-test('terms, votes, and which servers are down', () => {
+test('parses current terms, votes and crashed servers', () => {
   const text = 'S1: 1 1 term 3 vote S2\nS2: 1 term 3 vote none down\nS3: - down'
   const parsed = parseBoard(text)
   expect(parsed).toEqual({
@@ -39,7 +39,7 @@ test.each([
   ['1 vote S1', 'S1: a vote belongs to a term. Add the term too, such as “term 4”.'],
   ['- term 0 vote S1', 'S1: there are no votes in term 0.'],
   ['1 term 1 vote S4', 'S1: after “vote”, name a server, such as S2, or “none”.'],
-])('%j is refused', (text, sentence) => {
+])('rejects %j', (text, sentence) => {
   expect(parseBoard(text)).toEqual({ ok: false, sentence })
 })
 

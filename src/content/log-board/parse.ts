@@ -1,17 +1,23 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MOST_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
+/** Maximum number of entries per server on the log board. */
 export const MAX_BOARD_LOG_ENTRIES = 30
+/** Highest term that the log board accepts. */
 export const MAX_BOARD_TERM = 99
-/** In characters. The largest board takes about 1,000, so this leaves room for any spacing. */
+/**
+ * Maximum input length in characters. The largest board needs about 1,000, which leaves room for any spacing.
+ */
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 
+/** A parsed log board, or a user-facing error message in `sentence`. */
 export type BoardParseResult =
   { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 
 /**
- * Logs as somebody types them, one line a server: `1 1 2`, `1,1,2`, `S3: 1 1 2`, and `-` for an empty one. After the
- * entries there can be `term 4`, `vote S2`, `vote none` and `down`.
+ * Parses user-typed logs, one server per line: `1 1 2`, `1,1,2`, `S3: 1 1 2`, or `-` for an empty log. The
+ * entries may be followed by `term 4`, `vote S2`, `vote none` and `down`. Returns a user-facing error message
+ * for invalid input.
  */
 export function parseBoard(text: string): BoardParseResult {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
@@ -38,7 +44,7 @@ export function parseBoard(text: string): BoardParseResult {
 
 const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence })
 
-/** One server, or what is wrong with it. */
+/** Parses one line without its server label. Returns an error message if it is invalid. */
 function parseServer(text: string, servers: number): LogBoardServer | string {
   const words = text
     .toLowerCase()
@@ -87,7 +93,7 @@ function parseVote(word: string, servers: number): ServerId | 'nobody' | null {
   return id >= 1 && id <= servers ? serverId(id) : null
 }
 
-/** The same text for the same board. */
+/** Formats a log board as text that `parseBoard` accepts, with one line per server. */
 export function formatBoard(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {

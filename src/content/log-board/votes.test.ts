@@ -10,7 +10,7 @@ const answerTo = (encoded: string) => {
   return analyzeLogBoard(read.board).kind
 }
 
-test('wherever clusters wander, their logs, terms and votes can occur', () => {
+test('logs, terms and votes from random runs are reported as reachable', () => {
   expect(compareWithRandomWalks(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
 })
 
@@ -19,13 +19,13 @@ test.for([
   [2, 3, 3],
   [3, 1, 2],
 ] as const)(
-  'with all terms and votes, the search agrees with one that tries everything: %i servers, %i entries, %i terms',
+  'the search agrees with brute force, including votes: %i servers, %i entries, %i terms',
   ([servers, entries, terms]) => {
     expect(compareWithMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
-test('an entry that a majority has may have come to it in a later term, and so be not committed', () => {
+test('an entry on a majority may be uncommitted if it was replicated in a later term', () => {
   const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
   const answer = analyzeLogBoard(read.ok ? read.board : [])
   expect(answer.kind === 'possible' && answer.fates[1]).toEqual(['yes', 'maybe'])
@@ -66,7 +66,7 @@ test.for([
   expect(answerTo(encoded)).toBe('impossible')
 })
 
-test('two cells show why a vote cannot be: the voter, and who needed its vote', () => {
+test('an impossible vote highlights the voter and the leader that needed its vote', () => {
   const read = decodeBoardFromUrl('2.0t2v2.0t2v3')
   const answer = analyzeLogBoard(read.ok ? read.board : [])
   expect(answer.kind === 'impossible' && answer.why.cells).toEqual([
@@ -75,6 +75,6 @@ test('two cells show why a vote cannot be: the voter, and who needed its vote', 
   ])
 })
 
-test('an entry can have been committed before a server had it that has it now (seed 120327)', () => {
+test('an entry may have been committed before one of its current holders received it (seed 120327)', () => {
   expect(compareWithRandomWalks([120327])).toEqual([])
 })

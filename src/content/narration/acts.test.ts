@@ -40,7 +40,7 @@ it.each<[Loose<Intervention>, string]>([
   [{ kind: 'Change', settings: { membership: 'joint' } }, 'Settings'],
   [{ kind: 'Change', settings: { preVote: true, loss: 0 } }, 'Settings'],
   [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'S1→S2 settings'],
-])('%j', (act, text) => {
+])('labels %j', (act, text) => {
   expect(formatInterventionLabel(act as Intervention)).toBe(text)
   expect(text.length).toBeLessThanOrEqual(20)
 })
@@ -55,6 +55,6 @@ it.each<[Loose<Intervention>, string]>([
   [{ kind: 'Mend', from: 1, to: 2 }, 'the link S1→S2 is repaired'],
   [{ kind: 'Deliver', message }, 'a message S1→S2 is delivered'],
   [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'the link S1→S2 gets the cluster’s settings'],
-])('%j, still to come', (act, text) => {
+])('describes %j in the present tense', (act, text) => {
   expect(describeIntervention(act as Intervention)).toBe(text)
 })

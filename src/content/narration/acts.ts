@@ -7,13 +7,13 @@ import { describeDiskLatency, describeSettingsChange, formatClockRate } from './
 
 const MAX_LABEL_LENGTH = 20
 
-/** The label of an intervention's mark on the timeline: `S4 crashed`, at most 20 characters. */
+/** Returns an intervention's timeline label, such as `S4 crashed`, truncated to 20 characters. */
 export function formatInterventionLabel(intervention: Intervention): string {
   const [text] = textsFor(intervention)
   return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }
 
-/** An intervention that is still to come: `S4 crashes` */
+/** Describes an intervention as a present-tense clause, such as `S4 crashes`. */
 export const describeIntervention = (intervention: Intervention): string => textsFor(intervention)[1]
 
 const textsFor = (intervention: Intervention): InterventionTexts =>
@@ -61,7 +61,7 @@ const FORMATTERS: {
   ],
   Partition: ({ groups }) => [
     'Partition',
-    // Servers in no group form one more. Which they are depends on how many there are by then.
+    // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
     `the network splits: ${formatPartitionGroups(groups)}${groups.length < 2 ? ' | all others' : ''}`,
   ],
   Isolate: ({ server }) => [`${nameOf(server)} isolated`, `${nameOf(server)} is isolated`],
@@ -88,7 +88,7 @@ function messageTexts({ from, to }: MessageName, done: string): InterventionText
   return [`${link} ${done}`, `a message ${link} is ${done}`]
 }
 
-/** One setting by its name and value, if there is room. */
+/** Returns the name and value of a single changed setting if they fit, and `Settings` otherwise. */
 function settingsLabel(settings: Partial<Settings>): string {
   const text = describeSettingsChange(settings)
   return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : 'Settings'

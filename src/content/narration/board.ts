@@ -18,14 +18,14 @@ import {
   spellOutNumber,
 } from './sentence.ts'
 
-/** Why something is as it is: in plain words, then what the paper calls it, if it has a name, and where. */
+/** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
 export interface RuleExplanation {
   readonly text: string
   readonly name: string | null
   readonly rule: Rule
 }
 
-/** Why no correct cluster can come to these logs. */
+/** Explains why no correct Raft cluster can produce the logs on a log board. */
 export function explainUnreachableLogs(why: UnreachableBoardReason): RuleExplanation {
   const [one, other] = why.cells
   switch (why.kind) {
@@ -104,7 +104,7 @@ function explainNoMajority({
   ].join(' ')
 }
 
-/** `S1 led terms 2 and 4. S5 led term 3.` */
+/** Lists which server led which terms, as in `S1 led terms 2 and 4. S5 led term 3.` */
 export function describeLeaderHistory(past: BoardHistory): string {
   if (past.length === 0) return 'Every cluster starts with empty logs.'
   const leaders = [...new Set(past.map(({ leader }) => leader))]
@@ -116,7 +116,7 @@ export function describeLeaderHistory(past: BoardHistory): string {
     .join(' ')
 }
 
-/** What one leader did. */
+/** Describes what one leader appended and who replicated it. The result contains `**bold**` markup. */
 export function describeLeaderTerm({ leader, term, from, to, recipients }: LeaderTerm): string {
   const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
@@ -131,7 +131,10 @@ export function describeLeaderTerm({ leader, term, from, to, recipients }: Leade
   return `**${nameOf(leader)} leads term ${term}.**${added}${copied.join('')}`
 }
 
-/** How a server would fare in an election: `wins with S2 and S3` */
+/**
+ * Describes how a server on the log board would do in an election, as in `wins with S2 and S3`. `servers` is
+ * the cluster size.
+ */
 export function describeBoardCandidate(
   { up, wins, voters, newer }: BoardElectionResult,
   servers: number,
@@ -143,7 +146,10 @@ export function describeBoardCandidate(
   return `loses: ${formatNodeList(newer)} ${pluralForm(newer.length, 'has a newer log', 'have newer logs')}`
 }
 
-/** Whether an entry is safe: `No. Three of five servers have it, but S5 can win with S2 and S3 and erase it.` */
+/**
+ * Answers whether an entry on the log board is safe from being overwritten. `holders` of `servers` servers
+ * store it, and `loss` is an election that would overwrite it, or `null` if there is none.
+ */
 export function describeEntrySafety(
   fate: CommitStatus | null,
   holders: number,
@@ -168,7 +174,7 @@ export function describeEntrySafety(
 const describeTooFewUp = (up: number, servers: number): string =>
   `only ${spellOutNumber(up)} of ${spellOutNumber(servers)} servers ${pluralForm(up, 'is', 'are')} up`
 
-/** How a correct cluster comes to some logs. A step is what changes a log, or who leads. */
+/** Summarizes the run that produces a board's logs: its leaders, and the number of elections and entries. */
 export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
@@ -178,7 +184,7 @@ export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
   return `${describeLeaderHistory(history)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
 }
 
-/** Whether a correct cluster can come to some logs, and how, or why not. */
+/** States whether a correct cluster can produce a board's logs, followed by how or why not. */
 export function describeLogReachability(answer: LogBoardAnalysis): string {
   switch (answer.kind) {
     case 'possible':

@@ -1,13 +1,16 @@
-/** A word that every page explains. */
+/** A Raft term and its definition. */
 export interface GlossaryEntry {
   readonly word: string
-  /** As it appears in texts, the word itself included; lower case where it is not the paper's own name. */
+  /**
+   * The spellings to match in text, including `word` itself. Lowercase, except for identifiers from the
+   * paper.
+   */
   readonly forms: readonly string[]
   /** One sentence for a reader who has never heard of Raft. */
   readonly definition: string
 }
 
-/** In the order in which a newcomer meets them. */
+/** Definitions of Raft terms, in the order a beginner encounters them. */
 export const GLOSSARY: readonly GlossaryEntry[] = [
   {
     word: 'leader',

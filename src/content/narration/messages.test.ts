@@ -9,6 +9,6 @@ it.each<[MessageKind, string, string]>([
   ['AppendEntriesReply', 'AppendEntries reply', 'AppendEntries reply'],
   ['ClientRequest', 'command', 'Client request'],
   ['ClientReply', 'answer', 'Client reply'],
-])('%s in a sentence, and as a title', (kind, text, title) => {
+])('names %s in a sentence and in a title', (kind, text, title) => {
   expect([describeMessageKind(kind), formatMessageTitle(kind)]).toEqual([text, title])
 })

@@ -18,7 +18,7 @@ const NOUNS: Readonly<Record<MessageKind, string>> = {
   ClientReply: 'answer',
 }
 
-/** What a message of this kind is called in a sentence. */
+/** Returns the noun for a message kind as used within a sentence, such as `vote request`. */
 export const describeMessageKind = (kind: MessageKind): string => NOUNS[kind]
 
 const TITLES: Readonly<Record<MessageKind, string>> = {
@@ -35,16 +35,17 @@ const TITLES: Readonly<Record<MessageKind, string>> = {
   ClientReply: 'Client reply',
 }
 
-/** What a message of this kind is called over its fields: the paper's name. */
+/** Returns the heading for a message kind, using the paper's RPC name, such as `RequestVote reply`. */
 export const formatMessageTitle = (kind: MessageKind): string => TITLES[kind]
 
-/** A message in a few words: what it is, and the one thing to know about it. */
+/** A short description of a message, such as `Vote` (label) followed by ` for term 3` (detail). */
 export interface MessageSynopsis {
   readonly label: string
-  /** Begins with a space, or is empty. */
+  /** Appended directly to the label, so it starts with a space or colon. May be empty. */
   readonly detail: string
 }
 
+/** Returns a short label for a message, along with its most important field. */
 export function summarizeMessage(message: Message): MessageSynopsis {
   switch (message.kind) {
     case 'RequestVote':

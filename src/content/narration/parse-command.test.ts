@@ -4,7 +4,7 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { parseClientCommand } from './parse-command.ts'
 
-describe('what somebody types', () => {
+describe('parseClientCommand', () => {
   it.each([
     ['put x 3', 'put x 3'],
     ['  PUT   x  3 ', 'put x 3'],
@@ -25,7 +25,7 @@ describe('what somebody types', () => {
     ['put 😀😀😀😀😀😀😀😀 1', 'put 😀😀😀😀😀😀😀😀 1'],
     ['put कुंजी ❤️', 'put कुंजी ❤️'],
     ['put می‌خواهم 👩‍👩‍👧', 'put می‌خواهم 👩‍👩‍👧'],
-  ])('%s', (text, words) => {
+  ])('parses %s', (text, words) => {
     const parsed = parseClientCommand(text)
     expect(parsed.ok && commandWords(parsed.command)).toBe(words)
   })
@@ -47,7 +47,7 @@ describe('what somebody types', () => {
     ['put a\u200bb 1', '“a�b” contains an invisible character.'],
     ['get a\u202eb', '“a�b” contains an invisible character.'],
     ['get \u3164', '“�” contains an invisible character.'],
-  ])('%j is refused with a sentence', (text, sentence) => {
+  ])('rejects %j with an error message', (text, sentence) => {
     expect(parseClientCommand(text)).toEqual({ ok: false, sentence })
   })
 })
@@ -60,7 +60,7 @@ it('an oversized command is rejected by its length, before it is parsed', () => 
 })
 
 it.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍👩‍👧', 'put कुंजी می‌خواهم'])(
-  'what can be typed can be opened again: %s',
+  'an accepted command also passes scenario validation: %s',
   (text) => {
     const parsed = parseClientCommand(text)
     if (!parsed.ok) throw new Error(parsed.sentence)

@@ -1,15 +1,19 @@
 import { revealed } from '../../core/base/visible.ts'
 import type { Command } from '../../core/raft/commands.ts'
 
+/** A parsed key-value command, or a user-facing error message in `sentence`. */
 export type CommandParseResult =
   { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly sentence: string }
 
 const MAX_ARGUMENT_LENGTH = 16
-/** Checked first, because `ARROW` takes quadratic time and error messages quote the input. */
+/** Checked first, because matching `ASSIGNMENT` takes quadratic time and error messages quote the input. */
 const MAX_COMMAND_LENGTH = 1000
 const ASSIGNMENT = /^([^=←\s]+?)\s*(?:=|<-|←)\s*(\S+)$/u
 
-/** Reads the text of the command box. */
+/**
+ * Parses a user-typed command: `put x 3` (or `x=3`), `get x`, `delete x` or `cas x 3 5`. Returns a
+ * user-facing error message for invalid input.
+ */
 export function parseClientCommand(text: string): CommandParseResult {
   if (text.length > MAX_COMMAND_LENGTH)
     return failure(

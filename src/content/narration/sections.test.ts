@@ -15,6 +15,6 @@ test.for([
     'https://github.com/ongardie/dissertation/blob/master/stanford.pdf',
   ],
   ['§9', 'Raft paper, §9', 'https://raft.github.io/raft.pdf'],
-] as const)('%s has a title and a place to read it', ([rule, title, url]) => {
+] as const)('%s has a title and a URL', ([rule, title, url]) => {
   expect([formatPaperSectionTitle(rule), paperSectionUrl(rule)]).toEqual([title, url])
 })

@@ -1,12 +1,12 @@
 import type { Rule } from '../../core/raft/facts.ts'
 
-/** The extended version of the paper; its sections have the same numbers in the shorter one, but not the same pages. */
+/** URL of the extended version of the Raft paper. Page numbers in this file refer to that version. */
 export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'
 const DISSERTATION_URL = 'https://github.com/ongardie/dissertation/blob/master/stanford.pdf'
 
 type DissertationSection = `D ${string}`
 
-/** The page of the paper's file on which each begins. */
+/** The PDF page on which each section or figure starts. */
 const PAGES: Readonly<Record<Exclude<Rule, DissertationSection>, number>> = {
   '§5.1': 5,
   '§5.2': 5,
@@ -45,14 +45,17 @@ const TITLES: Readonly<Record<Rule, string>> = {
   'Fig. 3': 'the properties that always hold',
 }
 
-/** What a section is about: `Raft paper, §5.3: replicating the log`, or `Raft dissertation, 9.6: when a server rejoins` */
+/**
+ * Expands a citation such as `§5.3` to `Raft paper, §5.3: replicating the log`. A citation such as `D 9.6`
+ * refers to the dissertation. The title is omitted for an unknown section.
+ */
 export function formatPaperSectionTitle(rule: string): string {
   const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as Rule] : undefined
   const citation = isInDissertation(rule) ? `Raft dissertation, ${rule.slice(2)}` : `Raft paper, ${rule}`
   return title === undefined ? citation : `${citation}: ${title}`
 }
 
-/** Where it can be read. */
+/** Returns the URL of the paper or dissertation for a citation such as `§5.3`, with the page if it is known. */
 export function paperSectionUrl(rule: string): string {
   if (isInDissertation(rule)) return DISSERTATION_URL
   return Object.hasOwn(PAGES, rule)

@@ -1,42 +1,43 @@
 import { type Address, type LogIndex, type Micros, nameOf } from '../../core/base/ids.ts'
 import type { Weight } from '../../core/simulation/notable.ts'
 
-/** A piece of a sentence; what happened is strong, the rest says why. */
+/** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
 export interface SentencePart {
   readonly text: string
   readonly strong?: boolean
 }
 
-/** One thing that happened: first in plain words, then in the paper's terms. */
+/** The narration of something that happens in a run: a beginner-friendly summary and a technical sentence. */
 export interface EventSentence {
   /**
-   * One or two short statements, each with its own subject: `S3 leads now.`, `Three of five servers voted for it.`
-   * Empty where the parts are plain enough by themselves.
+   * One or two short, complete statements: `S3 leads now.`, `Three of five servers voted for it.` Empty if
+   * the technical sentence is simple enough.
    */
   readonly summary: readonly string[]
-  /** `S3` or `C1`; empty for what happens to the network or the whole cluster. The subject of the parts. */
+  /** The subject of the technical sentence, such as `S3` or `C1`. Empty for network and cluster-wide events. */
   readonly subject: string
-  /** In the paper's terms: `was elected leader of term 1`, ` with votes from S1 and S5`. */
+  /** The rest of the technical sentence: `was elected leader of term 1`, ` with votes from S1 and S5`. */
   readonly parts: readonly SentencePart[]
-  /** Where the paper says so. */
+  /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
-  /** A `beat` is what a lecture stops at, `minor` what a list of events shows too, `quiet` the rest. */
+  /** How important the event is, which decides whether playback stops at it and whether event lists show it. */
   readonly weight: Weight
 }
 
-/** The paper's terms as one line of text: `S1 stepped down: … . §5.1` */
+/** Renders the technical sentence and its citation as one line without markup: `S1 stepped down: …. §5.1` */
 export function toPlainText({ subject, parts, rule }: Pick<EventSentence, 'who' | 'parts' | 'rule'>): string {
   const text = parts.map((part) => part.text).join('')
   const ended = /[.!?]$/.test(text) ? text : `${text}.`
   return [subject, ended, rule].filter(Boolean).join(' ')
 }
 
+/** A sentence part, or a string as shorthand for a part without emphasis. */
 export type SentencePartInput = string | SentencePart
 
-/** Marks a piece as strong. */
+/** Creates a sentence part that is rendered in bold. */
 export const emphasize = (text: string): SentencePart => ({ text, strong: true })
 
-/** Pieces as parts, without the empty ones. */
+/** Converts strings to sentence parts and drops empty parts. */
 export const toSentenceParts = (pieces: readonly SentencePartInput[]): readonly SentencePart[] =>
   pieces
     .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
@@ -53,38 +54,38 @@ export const formatList = (items: readonly string[]): string => LIST_FORMAT.form
 export const pluralForm = (count: number, one: string, other = `${one}s`): string =>
   PLURAL_RULES.select(count) === 'one' ? one : other
 
-/** `S1, S2 and S3` */
+/** Formats server or client IDs as `S1, S2 and S3`. */
 export const formatNodeList = (addresses: readonly Address[]): string => formatList(addresses.map(nameOf))
 
-/** Servers in groups that are apart: `S1, S2 | S3, S4` */
+/** Formats the sides of a network partition as `S1, S2 | S3, S4`, skipping empty groups. */
 export const formatPartitionGroups = (groups: readonly (readonly Address[])[]): string =>
   groups
     .filter((group) => group.length > 0)
     .map((group) => group.map(nameOf).join(', '))
     .join(' | ')
 
-/** `S1’s` */
+/** Returns the possessive form of a server's or client's name, such as `S1’s`. */
 export const possessive = (address: Address): string => `${nameOf(address)}’s`
 
-/** `entry 5`, or `entries 5–7` */
+/** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
-/** `three`, and `12` */
+/** Spells out counts below ten (`no`, `one`, … `nine`) and uses digits for larger ones. */
 export const spellOutNumber = (count: number): string => NUMBER_WORDS[count] ?? `${count}`
 
-/** `one server`, `three servers` */
+/** Formats a count with a regular noun: `one server`, `three servers`, `12 servers`. */
 export const pluralize = (count: number, noun: string): string =>
   `${spellOutNumber(count)} ${pluralForm(count, noun)}`
 
-/** `Three servers`: a sentence begins with it. */
+/** Converts the first character to uppercase. */
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** `212.4 ms` */
+/** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
 export const describeDuration = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
 
-/** ` after 212.4 ms`; empty if nobody knows. */
+/** Returns a suffix such as ` after 212.4 ms`, or an empty string if `time` is `null`. */
 export const formatElapsedSuffix = (time: Micros | null): string =>
   time === null ? '' : ` after ${describeDuration(time)}`

@@ -8,7 +8,7 @@ type Name = keyof Settings
 
 type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
-/** What each setting is called; a rule that can be broken as it is called in the code. */
+/** Display names of the settings. Breakable rules derive theirs from their keys. */
 const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
   electionTimeoutMin: 'shortest election timeout',
   electionTimeoutMax: 'longest election timeout',
@@ -44,17 +44,20 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
 
 const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
 
-/** `vote without comparing` */
+/** Falls back to splitting the key into words, as in `vote without comparing`. */
 const formatSettingName = (name: Name): string =>
   isNamed(name) ? SETTING_NAMES[name] : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
-/** `loss 5 %, heartbeat interval 50.0 ms` */
+/**
+ * Lists settings with their values, as in `loss 5 %, heartbeat interval 50.0 ms`. Returns `nothing` for none.
+ */
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return 'nothing'
   return names.map((name) => `${formatSettingName(name)} ${formatValue(name, settings)}`).join(', ')
 }
 
+/** Describes a network link's setting overrides. `null` means that they were removed. */
 export function describeLinkSettings(settings: LinkSettings | null): string {
   return settings === null ? 'it has the cluster’s settings again' : describeSettingsChange(settings)
 }
@@ -115,11 +118,11 @@ const READ_MODE_TEXT: Readonly<Record<Settings['reads'], string>> = {
   local: 'without a check',
 }
 
-/** What a disk does: `takes 20.0 ms to write`. */
+/** Returns a verb phrase such as `takes 20.0 ms to write`. `null` means the cluster-wide disk latency. */
 export function describeDiskLatency(latency: Micros | null): string {
   if (latency === null) return 'is as fast as the settings say'
   return latency === 0 ? 'writes at once' : `takes ${describeDuration(latency)} to write`
 }
 
-/** A clock's rate in thousandths, as a factor: `1.5×` */
+/** Formats a clock rate given in thousandths as a factor: 1500 becomes `1.5×`. */
 export const formatClockRate = (rate: number): string => `${rate / 1000}×`

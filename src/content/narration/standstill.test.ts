@@ -4,7 +4,7 @@ import { defaultSettings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeQuorumLoss } from './standstill.ts'
 
-/** One letter for each server: up, paused, down or leader. */
+/** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
 function cluster(states: string, countMinority = false) {
   const settings = { ...defaultSettings, countMinority }
   const world = new World({ seed: 1, servers: states.length, settings, initial: null, script: [] })
@@ -28,6 +28,6 @@ test.for([
   expect(describeQuorumLoss(cluster(states))).toBe(sentence)
 })
 
-test('a minority is no standstill if the rules accept a minority', () => {
+test('reports no quorum loss if a broken rule lets a minority decide', () => {
   expect(describeQuorumLoss(cluster('uuddd', true))).toBeNull()
 })

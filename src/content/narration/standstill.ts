@@ -7,8 +7,9 @@ import {
 import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
 
 /**
- * The status line for a cluster in which too few members are running; otherwise `null`. It says "No leader possible"
- * only if that is proven: a leader can outlast its majority, and a vote can outlast its voter.
+ * Returns the status line for a cluster with too few running members, or `null` if it has a quorum. It says
+ * "No leader possible" only if that is proven: a leader may still be running, or hold votes from servers that
+ * have since crashed.
  */
 export function describeQuorumLoss(cluster: ClusterSummary): string | null {
   const shortage = findQuorumShortage(cluster)
@@ -19,13 +20,19 @@ export function describeQuorumLoss(cluster: ClusterSummary): string | null {
   return isLeaderRuledOut(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
 }
 
-/** `two of five servers are up, and three are needed`; `servers` includes those that are not members. */
+/**
+ * Returns a clause such as `two of five servers are up, and three are needed`. `servers` includes
+ * non-members.
+ */
 export function describeQuorumShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
   return `${describeQuorumCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${spellOutNumber(needed)} ${pluralForm(needed, 'is', 'are')} needed`
 }
 
-/** `two of five servers`, `none of three members` or `one of three new members`. */
+/**
+ * Returns a phrase such as `two of five servers` or `one of three new members`. `servers` includes
+ * non-members.
+ */
 export function describeQuorumCount({ set, count, size }: QuorumCount, servers: number): string {
   const noun = set !== 'only' ? `${set} member` : size === servers ? 'server' : 'member'
   return `${count === 0 ? 'none' : spellOutNumber(count)} of ${pluralize(size, noun)}`

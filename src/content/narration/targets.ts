@@ -2,13 +2,13 @@ import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/bas
 import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 
-/** The fields of facts that name a server. */
+/** Fact fields that may hold a server ID. */
 const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower', 'from', 'to'] as const
 
-/** More entries than this are not pointed at one by one. */
+/** For a longer range of entries, only this many at the end are highlighted. */
 const MAX_HIGHLIGHTED_ENTRIES = 12
 
-/** What the sentence about a fact speaks of, so that the page can point at it. */
+/** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */
 export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
   const servers = new Set(

@@ -86,7 +86,7 @@ test.for(cases)('%#: $1', ([event, sentence]) => {
   expect(toPlainText(describeUpcomingEvent(event))).toBe(sentence)
 })
 
-test('what is due reads the same as one line, with its subject', () => {
+test('the one-line form includes the subject', () => {
   const line = (event: UpcomingEventInfo) =>
     formatUpcomingEventLine(event)
       .map(({ text }) => text)

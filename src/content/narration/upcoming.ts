@@ -16,7 +16,7 @@ import {
   toSentenceParts,
 } from './sentence.ts'
 
-/** Something that is due, as far as words need to know it. */
+/** The fields of a scheduled event that are needed to describe it. */
 export type UpcomingEventInfo = { readonly mayWaitForDisk?: boolean } & (
   | { readonly kind: 'Arrival'; readonly flight: Flight }
   | { readonly kind: 'Loss'; readonly flight: Flight }
@@ -31,7 +31,7 @@ export type UpcomingEventInfo = { readonly mayWaitForDisk?: boolean } & (
   | { readonly kind: 'Act'; readonly act: Intervention }
 )
 
-/** What is due, as a sentence about who will do it: `S2 will time out …` */
+/** Describes a scheduled event in the future tense, as in `S2 will time out, unless it hears from a leader`. */
 export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
   switch (event.kind) {
     case 'Arrival':
@@ -115,7 +115,7 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
   }
 }
 
-/** The same as one line, with its subject. */
+/** Describes a scheduled event as a flat list of sentence parts that starts with the subject. */
 export function formatUpcomingEventLine(event: UpcomingEventInfo): readonly SentencePart[] {
   const { subject, parts } = describeUpcomingEvent(event)
   return subject === '' ? parts : [emphasize(`${subject} `), ...parts]
@@ -129,10 +129,10 @@ const upcomingSentence = (who: Address | null, ...pieces: readonly SentencePartI
   weight: 'minor',
 })
 
-/** `S3’s AppendEntries with entries 5–6` */
+/** Returns a noun phrase such as `S3’s AppendEntries with entries 5–6`. */
 function describeInFlightMessage({ message }: Flight): string {
   const { label, detail } = summarizeMessage(message)
-  // The paper's names stay as they are.
+  // Keep the capitalization of RPC names.
   const noun = /[a-z][A-Z]/.test(label) ? label : label.toLowerCase()
   return `${possessive(message.from)} ${noun}${detail}`
 }

@@ -1,7 +1,7 @@
 import type { Fact } from '../../core/simulation/facts.ts'
 import { weightOf } from '../../core/simulation/notable.ts'
 
-/** Where several facts are beats, these come before all others, in this order: a broken rule, who leads, what is committed. */
+/** Among notable facts, these kinds take precedence, in this order. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'RuleBroken',
@@ -9,13 +9,13 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'SteppedDown',
   'TermAdopted',
   'Committed',
-  // It explains the crash and the restart in the same event.
+  // Explains the crash and restart facts of the same event.
   'StorageLost',
 ]
 
 /**
- * The fact to tell of an event where there is room for one sentence. A beat outweighs a minor fact, and that a quiet one.
- * Of equals the first counts: it caused the others.
+ * Picks the fact to show when there is room for only one. Ties go to the earliest fact, since it caused the
+ * others. Returns `undefined` for an empty list.
  */
 export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined {
   let found: Fact | undefined
@@ -29,11 +29,14 @@ export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined 
   return found
 }
 
-/** Whether a fact is worth breaking off the sentence about another: a broken rule or a new leader, and nothing less. */
+/**
+ * Whether `fact` should immediately replace the narration of `other`. Only an invariant violation, a broken
+ * rule or a new leader interrupts, and only if it outranks `other`.
+ */
 export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
   rankOf(fact) <= PRIORITY_ORDER.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)
 
-/** 0 weighs most. */
+/** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
   const weight = weightOf(fact)
   if (weight !== 'beat') return PRIORITY_ORDER.length + (weight === 'minor' ? 1 : 2)

@@ -80,7 +80,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ).toBe(text)
 })
 
-test('where nothing else is to be told, it says in what the two differ', () => {
+test('falls back to the most significant minor difference', () => {
   const same: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
   expect(describeMinorDifference(same)).toBe('Now both sides are the same.')
   expect(describeMinorDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
@@ -91,7 +91,7 @@ test('where nothing else is to be told, it says in what the two differ', () => {
   )
 })
 
-test('a change is asked about, and told', () => {
+test('phrases a change as a question and as a description', () => {
   const added = [{ at: millis(300), skip: 0, act: { kind: 'Crash', server: S1 } as const }]
   expect(formatWhatIfQuestion({ ...none, added })).toBe('What if S1 crashes?')
   expect(describeWhatIfChanges({ ...none, added })).toBe('S1 crashes at 300.0 ms')

@@ -8,23 +8,22 @@ import { describeIntervention } from './acts.ts'
 import { capitalize, describeDuration, pluralForm, spellOutNumber } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 
-/** What became of one of two runs since they parted. */
+/** What has happened in one run of a what-if comparison since it diverged from the other run. */
 export interface ComparedRunOutcome extends LeadershipSummary {
-  /** Whether the two differ by now. */
   readonly hasDiverged: boolean
-  /** Why the first leader no longer leads, where that is on record. */
+  /** The fact that ended the original leader's leadership; `null` if none was recorded. */
   readonly leaderLossCause: Fact | null
-  /** Whether it still believes that it leads. */
+  /** Whether the original leader still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
-  /** How many entries are committed here, and in the other run. */
+  /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [here: number, there: number]
-  /** A server that was deposed, and knows it in one of the two runs only. */
+  /** A deposed leader that has stepped down in only one of the runs. */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
-  /** The server whose terms differ most. */
+  /** The server whose term differs most between the runs. */
   readonly term: ServerValueDifference | null
-  /** A server that is not in this state in the other run. */
+  /** A server whose status differs between the runs, with its status in this one. */
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
-  /** The server whose logs differ most in length. */
+  /** The server whose log length differs most between the runs. */
   readonly log: ServerValueDifference | null
   /** Set while one run is about to catch up with the other. */
   readonly lag: {
@@ -32,18 +31,18 @@ export interface ComparedRunOutcome extends LeadershipSummary {
     readonly delay: number | null
     readonly affectsLeader: boolean
   } | null
-  /** Names of promises that are broken. */
+  /** Display names of the violated safety properties. */
   readonly violations: readonly string[]
 }
 
-/** A number that differs on one server. */
+/** A server's term or log length in this run (`here`) and in the run it is compared with (`there`). */
 export interface ServerValueDifference {
   readonly server: ServerId
   readonly here: number
   readonly there: number
 }
 
-/** One or two short sentences; the first says the most. */
+/** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
 export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
   const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return ['No difference yet.', '']
@@ -60,15 +59,15 @@ export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [strin
         : `The outcome so far is the same, ${gap} earlier.`
     return lag.affectsLeader || last === null ? [same, lead] : [lead, same]
   }
-  // That there is no leader on either side is no news.
+  // If there was no leader before or after, any other difference makes a better headline.
   if (first === null && last === null) return other === '' ? [lead, ''] : [other, lead]
-  // A shorter time would not be noticed.
+  // Ignore leaderless periods under 1 ms.
   if (leaderlessMicros < 1000) return [lead, other]
   const time = `no leader for ${Math.round(leaderlessMicros / 1000)} ms.`
   return [lead, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
 }
 
-/** What differs apart from who leads: the first of these that does. */
+/** Describes the most important difference other than leadership, or returns an empty string. */
 function describeMainDifference({
   committed: [here, there],
   deposed,
@@ -80,7 +79,7 @@ function describeMainDifference({
     return `${capitalize(describeEntryCount(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
   if (deposed !== null)
     return `${nameOf(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
-  // A server whose disk was emptied is in term 0 again.
+  // Omit "still" for term 0, which a server returns to when its disk is wiped.
   if (term !== null)
     return `${nameOf(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
   if (state?.is === 'missing') return `There is no ${nameOf(state.server)}.`
@@ -88,13 +87,13 @@ function describeMainDifference({
   return log === null ? '' : `${nameOf(log.server)} has ${describeEntryCount(log.here, log.there)}.`
 }
 
-/** `only three entries`, where the other run has many more. */
+/** Formats an entry count, prefixed with "only" if it is at least 10% below the other run's. */
 function describeEntryCount(here: number, there: number): string {
   const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`
   return here > 0 && here <= 0.9 * there ? `only ${count}` : count
 }
 
-/** What differs where all that `outcomeWords` tells is alike. */
+/** Describes how two runs differ when `describeRunOutcome` gives the same text for both. */
 export function describeMinorDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
   if (entries.length > 0) return 'The logs differ.'
   const aspects = new Set<string>(servers.flatMap((one) => one.in))
@@ -104,7 +103,7 @@ export function describeMinorDifference({ servers, entries, messages, links }: C
   return detail === undefined ? 'Now both sides are the same.' : `Only details differ, such as ${detail}.`
 }
 
-/** The most telling first. */
+/** Ordered from most to least significant. */
 const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'messages', string])[] = [
   ['links', 'cut links'],
   ['members', 'the members'],
@@ -144,7 +143,7 @@ function describeLeadership({
   return `${describeLeaderLoss(first.server, leaderLossCause)}, and ${name} leads in term ${last.term}.`
 }
 
-/** `S2 brings term 5 and S1 steps down` */
+/** Returns a clause such as `S2 brings term 5, so S1 steps down`. */
 function describeLeaderLoss(server: Parameters<typeof nameOf>[0], why: Fact | null): string {
   const name = nameOf(server)
   switch (why?.kind) {
@@ -177,18 +176,21 @@ const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
   peers: 'what it knows of the others',
 }
 
-/** `Differs: term, vote` */
+/** Lists the ways in which a server differs between two runs, as in `Differs: term, vote`. */
 export const describeServerDifferences = (aspects: readonly ServerDiffField[]): string =>
   `Differs: ${aspects.map((one) => ASPECT_LABELS[one]).join(', ')}`
 
-/** How one scenario differs from another. */
+/** How a what-if scenario differs from the original: interventions added or left out, and initial settings. */
 export interface WhatIfChangeSet {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
   readonly settings: Partial<Settings>
 }
 
-/** `What if S1 crashes?` What differs from the start comes before what is done later. */
+/**
+ * Phrases a change as a question, such as `What if S1 crashes?` Initial settings take precedence over
+ * interventions.
+ */
 export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): string {
   const act = added[0]?.act
   const isFromStart = Object.keys(settings).length > 0
@@ -196,17 +198,19 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
   if (!isFromStart && act !== undefined && act.kind !== 'Change')
     return `What if ${describeIntervention(act)}?`
   const text = describeSettingsChange(!isFromStart && act?.kind === 'Change' ? act.settings : settings)
-  // Only a rule with a name of one word makes a sentence: `PreVote is on`.
+  // "X is on" reads well only for a singular, one-word setting name such as PreVote.
   return /^\S*[^s\s] (on|off)$/.test(text)
     ? `What if ${text.replace(/ (on|off)$/, ' is $1')}?`
     : `What if: ${text}?`
 }
 
-/** `PreVote off`; empty where no settings differ from the start. */
+/**
+ * Lists the original values of the settings that a what-if changed (`PreVote off`). Empty if there are none.
+ */
 export const describeOriginalSettings = (original: Partial<Settings>): string =>
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
-/** `S1 crashes at 300.0 ms` */
+/** Lists a what-if's changes, as in `S1 crashes at 300.0 ms`. More than two are summarized as `3 changes`. */
 export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
   const all = [
     ...(Object.keys(settings).length === 0 ? [] : [`${describeSettingsChange(settings)}, from the start`]),

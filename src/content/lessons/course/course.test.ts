@@ -10,7 +10,7 @@ import type { LessonScene, StepClaims } from '../lesson.ts'
 import { RAFT_FAQ } from '../questions.ts'
 import { COURSE } from './course.ts'
 
-/** The world at a stop, and which promises have been broken by then. */
+/** Runs a scene up to a step. Returns the world and the safety properties violated so far. */
 function runToStep({ scenario }: LessonScene, stop: TourStep): { world: World; broken: string[] } {
   const world = new World(scenario)
   const checker = new RunChecker(world)
@@ -39,7 +39,7 @@ const hasEntry = (world: World, id: number, index: number, term?: number): boole
   return term === undefined || (index > log.base && entryAt(log, logIndex(index)).term === term)
 }
 
-/** What of the claims is not so, as it is. */
+/** Returns the claims that do not hold, each with its claimed and actual value. */
 function findFalseClaims(
   claims: StepClaims,
   world: World,
@@ -64,7 +64,7 @@ function findFalseClaims(
       ),
     data: () => claims.data?.map(([id, key]) => [id, key, hosts[id - 1]?.server.store.get(key) ?? null]),
     violations: () => broken,
-    // It is so elsewhere.
+    // Checked separately against the what-if run.
     afterWhatIf: () => claims.afterWhatIf,
   }
   const wrong = (Object.keys(claims) as (keyof StepClaims)[])
@@ -76,7 +76,6 @@ function findFalseClaims(
 const pick = <T>(wanted: object | undefined, of: (id: number) => T): Record<string, T> =>
   Object.fromEntries(Object.keys(wanted ?? {}).map((id) => [id, of(Number(id))]))
 
-/** Whether what a stop points at is there. */
 function targetExists(target: HighlightTarget, world: World): boolean {
   switch (target.kind) {
     case 'server':
@@ -94,11 +93,11 @@ function targetExists(target: HighlightTarget, world: World): boolean {
   }
 }
 
-test('every lesson has an address of its own', () => {
+test('lesson IDs are unique', () => {
   expect(new Set(COURSE.map(({ id }) => id)).size).toBe(COURSE.length)
 })
 
-test('every question that people ask is answered by a stop that exists', () => {
+test('every FAQ entry refers to an existing step', () => {
   const countSteps = (id: string) =>
     COURSE.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops).length ?? 0
   expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
@@ -110,7 +109,7 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
     scene.scenario.stops.map((stop, i) => ({ scene, stop, claims: scene.claims[i] ?? {} })),
   )
 
-  test('has 5 to 9 stops and a question', () => {
+  test('has 5 to 9 steps and a question', () => {
     expect(stops.length).toBeGreaterThanOrEqual(5)
     expect(stops.length).toBeLessThanOrEqual(9)
     expect(stops.some(({ stop }) => stop.question !== null)).toBe(true)

@@ -22,7 +22,7 @@ import { electionRestrictionLesson } from './log/which-can-win.ts'
 import { whoseLogIsRightLesson } from './log/whose-log-is-right.ts'
 import { raftInThreeMinutesLesson } from './three-minutes.ts'
 
-/** Every lesson, in the order in which they are best taken. */
+/** All lessons of the course, in recommended order. */
 export const COURSE: readonly Lesson[] = [
   raftInThreeMinutesLesson,
   whoDecidesWhoLeadsLesson,

@@ -5,14 +5,14 @@ import type { BreakableRule } from '../../../core/raft/settings.ts'
 import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './telling.ts'
 
-/** Where a server broke a rule that can be broken, and what came of it that Figure 3 rules out. */
+/** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
 export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | ImpossibleFact)['kind']> = {
   RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', emphasize(BROKEN_RULE_TEXT[broken])),
   Impossible: ({ what }) =>
     factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
 }
 
-/** What a server did. What the rule would have had it do is told with the section. */
+/** Each phrase completes the sentence "S1 breaks a rule: it …". */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing: 'votes for a server with an older log',
   voteTwice: 'votes a second time in this term',

@@ -12,7 +12,6 @@ import {
 
 type Of<Kind extends (ClientFact | ClientWorldFact)['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §8: a command's way from the client to the leader and back, as the servers see it. */
 const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
     descriptionWithSummary(
@@ -70,7 +69,6 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
     ),
 }
 
-/** The same, as the clients see it. */
 const CLIENT_SIDE: FactFormatters<ClientWorldFact['kind']> = {
   ClientSent: ({ command, server, attempt }) =>
     factDescription(
@@ -114,6 +112,7 @@ const CLIENT_SIDE: FactFormatters<ClientWorldFact['kind']> = {
   ClientReplyIgnored: ({ server }) => factDescription(`ignored a late answer from ${nameOf(server)}`),
 }
 
+/** Formatters for client requests, replies, retries and sessions (Raft §8). */
 export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
 
 const describeRetry = (

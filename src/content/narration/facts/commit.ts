@@ -12,7 +12,7 @@ import {
 
 type Of<Kind extends CommitFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §5.3, §5.4.2: what is committed, what is not yet, and how the others learn of it. */
+/** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   Committed: describeCommit,
   CommitHeld: (fact) => {
@@ -61,7 +61,7 @@ function describeCommit(fact: Of<'Committed'>): FactDescription {
   )
 }
 
-/** That nothing committed is ever lost is a promise: it breaks where another rule is broken. */
+/** Claims that the entries are durable only if the leader followed the commit rules. */
 function describeCommitSafety({ first, last, onMinority }: Of<'Committed'>, isOwn: boolean): string {
   const them = first === last ? 'it' : 'them'
   if (onMinority) return `But no majority has ${them}.`

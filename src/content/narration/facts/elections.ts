@@ -22,7 +22,7 @@ import {
 
 type Of<Kind extends ElectionFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §5.1, §5.2 and §5.4.1: terms, candidates, votes and leaders. */
+/** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
@@ -61,14 +61,14 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     factDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
   VoteDenied: ({ voter, term }) => factDescription(`did not get ${possessive(voter)} vote in term ${term}`),
   VoteReplyIgnored: ({ voter, granted, why, rule }) => {
-    // D 9.6: what answers a PreVote is never a vote.
+    // A reply to a PreVote request is not a vote (Thesis §9.6).
     const answer = rule === 'D 9.6' ? 'answer' : granted ? 'vote' : 'refusal'
     return factDescription(`ignored ${possessive(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`)
   },
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
   YieldedToLeader: ({ server, rule, leader, term }) => {
-    // It had only asked whether it could win: nothing of that remains.
+    // A pre-candidate never started an election, so it has none to give up.
     if (rule === 'D 9.6')
       return descriptionWithSummary(
         [`${nameOf(server)} no longer wants to lead.`, `${nameOf(leader)} leads already.`],
@@ -86,7 +86,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
 function describeNewLeader({ server, term, voters, servers }: Of<'BecameLeader'>): FactDescription {
   const leads = `${nameOf(server)} leads now.`
   const elected = emphasize(`was elected leader of term ${term}`)
-  // A trace may not show the votes.
+  // An imported trace may not record the votes.
   if (voters.length === 0) return descriptionWithSummary([leads], elected)
   const others = voters.filter((voter) => voter !== server)
   const count = capitalize(spellOutNumber(voters.length))
@@ -103,7 +103,7 @@ function describeNewLeader({ server, term, voters, servers }: Of<'BecameLeader'>
   )
 }
 
-/** In plain words, and exactly. */
+/** The same reason worded twice: for the beginner-friendly summary and for the technical text. */
 type Reason = readonly [string, string]
 
 function explainCandidacy({ why, term, again, waited }: Of<'BecameCandidate'>): Reason {
@@ -149,7 +149,7 @@ function describeVoteGrant(fact: Of<'VoteGranted'>): FactDescription {
   )
 }
 
-/** §5.4.1: what speaks for the candidate's log, unless it gets the vote though that is behind. */
+/** Returns a clause saying that the candidate's log is up to date (§5.4.1), or none if that rule was broken. */
 export const explainLogCheck = (
   candidate: ServerId,
   broke: readonly BreakableRule[] = [],
@@ -165,7 +165,8 @@ export function explainVoteRefusal(
       return [`Term ${term} is over.`, `term ${term} is stale; the current term is ${why.mine}`]
     case 'HearsLeader': {
       if (why.leader === server) return ['It is the leader itself.', 'it is the leader itself']
-      // With leases, a server that has just started has to assume it (Thesis §6.4.1).
+      // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
+      // §6.4.1).
       const heard =
         why.leader === null
           ? 'may have just heard from a leader'
@@ -183,7 +184,7 @@ export function explainVoteRefusal(
   }
 }
 
-/** §5.4.1: a later last term wins, then the longer log. */
+/** Logs are compared by last term first, then by length (§5.4.1). */
 function explainLogBehind(
   { mine, theirs }: VoteRefusal & { kind: 'LogBehind' },
   server: ServerId,
@@ -195,7 +196,7 @@ function explainLogBehind(
     : `${possessive(server)} log ends in term ${mine.term}, ${possessive(candidate)} only in term ${theirs.term}`
 }
 
-/** In joint mode both sets of voters must agree (§6). */
+/** Formats a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
 export function formatVoteTally({ votes, needed, joint }: Tally): string {
   if (joint === null) return `${votes} of the ${needed} it needs`
   return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`

@@ -25,7 +25,7 @@ const message = (event: number, more: Partial<MessageRecord>): MessageRecord => 
   ...more,
 })
 
-test('the history as text has a line for each fact', () => {
+test('the text export has one line per fact', () => {
   expect(formatHistoryAsText(facts).split('\n')).toEqual([
     expect.stringMatching(/^ {2}150\.2 ms {2}S1 /),
     expect.stringMatching(/^ 1200\.0 ms {2}S1 /),
@@ -33,14 +33,14 @@ test('the history as text has a line for each fact', () => {
   ])
 })
 
-test('the history for other programs can be read again', () => {
+test('the JSON export is parseable', () => {
   expect(JSON.parse(formatHistoryAsJson(facts))).toMatchObject([
     { ms: 150.2, fact: { kind: 'ServerPaused' } },
     { ms: 1200 },
   ])
 })
 
-test('the diagram has each message with its fate, but no heartbeats', () => {
+test('the Mermaid export marks lost messages and omits heartbeats', () => {
   const messages = [
     message(1, {}),
     message(1, { routine: true }),
@@ -56,7 +56,7 @@ test('the diagram has each message with its fate, but no heartbeats', () => {
   ])
 })
 
-test('of a long history the diagram has the last part', () => {
+test('the Mermaid export keeps only the end of a long history', () => {
   const lines = formatHistoryAsMermaid(
     Array.from({ length: 400 }, (_, i) => message(i, {})),
     [],

@@ -4,13 +4,13 @@ import { formatMessageTitle } from '../messages.ts'
 import { describeDuration, toPlainText } from '../sentence.ts'
 import { describeFact } from './tell.ts'
 
-/** What happened, a line for each fact: `182.3 ms  S3 was elected leader of term 1 … §5.2`. */
+/** Formats a run's history with one line per fact: `182.3 ms S3 was elected leader of term 1 … §5.2`. */
 export const formatHistoryAsText = (facts: readonly FactRecord[]): string =>
   facts
     .map(({ at, fact }) => `${describeDuration(at).padStart(10)}  ${toPlainText(describeFact(fact))}\n`)
     .join('')
 
-/** The same for other programs. */
+/** Formats a run's history as a JSON array of `{ ms, sentence, fact }` objects. */
 export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
   `${JSON.stringify(
     facts.map(({ at, fact }) => ({ ms: at / 1000, sentence: toPlainText(describeFact(fact)), fact })),
@@ -18,10 +18,13 @@ export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
     2,
   )}\n`
 
-/** Mermaid draws no more than so many arrows and notes in a way that anybody can read. */
+/** A sequence diagram with more arrows and notes than this is unreadable. */
 const MAX_DIAGRAM_LINES = 300
 
-/** What happened as a sequence diagram of Mermaid: messages but for heartbeats, and the facts worth a stop. */
+/**
+ * Formats a run's history as a Mermaid sequence diagram, with messages (except heartbeats) as arrows and
+ * notable facts as notes. Keeps only the last `MAX_DIAGRAM_LINES` of them.
+ */
 export function formatHistoryAsMermaid(
   messages: readonly MessageRecord[],
   facts: readonly FactRecord[],
@@ -31,14 +34,14 @@ export function formatHistoryAsMermaid(
     .map((message) => ({ event: message.event, text: formatArrow(message) }))
   const notes = facts.flatMap(({ event, fact }) => {
     const { subject, parts, weight } = describeFact(fact)
-    // A note has room for what happened, not for why.
+    // Keep notes short by using only the emphasized text, without the explanation.
     const strong = parts.filter((part) => part.strong === true)
     const text = (strong.length > 0 ? strong : parts).map((part) => part.text).join(' ')
     return weight === 'beat' && subject !== ''
       ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
       : []
   })
-  // What a server does comes before what it sends for it.
+  // The sort is stable, so an event's notes precede the messages that it sends.
   const lines = [...notes, ...arrows].sort((a, b) => a.event - b.event)
   const omitted = lines.length - MAX_DIAGRAM_LINES
   const omissionNote = omitted > 0 ? [`%% ${omitted} earlier lines are left out`] : []
@@ -53,5 +56,5 @@ function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
   return `${nameOf(from)}${line}${lost ? 'x' : '>>'}${nameOf(to)}: ${formatMessageTitle(kind)}${answer}${lost ? ', lost' : ''}`
 }
 
-/** These would end a line of Mermaid's. */
+/** Escapes `#` and `;`, which are special characters in Mermaid. */
 const escapeMermaid = (text: string): string => text.replaceAll('#', '#35;').replace(/(?<!#35);/g, '#59;')

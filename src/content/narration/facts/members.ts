@@ -20,7 +20,7 @@ import {
 
 type Of<Kind extends MembershipFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §6, D chapter 4: who belongs to the cluster. */
+/** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
   ConfigurationAppended: describeNewConfiguration,
   ConfigurationAdopted: describeNewConfiguration,
@@ -83,7 +83,7 @@ function describeNewConfiguration({
   )
 }
 
-/** §6: whose votes and copies it needs from here on; of a joint configuration, a majority of either set. */
+/** A joint configuration needs a majority of both the old and the new voters (§6). */
 function summarizeMembers({ voters, next }: Configuration): string {
   if (next !== null) return 'needs two majorities'
   return voters.length === 0 ? 'belongs to no cluster' : `counts ${pluralize(voters.length, 'member')}`
@@ -98,7 +98,7 @@ function describeMembers({ voters, next }: Configuration, server: ServerId): str
   return `counts ${formatNodeList(voters)} as members`
 }
 
-/** In plain words, and exactly. */
+/** Each value is a pair of summary text and technical text. */
 const POSTPONED_CHANGE_REASONS: Readonly<Record<Of<'ChangeHeld'>['why'], readonly [string, string]>> = {
   AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],
   NoOwnEntry: ['It must commit an entry first.', 'it has not committed an entry of its own term yet'],

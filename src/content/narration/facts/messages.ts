@@ -10,7 +10,7 @@ import {
   factDescription,
 } from './telling.ts'
 
-/** What happened to one message in flight. */
+/** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageLost: describeMessageLoss,
   MessageHeld: (fact) => factDescription(emphasize('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
@@ -24,7 +24,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageHurried: (fact) => factDescription(emphasize('Delivered at once'), `: ${identifyMessage(fact)}`),
 }
 
-/** `S1’s vote request to S4` */
+/** Returns a noun phrase such as `S1’s vote request to S4`. */
 const identifyMessage = ({ from, to, message }: MessageFact): string =>
   `${possessive(from)} ${describeMessageKind(message)} to ${nameOf(to)}`
 

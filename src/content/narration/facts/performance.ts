@@ -4,7 +4,7 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import { emphasize, formatEntryRange, pluralForm } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './telling.ts'
 
-/** D 10.2: what makes replication fast, and what waits for a disk. */
+/** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']> = {
   BatchStarted: () => factDescription(emphasize('waits for more commands'), ', to send them together'),
   BatchSent: ({ first, last }) =>

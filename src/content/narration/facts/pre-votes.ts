@@ -8,7 +8,10 @@ import { descriptionWithSummary, type FactFormatters, factDescription } from './
 
 type Of<Kind extends (PreVoteFact | StandingFact)['kind']> = Extract<Fact, { kind: Kind }>
 
-/** D 9.6: asking before an election; and who steps down or starts none, by itself (D 6.2, §6). */
+/**
+ * Formatters for PreVote (Thesis §9.6), and for servers that step down or decline to run (Thesis §6.2, Raft
+ * §6).
+ */
 export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | StandingFact)['kind']> = {
   PreVoteStarted: (fact) =>
     descriptionWithSummary(

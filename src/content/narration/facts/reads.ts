@@ -7,7 +7,7 @@ import { descriptionWithSummary, type FactFormatters, factDescription } from './
 
 type Of<Kind extends ReadFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** D 6.4: reads that do not go through the log. */
+/** Formatters for reads that bypass the log (Thesis §6.4). */
 export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(
@@ -51,7 +51,7 @@ function describeReadQuorum({ askedOf }: Of<'ReadStarted'>): string {
   }
 }
 
-/** In plain words, and exactly. */
+/** Explains why the server answered the read, as a pair of summary text and technical text. */
 function explainRead(way: Of<'ReadAnswered'>['way']): readonly [string, string] {
   switch (way.kind) {
     case 'readIndex': {

@@ -13,7 +13,7 @@ import {
 
 type Of<Kind extends ReplicationFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §5.3: heartbeats and entries, the consistency check, and how a leader finds where the logs agree. */
+/** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ server, index }) =>
     descriptionWithSummary(

@@ -3,7 +3,7 @@ import { at, firstLeader, put, Run } from '../../../core/simulation/testing/test
 import { toPlainText } from '../sentence.ts'
 import { describeFact } from './tell.ts'
 
-/** Sentences of many small runs in which everything happens. */
+/** Returns the facts of a short run with client load and many kinds of faults. */
 function factsOfRun(seed: number) {
   const settings = {
     clientRate: 20,
@@ -32,7 +32,7 @@ function factsOfRun(seed: number) {
   return new Run({ seed, servers: 5, settings, script }).until(2000).facts
 }
 
-it('every sentence of a run reads well', () => {
+it('every sentence from a simulated run is well formed', () => {
   const kinds = new Set<string>()
   const texts = new Set<string>()
   for (let seed = 1; seed <= 8; seed++) {

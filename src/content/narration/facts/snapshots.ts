@@ -13,7 +13,7 @@ import {
 
 type Of<Kind extends SnapshotFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** §7: snapshots, and how a follower that is far behind gets one. */
+/** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ server, first, last, bytes }) =>
     descriptionWithSummary(

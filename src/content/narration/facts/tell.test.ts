@@ -6,10 +6,10 @@ import { describeFact } from './tell.ts'
 import { FACT_SAMPLES } from './testing/test-kit.ts'
 
 /*
- * sentences.txt has every sentence that can be told of a fact, to be read from top to bottom: first what it means, if
- * that is said, then the paper's terms. `npx vitest run tell --update` writes it anew.
+ * testing/sentences.txt lists the summary and technical text of every sample fact, for proofreading.
+ * Regenerate it with `npx vitest run describe-fact --update`.
  */
-/** So much fits on one line under the stage. */
+/** The number of characters that fit on one line below the stage. */
 const MAX_SUMMARY_LENGTH = 70
 
 const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
@@ -18,7 +18,7 @@ const all = Object.entries({ ...FACT_SAMPLES, RuleBroken }).map(([kind, samples]
   sentences: samples.map((fields) => describeFact({ kind, ...fields } as unknown as Fact)),
 }))
 
-it('every sentence is as it was read and agreed to', async () => {
+it('every sentence matches the reviewed snapshot', async () => {
   const blocks = all.map(({ kind, sentences }) => [kind, ...sentences.map(formatSample)].join('\n'))
   const text = `${blocks.join('\n\n')}\n`
   await expect(text).toMatchFileSnapshot('testing/sentences.txt')
@@ -29,7 +29,7 @@ function formatSample(sentence: EventSentence): string {
   return `  ${sentence.weight.padEnd(5)}  ${lines.join('\n         ')}`
 }
 
-it('what it means is said in one or two statements that fit on one line', () => {
+it('each summary has at most two statements and fits on one line', () => {
   const summaries = all.flatMap(({ sentences }) => sentences.map(({ summary }) => summary))
   expect(summaries.filter((meaning) => meaning.length > 2)).toEqual([])
   const statements = summaries.flat()
@@ -39,7 +39,7 @@ it('what it means is said in one or two statements that fit on one line', () => 
   expect(statements.filter((text) => !/^[A-Z].*\.$/.test(text) || text.includes('. '))).toEqual([])
 })
 
-it('each broken rule is told in its own words', () => {
+it('each broken rule has a distinct description', () => {
   const texts = RuleBroken.map((fields) =>
     toPlainText(describeFact({ kind: 'RuleBroken', ...fields } as unknown as Fact)),
   )

@@ -19,7 +19,7 @@ import { type FactDescription, type FactFormatters, factDescription } from './te
 import { LEADERSHIP_TRANSFER_FORMATTERS } from './transfer.ts'
 import { WORLD_FACT_FORMATTERS } from './world.ts'
 
-/** A kind of fact that no chapter tells does not compile. */
+/** The type annotation makes a fact kind without a formatter a compile error. */
 const FORMATTERS: FactFormatters<FactKind> = {
   ...ELECTION_FACT_FORMATTERS,
   ...PRE_VOTE_FACT_FORMATTERS,
@@ -36,7 +36,7 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...BROKEN_RULE_FORMATTERS,
 }
 
-/** The sentence for a fact: what it means, what happened and why, and where the paper says so. */
+/** Describes a fact in English, with a summary, a technical explanation and the section of the paper. */
 export function describeFact(fact: Fact): EventSentence {
   const format = FORMATTERS[fact.kind] as (fact: Fact) => FactDescription
   const { summary, parts, rule } = format(fact)
@@ -50,14 +50,14 @@ export function describeFact(fact: Fact): EventSentence {
   }
 }
 
-/** Who did it, or whom it happened to; `null` for the network and the whole cluster. */
+/** Returns the server or client that a fact is about; `null` for the network or the whole cluster. */
 function subjectOf(fact: Fact): Address | null {
-  // What a client does names the server as well.
+  // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
   if ('client' in fact && !('rule' in fact)) return fact.client
   return 'server' in fact ? fact.server : null
 }
 
-/** The sentence for an event that led to no fact. */
+/** Returns a fallback sentence for an event that produced no facts, based on what triggered it. */
 export function describeEventWithoutFacts(what: Happened['what']): EventSentence {
   const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
     ...body,
@@ -67,7 +67,7 @@ export function describeEventWithoutFacts(what: Happened['what']): EventSentence
   })
   switch (what.kind) {
     case 'Client':
-      // The only thing that it does in silence.
+      // This is the only client event that produces no fact.
       return quietSentence(
         nameOf(what.client),
         factDescription(emphasize('sent no new command'), ': too many are still unanswered'),

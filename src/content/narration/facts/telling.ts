@@ -1,30 +1,35 @@
 import type { Fact, FactAnnotations, FactKind } from '../../../core/simulation/facts.ts'
 import { type SentencePart, type SentencePartInput, toSentenceParts } from '../sentence.ts'
 
-/** What is said of a fact. Who did it, where the paper says so and how much it weighs are the fact's own. */
+/**
+ * The text that a formatter returns for a fact. `describeFact` adds the subject, paper section and
+ * importance.
+ */
 export interface FactDescription {
   readonly summary: readonly string[]
   readonly parts: readonly SentencePart[]
-  /** For facts that have no section of their own. */
+  /** The paper section to cite if the fact itself has none. */
   readonly rule?: string
 }
 
-/** How facts are told, by their kind. */
+/** A table with one formatter function for each of the given fact kinds. */
 export type FactFormatters<Kind extends FactKind> = {
   readonly [K in Kind]: (fact: Extract<Fact, { kind: K }>) => FactDescription
 }
 
-/** The closing clause for a decision whose reply has not left yet; empty if it has. */
+/**
+ * Returns a trailing clause noting that a reply is waiting for a disk write, or an empty string if it is not.
+ */
 export const describePendingReply = ({ heldFor }: FactAnnotations): string =>
   heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
-/** What needs no plainer words. */
+/** Builds a fact description that has only technical text and no summary. */
 export const factDescription = (...pieces: readonly SentencePartInput[]): FactDescription => ({
   summary: [],
   parts: toSentenceParts(pieces),
 })
 
-/** First what it means, in one or two short statements, then the paper's terms for it. */
+/** Builds a fact description from a summary of one or two short statements, followed by the technical text. */
 export const descriptionWithSummary = (
   summary: readonly string[],
   ...pieces: readonly SentencePartInput[]

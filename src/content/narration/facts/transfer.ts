@@ -7,7 +7,7 @@ import { descriptionWithSummary, type FactFormatters, factDescription } from './
 
 type Of<Kind extends TransferFact['kind']> = Extract<Fact, { kind: Kind }>
 
-/** D 3.10: a leader hands over. */
+/** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
     descriptionWithSummary(

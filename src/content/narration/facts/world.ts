@@ -33,7 +33,6 @@ import {
 type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientWorldFact>
 type Of<Kind extends ServersAndLinks['kind']> = Extract<Fact, { kind: Kind }>
 
-/** What was done to the servers and the links from outside the protocol. */
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
@@ -111,7 +110,6 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
     ),
 }
 
-/** What was changed about the whole cluster, or about what one server has and is. */
 const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
   StorageLost: ({ server, what }) =>
     descriptionWithSummary(
@@ -140,6 +138,7 @@ const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
     ),
 }
 
+/** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
 export const WORLD_FACT_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
 
 function describeCrash({

@@ -30,7 +30,7 @@ const loss: EntryLossAnswer = {
   tried: 2,
 }
 
-test('only what is committed is said to be safe', () => {
+test('calls a committed entry safe, but not one for which the search merely found nothing', () => {
   expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
   expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
   expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', rulesIntact: false }))).toMatch(
@@ -58,7 +58,7 @@ const commit: CommitAnswer = {
   tried: 1,
 }
 
-test('what must happen is said first, and then why', () => {
+test('states what must happen before explaining why', () => {
   expect(text(describeCommitAnswer(commit))).toBe(
     'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
@@ -90,7 +90,7 @@ test('what must happen is said first, and then why', () => {
 
 const back = (id: number): RemedyStep => ({ kind: 'Restart', server: serverId(id) })
 
-test('without a majority, what is missing is counted', () => {
+test('counts the running and required servers when there is no majority', () => {
   const progress: ProgressAnswer = {
     kind: 'progress',
     isRuledOut: true,

@@ -18,15 +18,15 @@ import {
 } from '../sentence.ts'
 import { describeQuorumCount, describeQuorumShortage } from '../standstill.ts'
 
-/** An answer: the short one first, and then why. */
+/** Display text for the answer to a question about the cluster: a short answer and its supporting sentences. */
 export interface ExplainedAnswer {
   readonly answer: string
   readonly reasons: readonly string[]
-  /** Where the paper says so. */
+  /** The paper section to cite, such as `§5.4.2`; `null` if none applies. */
   readonly rule: string | null
 }
 
-/** Can this entry still be lost? */
+/** Returns the text that answers "Can this entry still be lost?" */
 export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer {
   const { fate, rulesIntact, holders, servers, isEverywhere, found } = loss
   if (fate === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
@@ -68,7 +68,7 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
   )
 }
 
-/** What must happen before this entry is committed? */
+/** Returns the text that answers "What must happen before this entry is committed?" */
 export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
   const { fate, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
   if (fate === 'committed')
@@ -113,7 +113,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
   )
 }
 
-/** Where the cluster only has to go on. */
+/** Says what an entry is waiting for, given that it will commit without any intervention. */
 function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
   const missing = stored.needed - stored.count
   if (leader === null || !leader.hasIt) return 'It is waiting for a leader that stores it.'
@@ -124,7 +124,7 @@ function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
     : 'It is waiting for majorities of both the old and the new members to store it.'
 }
 
-/** Can the cluster still make progress? */
+/** Returns the text that answers "Can the cluster still make progress?" */
 export function describeProgressAnswer({
   isRuledOut,
   obstacles,
@@ -179,7 +179,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
 const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
   alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
-/** `heal the network and have S2 win an election`, in the order in which the steps were played. */
+/** Lists a remedy's steps in the order they were applied: `heal the network and have S2 win an election`. */
 function describeRemedy(help: readonly RemedyStep[]): string {
   const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
   const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
@@ -220,13 +220,12 @@ const explained = (answer: string, reasons: readonly string[], rule: string | nu
   rule,
 })
 
-/** `entry 2 of term 3` */
 export const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
 
-/** `4 futures tried` */
+/** Formats the number of simulated continuations of a run, as in `4 futures tried`. */
 export const formatFuturesTried = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`
 
-/** Who can win an election now? `S2, S3 and S5 can win.` */
+/** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
 export function describeElectionWinners(candidacies: readonly ElectionForecast[]): string {
   const winners = candidacies.filter(({ wins }) => wins).map(({ server }) => server)
   if (winners.length > 0) return `${formatNodeList(winners)} can win.`
@@ -235,7 +234,7 @@ export function describeElectionWinners(candidacies: readonly ElectionForecast[]
     : 'No server won in the futures that were tried.'
 }
 
-/** What a future shows, as the title above it. */
+/** Returns the title of the example run that demonstrates an answer: `How entry 2 of term 3 can be lost`. */
 export function formatFutureTitle(answer: EntryLossAnswer | CommitAnswer | ProgressAnswer): string {
   switch (answer.kind) {
     case 'loss':

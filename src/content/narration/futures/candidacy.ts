@@ -3,7 +3,7 @@ import type { ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
-/** How one server’s election came out, and why it was lost: `loses: S2 and S3 have newer logs`. */
+/** Describes the result of one server's simulated election, as in `loses: S2 and S3 have newer logs`. */
 export function describeCandidacy(candidacy: ElectionForecast): string {
   const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
   if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
@@ -43,7 +43,7 @@ const NO_ELECTION_TEXT = {
   waits: 'does not start an election now',
 } as const
 
-/** Singular and plural. */
+/** The singular and plural verb phrase for each reason to refuse a vote. */
 const REFUSAL_TEXT: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
   LogBehind: ['has a newer log', 'have newer logs'],
   AlreadyVoted: ['has already voted in that term', 'have already voted in that term'],

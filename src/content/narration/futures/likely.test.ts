@@ -9,7 +9,7 @@ test.for([
   [0.345, '35 %'],
   [0.9967, '>99 %'],
   [1, '100 %'],
-] as const)('%f is %s', ([share, text]) => {
+] as const)('formats %f as %s', ([share, text]) => {
   expect(plain(formatProbability(share))).toBe(text)
 })
 
@@ -18,11 +18,11 @@ test.for([
   [0, 0, 0.0127, 'at most 2 %'],
   [1, 0.9873, 1, 'at least 98 %'],
   [0.5, 0.501, 0.502, '50 %'],
-] as const)('the share %f, between %f and %f, reads %s', ([share, low, high, text]) => {
+] as const)('formats the estimate %f with bounds %f and %f as %s', ([share, low, high, text]) => {
   expect(plain(formatConfidenceInterval({ tried: 300, share, low, high }))).toBe(text)
 })
 
-test('none and all are said in words', () => {
+test('spells out 0% and 100% as "None" and "All"', () => {
   const phrase = (share: number) =>
     describeOutcomeProbability({ tried: 300, share, low: 0, high: 1 }, 'no leader').map(plain).join(' ')
   expect(phrase(0)).toMatch(/^None of 300 futures have no leader for a second \(at most 100 %/)

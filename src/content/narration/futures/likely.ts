@@ -1,14 +1,15 @@
 import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
 
 interface OutcomeText {
-  /** As something to choose. */
+  /** The option label in the outcome picker. */
   readonly label: string
-  /** What it takes. */
+  /** Explains what counts as this outcome. */
   readonly description: string
-  /** "… of the futures end in a violation" */
+  /** Completes the sentence "35 % of 300 futures …". */
   readonly predicate: string
 }
 
+/** Display text for each outcome whose probability can be estimated by sampling random futures. */
 export const SAMPLED_OUTCOME_TEXT: Readonly<Record<SampledOutcome, OutcomeText>> = {
   violation: {
     label: 'a violation',
@@ -29,7 +30,10 @@ export const SAMPLED_OUTCOME_TEXT: Readonly<Record<SampledOutcome, OutcomeText>>
   },
 }
 
-/** A share in whole percent: all and none are said of nothing less. */
+/**
+ * Formats a probability (0 to 1) as a whole percentage. Uses `<1 %` and `>99 %` rather than rounding to 0 or
+ * 100.
+ */
 export function formatProbability(share: number): string {
   if (share === 0 || share === 1) return `${100 * share}\u202f%`
   if (share < 0.005) return '<1\u202f%'
@@ -40,12 +44,12 @@ export function formatProbability(share: number): string {
 interface Estimate {
   readonly tried: number
   readonly share: number
-  /** Between these the true share is, with 95 % confidence. */
+  /** `low` and `high` bound the 95% confidence interval of `share`. */
   readonly low: number
   readonly high: number
 }
 
-/** "83–90 %", or for all and none how far they can be trusted. */
+/** Formats a confidence interval as `83–90 %`, or as a one-sided bound if the estimate is exactly 0 or 1. */
 export function formatConfidenceInterval({ share, low, high }: Estimate): string {
   if (share === 0) return `at most ${ceilPercent(high)}`
   if (share === 1) return `at least ${floorPercent(low)}`
@@ -56,7 +60,10 @@ export function formatConfidenceInterval({ share, low, high }: Estimate): string
 const ceilPercent = (share: number): string => `${Math.ceil(100 * share)}\u202f%`
 const floorPercent = (share: number): string => `${Math.floor(100 * share)}\u202f%`
 
-/** What is known of one moment, in two parts: how many of the futures, and what becomes of them. */
+/**
+ * Describes how often an outcome occurred in sampled futures. Returns two halves of a sentence, such as `87 %
+ * of 300 futures` and `end in a violation (83–90 %, with 95 % confidence)`.
+ */
 export function describeOutcomeProbability(
   estimate: Estimate,
   outcome: SampledOutcome,

@@ -1,12 +1,12 @@
 import type { Fact } from '../../../core/simulation/facts.ts'
 
-/** What ended a run that no safety property was broken in, for a heading. */
+/** Returns the heading for a run that was halted by a simulator limit or a server's failed invariant. */
 export function formatHaltTitle(fact: Fact | null): string {
   if (fact?.kind === 'TooManyMessages') return 'Too many messages'
   return fact?.kind === 'TooLong' ? 'Too long' : 'Something impossible'
 }
 
-/** Why a run does not go on. `fact` is what ended it; `null` if a safety property was broken. */
+/** Explains why a run cannot continue. `fact` is the fact that halted it, or `null` for a safety violation. */
 export function describeHaltReason(fact: Fact | null): string {
   if (fact?.kind === 'TooManyMessages') return 'Too many messages are in flight to follow what happens next.'
   if (fact?.kind === 'TooLong') return 'This run has become too long to remember more of it.'

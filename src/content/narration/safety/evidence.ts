@@ -3,7 +3,7 @@ import type { ClientOperation, RegisterValue } from '../../../core/check/client-
 import type { LinearizabilityEvidence } from '../../../core/check/evidence.ts'
 import { commandWords, resultText } from '../../../core/raft/format-command.ts'
 
-/** Two sentences about an impossible answer; `who` gave it. */
+/** Returns two sentences about a non-linearizable reply. `who` names the server that sent it. */
 export function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: LinearizabilityEvidence,
   who: string,
@@ -27,13 +27,13 @@ function describePossibleValues(key: string, possible: readonly RegisterValue[])
   return `but ${key} can only have been ${values.join(' or ')}${more} at that time`
 }
 
-/** `C1’s get x`; what the logs began with has no client. */
+/** Returns a noun phrase such as `C1’s get x`. Commands from the initial logs have no client. */
 function identifyOperation({ client, command }: ClientOperation): string {
   const words = commandWords(command)
   return client === null ? `${words}, there from the start,` : `${nameOf(client as Address)}’s ${words}`
 }
 
-/** One line of evidence: `C1’s put x 2: sent at 600 ms, answered “done” at 640 ms`. */
+/** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */
 export function describeClientOperation(operation: ClientOperation): string {
   const { command, invoked, answered, client } = operation
   const sent =
@@ -44,5 +44,5 @@ export function describeClientOperation(operation: ClientOperation): string {
   return `${sent}, answered “${resultText(command, answered.result)}” at ${formatTimestamp(answered.at)}`
 }
 
-/** As the page writes moments: rounded down. */
+/** Formats microseconds as milliseconds, rounding down to match other timestamps in the UI. */
 const formatTimestamp = (at: number): string => `${(Math.floor(at / 100) / 10).toFixed(1)} ms`

@@ -148,14 +148,14 @@ test.for(cases)('%#: $1', ([violation, first]) => {
   expect(why).toMatch(/^[A-Za-z].*\.$/)
 })
 
-test('what a client did and saw is told in a line', () => {
+test('describes a client operation on one line', () => {
   expect(describeClientOperation(later)).toBe('C2’s put x 1: sent at 1.0 ms, answered “done” at 2.0 ms')
   expect(describeClientOperation({ ...later, answered: null })).toBe(
     'C2’s put x 1: sent at 1.0 ms, no answer',
   )
 })
 
-test('each promise stands as what was found says', () => {
+test('derives each safety property’s status from the checker’s results', () => {
   const nothing = { notes: [], faulty: [] }
   expect(getSafetyPropertyStatus('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
   const notes = [linearizability(['2'], later)]

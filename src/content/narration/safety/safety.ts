@@ -6,14 +6,14 @@ import { commandWords } from '../../../core/raft/format-command.ts'
 import { formatNodeList, pluralForm } from '../sentence.ts'
 import { describeLinearizabilityViolation } from './evidence.ts'
 
-/** A promise that Raft makes, in words. */
+/** A safety property's display name, definition and section in the Raft paper. */
 export interface SafetyPropertyText {
   readonly name: string
   readonly statement: string
   readonly section: Rule
 }
 
-/** Figure 3's five properties first, then what their proofs lean on. */
+/** Display text for each safety property. The five from Figure 3 of the Raft paper come first. */
 export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPropertyText>> = {
   ElectionSafety: {
     name: 'Election Safety',
@@ -87,7 +87,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
 }
 
-/** Two sentences about a broken promise: what was seen, with names, and why that must not be. */
+/** Describes a safety violation as a pair of strings: what happened, and why it is harmful. */
 export function describeViolation(violation: SafetyViolation): readonly [string, string] {
   const { servers } = violation
   const who = serverNameAt(servers, 0)

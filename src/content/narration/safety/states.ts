@@ -7,25 +7,29 @@ import {
 } from '../../../core/check/properties.ts'
 import { formatNodeList } from '../sentence.ts'
 
-/** Whether a promise holds at a moment; `note` says what was not judged, and why. */
+/** Whether a safety property holds at some point in a run. `note` is a caveat to show with the status. */
 export type SafetyPropertyStatus = { readonly note: string | null } & (
   | { readonly kind: 'holds' }
   | {
       readonly kind: 'broken'
       readonly at: Micros
       readonly event: number
-      /** False where Raft, with these settings, makes no such promise. */
+      /** False if Raft does not guarantee the property under the current settings. */
       readonly promised: boolean
     }
   | { readonly kind: 'unknown' }
 )
 
-/** What was found up to a moment, and whose disks had failed by then. */
+/** The checker's findings so far, and the servers whose disks have lost data. */
 interface CheckerResults {
   readonly notes: readonly CheckerNote[]
   readonly faulty: readonly ServerId[]
 }
 
+/**
+ * Derives a safety property's status from the checker's findings. The status is `unknown` only for
+ * linearizability, when a key had too many concurrent operations to check.
+ */
 export function getSafetyPropertyStatus(
   id: SafetyPropertyId,
   { notes, faulty }: CheckerResults,
@@ -46,7 +50,10 @@ export function getSafetyPropertyStatus(
 
 const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
 
-/** A disk that fails is outside Raft's assumptions. */
+/**
+ * Explains how the checker treats disk data loss, which Raft assumes never happens. `null` if irrelevant to
+ * `id`.
+ */
 function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
   const disks =
     faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`

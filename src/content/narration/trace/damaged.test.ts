@@ -20,7 +20,7 @@ function someTrace(): readonly WrittenLine[] {
 
 const damage = fc.record({
   line: fc.nat(10_000),
-  /** Which of the numbers, texts and lists of the line is replaced. */
+  /** The index of the JSON value to replace within the line. */
   place: fc.nat(40),
   by: fc.constantFrom(
     '0',
@@ -39,7 +39,7 @@ const damage = fc.record({
   ),
 })
 
-test('a damaged trace is read and judged to its end', () => {
+test('parses and checks a corrupted trace without throwing', () => {
   const whole = someTrace()
   const traces = [whole, asInLabs(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
   const check = (which: number, damages: readonly { line: number; place: number; by: string }[]) => {

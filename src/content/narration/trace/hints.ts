@@ -9,7 +9,7 @@ type HintKey =
   | AppendRefusal['kind']
   | SafetyPropertyId
 
-/** Where in a program to look, by what is wrong. */
+/** For each kind of trace problem, advice on which part of the user's Raft implementation to inspect. */
 export const DEBUGGING_HINTS: Readonly<Record<HintKey, string>> = {
   LogBehind:
     'Look at how your RequestVote handler uses LastLogTerm and LastLogIndex: the later last term is the newer log; on equal terms, the longer one.',

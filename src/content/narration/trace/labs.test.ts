@@ -10,7 +10,7 @@ import {
   successReply,
 } from './testing/lab-kit.ts'
 
-describe('a mistake that students make is named at its line', () => {
+describe('reports common student bugs at the offending line', () => {
   test('a vote for an older log', () => {
     const asked = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 1, 1), successReply(2), {
       term: 2,
@@ -175,7 +175,7 @@ describe('a mistake that students make is named at its line', () => {
     ])
   })
 
-  test('a snapshot of a deposed leader, one with another term, and one of too much', () => {
+  test('a snapshot from a deposed leader, with the wrong term, or of uncommitted entries', () => {
     const snapshot = { Term: 2, LastIncludedIndex: 3, LastIncludedTerm: 1 }
     const taken = (term: number) =>
       receiveLine(2, 1, 'InstallSnapshot', snapshot, successReply(2), {
@@ -249,19 +249,19 @@ describe('a mistake that students make is named at its line', () => {
   })
 })
 
-describe('what Raft leaves free is no problem', () => {
-  test('to refuse a vote, or entries', () => {
+describe('accepts behavior that Raft allows', () => {
+  test('refusing a vote or entries', () => {
     const vetoed = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 5, 1), rejectionReply(2), { term: 2 })
     const refused = receiveLine(2, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]), rejectionReply(2))
     expect(listTraceProblems(...clusterStartLines([1]), vetoed, refused)).toEqual([])
   })
 
-  test('to disregard a candidate while there is a leader (D 4.2.3)', () => {
+  test('ignoring a candidate while there is a leader (Thesis §4.2.3)', () => {
     const disregarded = receiveLine(2, 3, 'RequestVote', requestVoteArgs(9, 5, 1), rejectionReply(1))
     expect(listTraceProblems(...clusterStartLines([1]), disregarded, { node: 2, event: 'state' })).toEqual([])
   })
 
-  test('to drop the answer to a request of an earlier term', () => {
+  test('dropping the reply to a request from an earlier term', () => {
     const refused = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), rejectionReply(5), {
       term: 5,
     })
@@ -278,7 +278,7 @@ describe('what Raft leaves free is no problem', () => {
     ).toEqual([])
   })
 
-  test('to erase only the conflicting entry when refusing', () => {
+  test('erasing only the conflicting entry when refusing', () => {
     const refused = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(3, [2, 2], [3]), rejectionReply(3), {
       term: 3,
       log: [1],
@@ -286,7 +286,7 @@ describe('what Raft leaves free is no problem', () => {
     expect(listTraceProblems(...clusterStartLines([1, 1]), refused)).toEqual([])
   })
 
-  test('to learn from elsewhere what is committed', () => {
+  test('learning the commit index out of band', () => {
     const [one, two, three] = clusterStartLines([1, 1])
     expect(
       listTraceProblems({ ...one, commit: 2 }, two ?? {}, three ?? {}, ...becomeLeaderLines(2, 2), {
@@ -297,7 +297,7 @@ describe('what Raft leaves free is no problem', () => {
     ).toEqual([])
   })
 
-  test('to forget, as a candidate, its own vote once another one leads the term', () => {
+  test('a candidate clearing its own vote once another server wins the term', () => {
     const candidate = becomeLeaderLines(1, 2)[0] ?? {}
     const yields = receiveLine(1, 2, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), successReply(2), {
       vote: null,
@@ -306,7 +306,7 @@ describe('what Raft leaves free is no problem', () => {
     expect(listTraceProblems(...clusterStartLines(), candidate, yields)).toEqual([])
   })
 
-  test('to lose in a crash what nobody was told', () => {
+  test('losing state in a crash before revealing it to anyone', () => {
     const [, , three] = clusterStartLines()
     expect(
       listTraceProblems(
@@ -317,7 +317,7 @@ describe('what Raft leaves free is no problem', () => {
     ).toEqual([])
   })
 
-  test('to leave out the line of a restart', () => {
+  test('omitting the restart line', () => {
     const stands = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
     const votes = receiveLine(3, 1, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
       term: 2,
@@ -327,13 +327,13 @@ describe('what Raft leaves free is no problem', () => {
     expect(listTraceProblems(...clusterStartLines(), stands, { node: 3, event: 'crash' }, votes)).toEqual([])
   })
 
-  test('to leave out the lines of a crash and of the restart', () => {
+  test('omitting both the crash and the restart line', () => {
     const stands = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
     const goesOn = { node: 3, event: 'state', term: 1, vote: null, role: 'follower' }
     expect(listTraceProblems(...clusterStartLines(), stands, goesOn)).toEqual([])
   })
 
-  test('to write the next run into the same file', () => {
+  test('appending another run to the same file', () => {
     const run = [
       ...clusterStartLines([], 0),
       ...becomeLeaderLines(1, 2),
@@ -341,7 +341,7 @@ describe('what Raft leaves free is no problem', () => {
     ]
     const fewer = [...clusterStartLines([], 0).slice(0, 2), ...becomeLeaderLines(2, 1)]
     expect(listTraceProblems(...run, ...run, ...fewer, ...run)).toEqual([])
-    // Here S3 goes on, so the others have lost what they knew.
+    // S3 continues, so this is the same run and the other servers have lost their state.
     const asked = { node: 1, event: 'send', peer: 3, type: 'RequestVote', msg: requestVoteArgs(2, 0, 0) }
     const third = { node: 3, event: 'state', term: 2 }
     expect(listTraceProblems(...run, asked, ...clusterStartLines([], 0).slice(0, 2), third)).toContain(

@@ -1,6 +1,9 @@
 import type { Finding } from '../../../analysis/trace/checks/problem.ts'
 
-/** The field of a trace's line (docs/trace.md) whose value shows a mistake; `null` where no single one does. */
+/**
+ * For each kind of problem, the trace field (docs/trace.md) to highlight; `null` if no single field is at
+ * fault.
+ */
 export const OFFENDING_TRACE_FIELDS: Readonly<Record<Finding['kind'], string | null>> = {
   VotedAgainstRule: 'VoteGranted',
   AcceptedAgainstRule: 'Success',

@@ -21,23 +21,23 @@ const send = (node: number, peer: number, type: string, msg: TestTraceLine): Tes
 const apply = (node: number, index: number): TestTraceLine => ({ node, event: 'apply', index })
 const [one = {}, two = {}, three = {}] = clusterStartLines()
 
-/** A correct server restarts, and the trace does not say so. Random runs have found each of these. */
-describe('a restart whose line is missing may take', () => {
-  test('a vote that nobody was told of', () => {
+/** In each case a correct server restarts without logging it. All were found by randomized runs. */
+describe('an unlogged restart may lose', () => {
+  test('a vote that was never sent', () => {
     const asked = requestVoteArgs(2, 0, 0)
     const voted = receiveLine(3, 2, 'RequestVote', asked, null, { term: 2, vote: 2 })
     const goesOn = receiveLine(3, 2, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), null, { vote: null })
     expect(listTraceProblems(one, two, three, send(2, 3, 'RequestVote', asked), voted, goesOn)).toEqual([])
   })
 
-  test('a candidacy that nobody was told of', () => {
+  test('a candidacy that was never announced', () => {
     const stands = { node: 1, event: 'timeout', term: 2, vote: 1, role: 'candidate' }
     const asked = requestVoteArgs(2, 0, 0)
     const votes = receiveLine(1, 3, 'RequestVote', asked, successReply(2), { vote: 3, role: 'follower' })
     expect(listTraceProblems(one, two, three, stands, send(3, 1, 'RequestVote', asked), votes)).toEqual([])
   })
 
-  test('a term that nobody was told of', () => {
+  test('a term that was never announced', () => {
     const asked = requestVoteArgs(7, 0, 0)
     const heard = receiveLine(3, 1, 'RequestVote', asked, null, { term: 7 })
     const stands = { node: 3, event: 'timeout', term: 7, vote: 3, role: 'candidate' }
@@ -47,7 +47,7 @@ describe('a restart whose line is missing may take', () => {
     )
   })
 
-  test('an entry that nobody was told of', () => {
+  test('an entry that was never acknowledged', () => {
     const stored = receiveLine(1, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]), null, {
       term: 2,
       log: [2],
@@ -60,7 +60,7 @@ describe('a restart whose line is missing may take', () => {
     expect(listTraceProblems(one, two, three, stored, asked)).toEqual([])
   })
 
-  test('an entry that came after another such restart', () => {
+  test('an entry received after an earlier unlogged restart', () => {
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
     const follows = { term: 1, vote: null, role: 'follower' }
     const stored = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], [1]), null, {
@@ -103,7 +103,7 @@ describe('a restart whose line is missing may take', () => {
     ).toEqual([])
   })
 
-  test('what was applied, also if the first line after it is missing', () => {
+  test('lastApplied, even if the first line after the restart is missing too', () => {
     const committed = clusterStartLines([1, 1, 1]).map((line) => ({ ...line, commit: 3 }))
     const heartbeat = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [3, 1], [], 3), successReply(1))
     expect(
@@ -111,31 +111,31 @@ describe('a restart whose line is missing may take', () => {
     ).toEqual([])
   })
 
-  test('a snapshot that was not saved yet, also if the line after it does not tell of one', () => {
+  test('an unsaved snapshot, even if the next line has no snapshot field', () => {
     const compacts = { node: 2, event: 'state', commit: 1, snap: [1, 1], log: [1] }
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log: [1] }
     expect(listTraceProblems(...clusterStartLines([1, 1]), compacts, stands)).toEqual([])
   })
 
-  test('what was applied since the snapshot', () => {
+  test('the entries applied since the snapshot', () => {
     const state = { commit: 3, snap: [2, 1], log: [1] }
     const begin = clusterStartLines([]).map((line) => ({ ...line, ...state }))
     expect(listTraceProblems(...begin, apply(2, 3), apply(2, 3), { node: 2, event: 'state' })).toEqual([])
   })
 })
 
-test('if the line of a request is missing, an answer may be to the one before', () => {
+test('a reply may belong to an earlier request whose line is missing', () => {
   const stored = (last: number, log: number[]) =>
     receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [last, last === 0 ? 0 : 1], [1]), null, { log })
   const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
   const restart = { ...three, log: [1, 1] }
-  // The second of three entries came in the missing line, and only two were answered.
+  // The second of three entries arrived in the missing line, and only two were acknowledged.
   expect(
     listTraceProblems(one, two, three, stored(0, [1]), stored(2, [1, 1, 1]), answers, answers, restart),
   ).toEqual([])
 })
 
-test('if a log has grown by what no line brought, an answer may be to that', () => {
+test('a reply may belong to an unlogged request if the log grew without explanation', () => {
   const begin = clusterStartLines([]).map((line) => ({ ...line, log: [[1, 'a']] }))
   const early = { ...appendEntriesArgs(1, [6, 1], []), Entries: [[1, 'c']] }
   const log = ['a', 'b'].map((command) => [1, command])
@@ -145,7 +145,7 @@ test('if a log has grown by what no line brought, an answer may be to that', () 
   ).toEqual([])
 })
 
-describe('a line is missing for sure', () => {
+describe('detects a missing line', () => {
   const lost = (...lines: TestTraceLine[]) => {
     const reading = new Reading()
     for (const [t, line] of [one, two, three, ...lines].entries()) reading.take({ t, ...line })
@@ -154,12 +154,12 @@ describe('a line is missing for sure', () => {
   const asked = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), null)
   const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
 
-  test('if a server answers more than it was asked', () => {
+  test('when a server sends more replies than it received requests', () => {
     expect(lost(asked, answers, asked, answers)).toBe(0)
     expect(lost(asked, answers, answers)).toBe(1)
   })
 
-  test('if it never applies an entry, though it applies the next', () => {
+  test('when a server skips an entry while applying', () => {
     expect(lost(apply(2, 1), apply(2, 2), apply(2, 3))).toBe(0)
     expect(lost(apply(2, 1), apply(2, 3))).toBe(1)
     expect(lost(apply(2, 1), apply(2, 3), apply(2, 2))).toBe(0)
@@ -178,7 +178,7 @@ test('a deposed leader may have committed more since its last line', () => {
   expect(listTraceProblems(...clusterStartLines([1, 1]), leads, heartbeat)).toEqual([])
 })
 
-describe('if the clocks differ', () => {
+describe('with clock skew', () => {
   test('a message can seem to arrive before a restart that it was sent after', () => {
     const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
     const asked = receiveLine(1, 2, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
@@ -201,17 +201,17 @@ describe('if the clocks differ', () => {
   })
 })
 
-describe('where lines hold only what has changed', () => {
+describe('when lines contain only changed fields', () => {
   const heartbeat = (answer: TestTraceLine) =>
     receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), answer)
 
-  test('an answer in a later term shows that the line with that term is lost', () => {
+  test('a reply in a later term implies that the term change’s line is missing', () => {
     expect(
       listTraceProblems(one, two, three, heartbeat(successReply(2)), heartbeat(successReply(2))),
     ).toEqual([])
   })
 
-  test('a log that skips entries shows it too', () => {
+  test('a gap in the log implies a missing line', () => {
     const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
     expect(listTraceProblems(one, two, three, apply(1, 1))).toHaveLength(1)
     expect(listTraceProblems(one, two, three, apply(1, 1), skips)).toEqual([])
@@ -225,13 +225,13 @@ describe('where lines hold only what has changed', () => {
     expect(listTraceProblems(one, two, three, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
   })
 
-  test('an answer in the old term is still a mistake', () => {
+  test('a reply in the old term is still a bug', () => {
     const [first] = listTraceProblems(one, two, three, heartbeat(successReply(1)), heartbeat(successReply(1)))
     expect(first).toMatch(/^4: S2 stayed in term 1/)
   })
 })
 
-test('a vote for the same candidate as in the term before counts, whatever term its answer has', () => {
+test('a vote for the same candidate as in the previous term counts, regardless of the reply’s term', () => {
   const election = (term: number): TestTraceLine[] => [
     { node: 1, event: 'timeout', term, vote: 1, role: 'candidate' },
     ...[2, 3].flatMap((voter) => [
@@ -240,7 +240,7 @@ test('a vote for the same candidate as in the term before counts, whatever term 
       send(voter, 1, 'RequestVoteReply', successReply(term - 1)),
     ]),
   ]
-  // So many that no line seems to be missing.
+  // Use enough elections for the checker to consider the trace complete.
   const elections = Array.from({ length: 30 }, (_, i) => election(i + 2)).flat()
   expect(
     listTraceProblems(one, two, three, ...elections, { node: 1, event: 'state', role: 'leader' }),

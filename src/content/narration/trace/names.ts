@@ -1,9 +1,9 @@
 import { type Address, nameOf } from '../../../core/base/ids.ts'
 
-/** A server of a trace as people write it: `S3` if it has a number, or its own name. */
+/** Prefixes a numeric server name with `S`, and leaves other names unchanged. */
 export const formatTraceServerName = (name: string): string => (/^\d+$/.test(name) ? `S${name}` : name)
 
-/** Sentences call servers S1, S2 … by their place. This puts the names of a trace in their stead. */
+/** Replaces the positional names S1, S2, … in `text` with the names that the trace uses. */
 export function substituteServerNames(text: string, names: readonly string[]): string {
   const replacements = new Map(
     names.map((name, i) => [nameOf((i + 1) as Address), formatTraceServerName(name)]),

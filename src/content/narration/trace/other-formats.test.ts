@@ -36,7 +36,7 @@ describe('the state trace of etcd/raft', () => {
     ...Array(2).fill(line('Ready', 2, 2, 1, 'Follower', 3).replace('"commit":0', '"commit":3')),
   ]
 
-  test('is read as it is', () => {
+  test('passes unmodified', () => {
     expect(found(trace)).toEqual([])
   })
 
@@ -50,7 +50,7 @@ describe('the state trace of etcd/raft', () => {
       '"commit":2',
       '13: The last entry that S2 counts as committed or applied went back from 3 to 2. Fig. 2',
     ],
-  ])('with a change in line %i', (at, from, to, sentence) => {
+  ])('reports a bug planted in line %i', (at, from, to, sentence) => {
     expect(found(change(trace, at, from, to))[0]).toBe(sentence)
   })
 })
@@ -74,16 +74,16 @@ describe('the raft_trace of CCF', () => {
     ...Array(2).fill(line('commit', 1, 2, 2, 'Follower').replace('"commit_idx":0', '"commit_idx":2')),
   ]
 
-  test('is read as it is', () => {
+  test('passes unmodified', () => {
     expect(found(trace)).toEqual([])
   })
 
-  test('shows a wrong vote where the voter was asked', () => {
+  test('reports an illegal vote at the line where the request arrived', () => {
     const older = change(trace, 6, '"last_committable_idx":2', '"last_committable_idx":1')
     expect(found(older)).toEqual(['6: S1 voted for S0, though S1’s own log is newer. §5.4.1'])
   })
 
-  test('shows a second leader, and a commitIndex that goes back', () => {
+  test('reports a second leader and a decreasing commitIndex', () => {
     expect(found(change(trace, 9, 'Follower', 'Leader'))).toContain('9: S1 and S0 both led in term 2. Fig. 3')
     expect(found(change(trace, 10, '"commit_idx":2', '"commit_idx":1'))).toEqual([
       '10: The last entry that S1 counts as committed or applied went back from 2 to 1. Fig. 2',
@@ -118,7 +118,7 @@ describe('the log of etcd/raft', () => {
     .trim()
     .split('\n')
 
-  test('is read behind what a logger puts before each line', () => {
+  test('ignores logger prefixes', () => {
     const votes = [1, 3].map((to) => `2->${to} MsgVoteResp Term:2 Log:0/0`)
     expect(found(votes)).toHaveLength(1)
     expect(found(votes.map((line) => `2024/01/01 12:00:00 DEBUG: ${line}`))).toEqual(found(votes))
@@ -129,7 +129,7 @@ describe('the log of etcd/raft', () => {
     expect(found(['2->1 MsgVoteResp Term:2 Log:0/0', dropped])).toEqual([])
   })
 
-  test('is read with all that is between its lines', () => {
+  test('ignores unrelated lines', () => {
     expect(found(trace)).toEqual([])
     expect(found(['Starting…', ...trace, 'ok'])).toEqual([])
   })
@@ -143,11 +143,11 @@ describe('the log of etcd/raft', () => {
       'Commit:1',
       '12: The last entry that S2 counts as committed or applied went back from 2 to 1. Fig. 2',
     ],
-  ])('with a change in line %i', (at, from, to, sentence) => {
+  ])('reports a bug planted in line %i', (at, from, to, sentence) => {
     expect(found(change(trace, at, from, to))).toContain(sentence)
   })
 
-  test('is also read from a log of JSON objects', () => {
+  test('is also parsed from JSON logs', () => {
     const json = trace.map((msg) => JSON.stringify({ level: 'info', logger: 'raft', msg }))
     expect(found(json)).toEqual([])
     expect(found(change(json, 10, 'follower', 'leader'))).toContain(

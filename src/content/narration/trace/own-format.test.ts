@@ -23,7 +23,7 @@ const SENTENCE = 'S2 voted for S3, though S2’s own log is newer.'
 const sentences = (...lines: readonly string[]) =>
   checkAndDescribeTrace(lines).map(({ line, sentence }) => [line, sentence])
 
-describe('a trace means the same', () => {
+describe('a trace gives the same result', () => {
   test.each([
     ['as it is', WRONG],
     [
@@ -55,7 +55,7 @@ describe('a trace means the same', () => {
     expect(read(start.join('\n')).events[0]?.after.log.length).toBe(2)
   })
 
-  test('with entries that count from 0', () => {
+  test('with 0-based log indexes', () => {
     const empty = START.map((line) => line.replace('"commit":0,"log":[1,1]', '"commit":-1,"log":[]'))
     const sent = (prev: number, entries: string, log: string) =>
       `{"node":2,"event":"recv","peer":1,"type":"AppendEntries","msg":{"Term":1,"PrevLogIndex":${prev},"PrevLogTerm":${prev < 0 ? -1 : 1},"Entries":${entries},"LeaderCommit":0},"reply":{"Term":1,"Success":true},"commit":0,"log":${log}}`
@@ -65,7 +65,7 @@ describe('a trace means the same', () => {
     ])
   })
 
-  test('with servers that count from 0, or have names', () => {
+  test('with 0-based or named servers', () => {
     const renamed = (name: (node: number) => string) =>
       sentences(
         ...[...START, WRONG].map((line) =>
@@ -78,7 +78,7 @@ describe('a trace means the same', () => {
     ])
   })
 
-  test('with the answer in a line of its own', () => {
+  test('with the reply on a separate line', () => {
     const [asked, answered] = [
       WRONG.replace(/,"reply".*/, '}'),
       '{"t":9,"node":2,"event":"send","peer":3,"type":"RequestVoteReply","msg":{"Term":2,"VoteGranted":true},"term":2,"vote":3}',
@@ -86,7 +86,7 @@ describe('a trace means the same', () => {
     expect(sentences(...START, asked, answered)).toEqual([[5, SENTENCE]])
   })
 
-  test('in pieces of any size', () => {
+  test('when streamed in chunks of any size', () => {
     const text = `${[...START, WRONG].join('\n')}\n`
     const whole = read(text)
     for (const size of [1, 7, 100]) expect(read(text, size).events).toEqual(whole.events)
@@ -121,12 +121,12 @@ test('an unreadable line is reported, and the rest is read', () => {
   expect(unreadable[3]?.why).toBe('The event "sleep" is unknown.')
 })
 
-test('a last line that was cut off is no mistake', () => {
+test('a truncated last line is not an error', () => {
   const text = [...START, WRONG].join('\n')
   expect(read(text.slice(0, -20))).toMatchObject({ unreadable: [], events: { length: 3 } })
 })
 
-describe('the order of events', () => {
+describe('event order', () => {
   const line = (t: number, node: number, event: 'send' | 'recv', peer: number, Term: number) =>
     JSON.stringify({ t, node, event, peer, type: 'RequestVote', msg: { Term }, term: Term })
   const orderIn = (...lines: readonly string[]) => {
@@ -134,18 +134,18 @@ describe('the order of events', () => {
     return [...orderOf(events, pairMessages(events))].map((place) => events[place]?.line)
   }
 
-  test('is that of the file, if one clock wrote it', () => {
+  test('follows the file if the servers share a clock', () => {
     expect(orderIn(line(1, 1, 'send', 2, 1), line(2, 2, 'recv', 1, 1), line(2, 1, 'send', 2, 2))).toEqual([
       1, 2, 3,
     ])
   })
 
-  test('is that of the times, if the servers follow one another', () => {
+  test('follows the timestamps if per-server logs are concatenated', () => {
     const first = [line(1, 1, 'send', 2, 1), line(5, 1, 'send', 2, 2)]
     expect(orderIn(...first, line(3, 2, 'recv', 1, 1), line(7, 2, 'recv', 1, 2))).toEqual([1, 3, 2, 4])
   })
 
-  test('has no message arrive before it was sent, whatever the clocks say', () => {
+  test('never puts a receive before its send, regardless of timestamps', () => {
     const late = [line(1001, 1, 'send', 2, 1), line(1005, 1, 'recv', 2, 7), line(1006, 1, 'send', 2, 8)]
     const early = [line(1, 2, 'recv', 1, 1), line(2, 2, 'send', 1, 7), line(9, 2, 'recv', 1, 8)]
     expect(orderIn(...late, ...early)).toEqual([1, 4, 5, 2, 3, 6])
@@ -153,7 +153,7 @@ describe('the order of events', () => {
   })
 })
 
-test('roles can be numbers, as Go’s iota gives them', () => {
+test('roles can be numbers, as produced by Go’s iota', () => {
   const role = (node: number, event: string, role: number, term: number) =>
     `{"node":${node},"event":"${event}","role":${role},"term":${term}}`
   const lines = [
@@ -165,7 +165,7 @@ test('roles can be numbers, as Go’s iota gives them', () => {
   ])
 })
 
-test('a trace with a state alone can show two leaders', () => {
+test('state lines alone can reveal two leaders', () => {
   const leader = (node: string) => `{"node":"${node}","event":"state","term":3,"role":"Leader"}`
   const recording = read([leader('a'), leader('b')].join('\n'))
   expect(judge(recording)).toMatchObject([

@@ -19,8 +19,8 @@ const send = (node: number, peer: number, type: string, msg: TestTraceLine): Tes
 })
 const goesOn = (node: number): TestTraceLine => ({ node, event: 'state' })
 
-describe('a server that says or keeps something else than it should is named at its line', () => {
-  test('a vote that is granted, but not kept', () => {
+describe('reports messages and state that are inconsistent within one server', () => {
+  test('a vote that is granted but not recorded', () => {
     const first = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
       term: 2,
       vote: 3,
@@ -34,7 +34,7 @@ describe('a server that says or keeps something else than it should is named at 
     ])
   })
 
-  test('an election in the term of the last one', () => {
+  test('an election without incrementing the term', () => {
     const heard = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), successReply(2), {
       term: 2,
     })
@@ -49,7 +49,7 @@ describe('a server that says or keeps something else than it should is named at 
     ).toEqual(['5: S3 started an election in term 2, in which it was a follower. §5.2'])
   })
 
-  test('a leader that goes on in a later term', () => {
+  test('a leader that stays leader in a later term', () => {
     const asked = receiveLine(1, 3, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
       term: 3,
       vote: 3,
@@ -80,7 +80,7 @@ describe('a server that says or keeps something else than it should is named at 
     ])
   })
 
-  test('a leader that sends an entry from another place', () => {
+  test('a leader that sends an entry at the wrong index', () => {
     const [first = {}, second = {}] = becomeLeaderLines(1, 2, { log: [1, 2] })
     const sent = send(1, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]))
     expect(listTraceProblems(...clusterStartLines([1]), first, second, sent, goesOn(1))).toEqual([
@@ -113,14 +113,14 @@ describe('a server that says or keeps something else than it should is named at 
   })
 })
 
-describe('what a program may do is no problem', () => {
-  test('to write a line only after several entries', () => {
+describe('accepts valid implementation choices', () => {
+  test('logging new entries only after sending them', () => {
     const sent = send(1, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]))
     const more = { node: 1, event: 'state', log: [2] }
     expect(listTraceProblems(...clusterStartLines(), ...becomeLeaderLines(1, 2), sent, more)).toEqual([])
   })
 
-  test('to lose an entry in a restart that it has not acknowledged', () => {
+  test('losing an unacknowledged entry in a restart', () => {
     const added = { node: 1, event: 'propose', log: [2] }
     const restart = { ...clusterStartLines([], 2)[0], vote: 1 }
     expect(

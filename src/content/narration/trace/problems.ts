@@ -16,20 +16,22 @@ import { DEBUGGING_HINTS } from './hints.ts'
 import { OFFENDING_TRACE_FIELDS } from './marks.ts'
 import { substituteServerNames } from './names.ts'
 
-/** What is wrong in a trace, for the author of the program that wrote it. */
+/** An explanation of one problem in a trace, written for the author of the traced Raft implementation. */
 export interface TraceProblemDescription {
-  /** What the server did, though Raft forbids it. */
+  /** What the server did that Raft forbids. */
   readonly sentence: string
-  /** The values that say so, or what it can lead to. */
+  /** The values that prove the problem, or its possible consequences. */
   readonly detail: string
-  /** Where to look in the program. */
+  /** Which part of the implementation to inspect. */
   readonly hint: string
   readonly section: string
-  /** The field of the line that shows it, if there is a single one. */
+  /** The offending field of the trace line; `null` if no single field is at fault. */
   readonly field: string | null
 }
 
-/** `names` are the servers' names in the trace, S1's first. */
+/**
+ * Explains a problem found by the trace checker. `names` holds the trace's server names, in server ID order.
+ */
 export function describeTraceProblem(
   { server, what }: Problem,
   names: readonly string[],
@@ -47,7 +49,7 @@ export function describeTraceProblem(
   }
 }
 
-/** A vote can be wrong in three ways, each with its own place in the program. */
+/** Illegal votes and appends have a separate hint for each check that the server skipped. */
 function hintKeyFor(what: Exclude<Finding, { kind: 'PromiseBroken' }>): keyof typeof DEBUGGING_HINTS {
   const { kind } = what
   return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? what.fact.why.kind : kind
@@ -331,7 +333,7 @@ function describeIllegalAppend(who: string, leader: string, why: AppendRefusal):
 
 const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
 
-/** What looks like a problem, but may come from a missing line. */
+/** Describes a suspected problem that could also be explained by lines missing from the trace. */
 export const describeInconclusiveProblem = (problem: Problem, names: readonly string[]): string =>
   `Line ${problem.line.toLocaleString('en')} looks wrong: ${describeTraceProblem(problem, names).sentence} ` +
   'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'

@@ -39,7 +39,7 @@ function traceOf(until: number): string[] {
   return lines
 }
 
-test('a recorded run shows at every time what the run itself had', () => {
+test('a replayed trace matches the original run’s state at all times', () => {
   const replay = replayOf(traceOf(1500))
   const world = new World(setup)
   for (let time = 5; time < 1500; time += 5) {
@@ -62,7 +62,7 @@ test('a recorded run shows at every time what the run itself had', () => {
   }
 })
 
-test('messages are on their way as they were, and those that nobody receives are known as such', () => {
+test('reconstructs message timing and marks undelivered messages', () => {
   const { messages } = replayOf(traceOf(400))
   const toS3 = messages.filter(({ from, to, said }) => from === 0 && to === 2 && said.kind === 'RequestVote')
   expect(toS3).toHaveLength(1)
@@ -74,7 +74,7 @@ test('messages are on their way as they were, and those that nobody receives are
   expect(Math.min(...lost.map(({ sentAt }) => sentAt))).toBeGreaterThan(130_000)
 })
 
-test('where lines are missing, only half of a message’s way is shown', () => {
+test('keeps messages whose send line is missing', () => {
   const lines = traceOf(100).filter((line) => !line.includes('"event":"send"'))
   const { messages } = replayOf(lines)
   expect(messages.filter(({ sent }) => sent >= 0)).toEqual(
@@ -83,7 +83,7 @@ test('where lines are missing, only half of a message’s way is shown', () => {
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
 })
 
-test('each event is told as in a simulated run, as far as a trace says it', () => {
+test('describes trace events like simulated ones', () => {
   const replay = replayOf(traceOf(420))
   const sentences = replay.course.events.flatMap((_, step) =>
     factsOf(replay, step).map((fact) => toPlainText(describeFact(fact))),
@@ -110,7 +110,7 @@ test('each event is told as in a simulated run, as far as a trace says it', () =
   `)
 })
 
-test('without a clock each event takes a millisecond; with clocks that differ no message arrives early', () => {
+test('spaces events 1 ms apart without a clock, and keeps sends before receives under clock skew', () => {
   const lines = traceOf(300)
   const counted = lines.map((line, i) => line.replace(/"t":\d+/, `"t":${i}`))
   expect(replayOf(counted).course).toMatchObject({ hasClock: false })

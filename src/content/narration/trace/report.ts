@@ -8,30 +8,34 @@ import {
   type TraceProblemDescription,
 } from './problems.ts'
 
-/** What is wrong in a trace, in words. */
+/** The result of checking a trace. `whitewater trace --json` prints it, so the field names must not change. */
 export interface TraceReport {
   readonly servers: number
   readonly events: number
-  /** The first one is the one to look at first. */
+  /** Ordered so that the problem to investigate first comes first. */
   readonly problems: readonly ReportedTraceProblem[]
   readonly unreadable: readonly UnreadableLine[]
-  /** What cannot be decided because lines are missing, in sentences. */
+  /** Describes the first suspected problem that missing lines make inconclusive, if there is one. */
   readonly undecided?: string
 }
 
+/** A root-cause problem in a trace, with its repetitions and consequences. */
 export interface ReportedTraceProblem extends TraceProblemSummary, TraceProblemDescription {
-  /** The lines that show the same mistake again. */
+  /** Numbers of the later lines that show the same bug. */
   readonly again: readonly number[]
-  /** What it led to. */
+  /** Later problems that this one caused. */
   readonly then: readonly TraceProblemSummary[]
 }
 
+/** A one-sentence description of a trace problem, with its 1-based line number and server name. */
 export interface TraceProblemSummary extends Pick<TraceProblemDescription, 'sentence' | 'section'> {
   readonly line: number
   readonly node: string
 }
 
-/** Judges a trace, or tells what was found in it. */
+/**
+ * Builds the report for a parsed trace, grouping related problems. Runs the checker unless `found` is given.
+ */
 export function buildTraceReport(
   recording: Recording,
   found: readonly Problem[] = judge(recording),

@@ -1,2 +1,2 @@
-// Also tries the languages that need another toolchain than Node.
+// Also tests the languages that need a toolchain other than Node.
 import './snippets.test.ts'

@@ -26,18 +26,18 @@ const CARGO = [
   `--config=source.debian.directory=${JSON.stringify(CRATES)}`,
 ]
 
-/** How a small program in a language uses the function of the guide. */
+/** How to build and run a test program against the guide's tracing snippet for one language. */
 interface Language {
-  /** As the guide marks its code. */
+  /** The language tag of the snippet's Markdown code fence. */
   readonly fenceTag: string
-  /** Where the function goes, and what a file needs before it. */
+  /** The file to write the snippet to. */
   readonly file: string
   readonly preamble?: string
-  /** The program in this folder, and where it goes. */
+  /** The name of the test program in testing/snippets. */
   readonly program: string
   readonly programPath?: string
   readonly commands: readonly (readonly string[])[]
-  /** What has to be there. */
+  /** Executables and absolute paths that must exist, or the test is skipped. */
   readonly needs: readonly string[]
 }
 
@@ -51,7 +51,7 @@ const QUICK: Readonly<Record<string, Language>> = {
   },
 }
 
-/** These need other toolchains than Node, so only `npm run test:long` runs them. */
+/** These need toolchains other than Node, so only `npm run test:long` runs them. */
 const EXTERNAL: Readonly<Record<string, Language>> = {
   Python: {
     fenceTag: 'python',
@@ -99,7 +99,7 @@ const isInstalled = (name: string): boolean =>
         .split(delimiter)
         .some((folder) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name)))
 
-/** The trace that the program writes. */
+/** Runs the test program in a temporary directory and returns the lines of its trace. */
 function traceOf({
   fenceTag,
   file,

@@ -9,7 +9,7 @@ import {
 import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-/** S1’s nth answer to C1 is lost on its way at `ms`, so C1 sends x←1 again. */
+/** Drops S1's nth reply to C1 at time `ms`, so C1 retries x←1. */
 const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,

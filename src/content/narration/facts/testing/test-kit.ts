@@ -8,7 +8,7 @@ import type { FactSamples } from './samples/samples.ts'
 import { SNAPSHOT_FACT_SAMPLES } from './samples/snapshots.ts'
 import { WORLD_FACT_SAMPLES } from './samples/world.ts'
 
-/** Facts of every kind: each chapter has those that it tells. A kind without one does not compile. */
+/** Sample facts of every kind. A missing kind is a compile error. */
 export const FACT_SAMPLES: FactSamples = {
   ...ELECTION_FACT_SAMPLES,
   ...REPLICATION_FACT_SAMPLES,

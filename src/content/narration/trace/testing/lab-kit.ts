@@ -9,13 +9,14 @@ export function checkAndDescribeTrace(
   return problems.map((problem) => ({ ...describeTraceProblem(problem, names), line: problem.line }))
 }
 
-/** A line of a trace. The time is the line's place. */
+/** A trace line without a timestamp. `listTraceProblems` uses the line's index as its time. */
 export type TestTraceLine = Readonly<Record<string, unknown>>
 
-/** Three servers that start with the same log in term 1. */
+/** Returns `start` lines for three followers with the same log and term. */
 export const clusterStartLines = (log: readonly number[] = [], term = 1): TestTraceLine[] =>
   [1, 2, 3].map((node) => ({ node, event: 'start', term, vote: null, role: 'follower', commit: 0, log }))
 
+/** Returns a line in which `node` receives `msg` from `peer`. `after` holds the state fields that changed. */
 export const receiveLine = (
   node: number,
   peer: number,
@@ -51,12 +52,13 @@ export const appendEntriesArgs = (
 })
 export const successReply = (Term: number) => ({ Term, VoteGranted: true, Success: true })
 export const rejectionReply = (Term: number) => ({ Term, VoteGranted: false, Success: false })
+/** Returns two lines in which `node` becomes a candidate and then the leader of `term`. */
 export const becomeLeaderLines = (node: number, term: number, more: TestTraceLine = {}): TestTraceLine[] => [
   { node, event: 'timeout', term, vote: node, role: 'candidate' },
   { node, event: 'state', role: 'leader', ...more },
 ]
 
-/** `line: sentence section` of each problem. */
+/** Checks a trace and formats each problem as `line: sentence section`. */
 export const listTraceProblems = (...lines: readonly TestTraceLine[]): string[] =>
   checkAndDescribeTrace(lines.map((line, i) => JSON.stringify({ t: i, ...line }))).map(
     ({ line, sentence, section }) => `${line}: ${sentence} ${section}`,

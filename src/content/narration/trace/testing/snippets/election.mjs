@@ -1,4 +1,5 @@
-// A small election, written down by the function in docs/your-own-raft.md. In the end, S2 votes for an older log.
+// Traces a short election with the snippet from docs/your-own-raft.md. At the end, S2 wrongly votes for a
+// candidate with an older log.
 import { trace } from './trace.mjs'
 
 const servers = [1, 2, 3].map((id) => ({
