@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE } from '../../src/content/lessons/course/course.ts'
-import { exampleTrace } from '../../src/features/trace/worker/example-trace.ts'
+import { generateExampleTrace } from '../../src/features/trace/worker/example-trace.ts'
 import { runNpm } from '../../src/tooling/testing/npm.ts'
 import { serve } from '../serve.mjs'
 import { launch } from './driver.ts'
@@ -200,7 +200,7 @@ test('opens the example trace and a trace file in the single-file build', async 
   await expect.poll(() => read(SERVERS)).toHaveLength(3)
 
   const trace = join(folder, 'trace.ndjson')
-  writeFileSync(trace, exampleTrace())
+  writeFileSync(trace, generateExampleTrace())
   await open(url)
   await expectShown('input[type=file]')
   await find('input[type=file]').sendKeys(trace)

@@ -11,7 +11,7 @@ import { useFullScreen } from './screen.ts'
 const Learn = lazy(() => import('../features/course/Learn.tsx').then((it) => ({ default: it.Learn })))
 const JoinPage = lazy(() => import('../features/join/JoinPage.tsx').then((it) => ({ default: it.JoinPage })))
 const LogBoard = lazy(() =>
-  import('../features/log-board/LogBoard.tsx').then((it) => ({ default: it.LogBoard })),
+  import('../features/log-board/LogBoard.tsx').then((it) => ({ default: it.LogBoardPage })),
 )
 const TracePage = lazy(() =>
   import('../features/trace/TracePage.tsx').then((it) => ({ default: it.TracePage })),
@@ -61,7 +61,7 @@ function lazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): Reac
     case 'talk':
       return <Lectures key={key} route={route} />
     case 'speaker':
-      return <SpeakerPage key={key} hall={route.presentationId} />
+      return <SpeakerPage key={key} presentationId={route.presentationId} />
     case 'board':
       return (
         <>

@@ -2,8 +2,8 @@ import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/fi
 import { isLectureFile } from '../core/scenario/lecture-mark.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { openLecture } from '../features/lecture/state/lecture-files.ts'
-import { BEGINNING, isTrace } from '../features/trace/state/is-trace.ts'
-import { checkTrace } from '../features/trace/state/trace-check.ts'
+import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace.ts'
+import { startTraceCheck } from '../features/trace/state/trace-check.ts'
 import { pause } from '../services/actions/navigate.ts'
 import { openAnother } from '../services/persistence/current.ts'
 import { navigate } from '../services/routing/navigation.ts'
@@ -13,11 +13,11 @@ import { say } from '../services/ui-state/page.ts'
 /** Opens the file of a scenario, a lecture or a trace, or says why not. */
 export async function openFile(run: Run, file: File): Promise<boolean> {
   const beginning = await file
-    .slice(0, BEGINNING)
+    .slice(0, TRACE_SNIFF_BYTES)
     .text()
     .catch(() => '')
-  if (isTrace(file.name, beginning)) {
-    checkTrace(file.name, { kind: 'file', file })
+  if (isTraceFile(file.name, beginning)) {
+    startTraceCheck(file.name, { kind: 'file', file })
     navigate(TRACE_ADDRESS)
     return true
   }

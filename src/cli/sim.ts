@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { RunWriter } from '../analysis/trace/writing/run-writer.ts'
+import { TraceWriter } from '../analysis/trace/writing/run-writer.ts'
 import { SCENARIO_LIBRARY } from '../content/library/library.ts'
 import { describeFact } from '../content/narration/facts/tell.ts'
 import { toPlainText } from '../content/narration/sentence.ts'
@@ -106,7 +106,7 @@ function parseEndTime(given: string | undefined, { view }: Scenario): Micros {
 
 function printTrace(scenario: Scenario, until: Micros): void {
   const world = new World(scenario)
-  const writer = new RunWriter(world, (line) => printOutput(JSON.stringify(line)))
+  const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
   world.trace = writer
   runTo(world, until, null)
   writer.end()

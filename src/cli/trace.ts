@@ -2,7 +2,7 @@
 
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { Reading, type Recording } from '../analysis/trace/reading/reading.ts'
+import { type ParsedTrace, TraceParser } from '../analysis/trace/reading/reading.ts'
 import { pluralForm } from '../content/narration/sentence.ts'
 import {
   buildTraceReport,
@@ -24,7 +24,7 @@ async function main(args: readonly string[]): Promise<void> {
   let code = 0
   for (const file of positionals) {
     const recording = await readTraceFile(file)
-    const report = buildTraceReport(recording ?? new Reading().end())
+    const report = buildTraceReport(recording ?? new TraceParser().end())
     if (values.json) printOutput(JSON.stringify(report))
     else if (recording !== null) printOutput(formatReport(positionals.length > 1 ? `${file}: ` : '', report))
     if (report.problems.length > 0) code = 1
@@ -46,8 +46,8 @@ function parseArguments(args: readonly string[]) {
 }
 
 /** Parses a trace file. Prints an error and returns `null` if it cannot be read. */
-async function readTraceFile(file: string): Promise<Recording | null> {
-  const parser = new Reading()
+async function readTraceFile(file: string): Promise<ParsedTrace | null> {
+  const parser = new TraceParser()
   try {
     for await (const chunk of createReadStream(file, { encoding: 'utf8' })) parser.write(chunk)
   } catch (error) {

@@ -2,19 +2,25 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { crashFuzzPlans, safeFuzzPlans } from '../../core/check/testing/plans-kit.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/test-kit.ts'
-import { asInLabs, byClock, byServer, without, withoutRestarts } from './testing/rewrite-kit.ts'
-import { checkTraceLines, Lines } from './testing/test-kit.ts'
-import type { WrittenLine } from './writing/run-writer.ts'
+import {
+  dropRandomLines,
+  dropRestartLines,
+  groupLinesByServer,
+  sortBySkewedClocks,
+  toCourseLabFormat,
+} from './testing/rewrite-kit.ts'
+import { checkTraceLines, InMemoryTraceWriter } from './testing/test-kit.ts'
+import type { TraceOutputLine } from './writing/run-writer.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 5_000 : 20
 /** Each of these runs is judged in eight forms. */
 const REWRITTEN = LONG ? RUNS : 8
 
-function traceOf(plan: FuzzPlan, whole: boolean): readonly WrittenLine[] {
-  const writers: Lines[] = []
-  const trace = (world: ConstructorParameters<typeof Lines>[0]) => {
-    const writer = new Lines(world, whole)
+function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
+  const writers: InMemoryTraceWriter[] = []
+  const trace = (world: ConstructorParameters<typeof InMemoryTraceWriter>[0]) => {
+    const writer = new InMemoryTraceWriter(world, whole)
     writers.push(writer)
     return writer
   }
@@ -26,7 +32,7 @@ function traceOf(plan: FuzzPlan, whole: boolean): readonly WrittenLine[] {
 const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }) }
 
 /** Fails with the first problem, and the lines that lead to it. */
-function expectNone(lines: readonly WrittenLine[], form = 'as it is'): void {
+function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void {
   const [first] = checkTraceLines(lines).problems
   if (first === undefined) return
   throw new Error(
@@ -38,17 +44,17 @@ function expectNone(lines: readonly WrittenLine[], form = 'as it is'): void {
 
 /** The same trace as other programs would write it, or with less in it. Only one with the whole state in each line can do without some. */
 const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
-  'with 2 % of its lines missing': (lines, seed) => without(lines, 2, seed),
-  'with 20 % of its lines missing': (lines, seed) => without(lines, 20, seed),
+  'with 2 % of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
+  'with 20 % of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
   // With other lines missing too, nobody can tell a restart from a mistake.
-  'without restarts': withoutRestarts,
-  'of a lab': asInLabs,
-  'server by server': byServer,
-  'of a lab, server by server': (lines) => byServer(asInLabs(lines)),
-  'by clocks that differ': byClock,
-  'of a lab, by clocks that differ': (lines) => byClock(asInLabs(lines)),
+  'without restarts': dropRestartLines,
+  'of a lab': toCourseLabFormat,
+  'server by server': groupLinesByServer,
+  'of a lab, server by server': (lines) => groupLinesByServer(toCourseLabFormat(lines)),
+  'by clocks that differ': sortBySkewedClocks,
+  'of a lab, by clocks that differ': (lines) => sortBySkewedClocks(toCourseLabFormat(lines)),
 }
-type Whole = readonly WrittenLine[]
+type Whole = readonly TraceOutputLine[]
 
 const PLANS = { 'whatever is done to it': safeFuzzPlans, 'that crashes again and again': crashFuzzPlans }
 

@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from '../../core/base/ids.ts'
 import type { Log } from '../../core/raft/log.ts'
 import type { Role } from '../../core/raft/server.ts'
-import type { EventKind, Said } from './recorded.ts'
+import type { TraceEventKind, TraceMessage } from './recorded.ts'
 
 /** One event of a trace, with the whole state of its server before and after it. */
 export interface TraceEvent {
@@ -9,19 +9,19 @@ export interface TraceEvent {
   readonly line: number
   /** The server's place in `Recording.names`. */
   readonly node: number
-  readonly kind: EventKind
+  readonly kind: TraceEventKind
   /** The server has started, or was down and goes on: then the line of its start is missing. */
   readonly starts: boolean
   /** In microseconds by the server's own clock. */
   readonly at: number
-  readonly before: State
-  readonly after: State
+  readonly before: TraceServerState
+  readonly after: TraceServerState
   /** The message had not been handled yet when the line was written. */
   readonly early: boolean
   /** For `send` and `recv`: the other server; −1 for none. */
   readonly peer: number
-  readonly message: Said | null
-  readonly reply: Said | null
+  readonly message: TraceMessage | null
+  readonly reply: TraceMessage | null
   readonly id: string | null
   /** For `apply` and `propose`. */
   readonly index: number | null
@@ -29,15 +29,15 @@ export interface TraceEvent {
 }
 
 /** What a trace says about a server. Never changed, so events share it. */
-export interface State {
+export interface TraceServerState {
   readonly term: Term
-  readonly vote: Vote
+  readonly vote: TraceVote
   readonly role: Role
   readonly commit: LogIndex
   readonly log: Log
 }
 
-export interface Vote {
+export interface TraceVote {
   /** The name as recorded; `null` for nobody. */
   readonly to: string | null
   /**

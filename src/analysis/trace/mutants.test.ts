@@ -9,8 +9,8 @@ import { safeFuzzPlans } from '../../core/check/testing/plans-kit.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/test-kit.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { MUTANTS, type Mutant } from './testing/mutants.ts'
-import { Oracle } from './testing/oracle.ts'
+import { RAFT_MUTANTS, type RaftMutant } from './testing/mutants.ts'
+import { MutationTestOracle } from './testing/oracle.ts'
 import { checkTraceLines } from './testing/test-kit.ts'
 
 const SRC = fileURLToPath(new URL('../..', import.meta.url))
@@ -18,7 +18,7 @@ const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 
 /** Runs plans with one line of the core replaced. */
-async function runnerWith({ name, file, from, to }: Mutant): Promise<typeof runFuzzPlan> {
+async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof runFuzzPlan> {
   const replace = (code: string, id: string) => {
     if (!id.replaceAll('\\', '/').endsWith(`/raft/${file}`)) return null
     if (code.split(from).length !== 2) throw new Error(`${file} does not have this text once: ${from}`)
@@ -71,12 +71,12 @@ function traceOf(
   plan: FuzzPlan,
   run: typeof runFuzzPlan,
   broken: Partial<Settings>,
-): Pick<Oracle, 'first' | 'lines'> {
+): Pick<MutationTestOracle, 'first' | 'lines'> {
   const settings = { ...plan.settings, diskLatency: 0 as Micros, ...broken }
   const moves = plan.moves.filter(({ kind }) => !LEFT_OUT.includes(kind)).slice(0, 60)
-  const oracles: Oracle[] = []
-  const trace = (world: ConstructorParameters<typeof Oracle>[0]) => {
-    const oracle = new Oracle(world)
+  const oracles: MutationTestOracle[] = []
+  const trace = (world: ConstructorParameters<typeof MutationTestOracle>[0]) => {
+    const oracle = new MutationTestOracle(world)
     oracles.push(oracle)
     return oracle
   }
@@ -101,14 +101,14 @@ const BUGS = [
     name,
     measure: async (runs: number) => tally(name, runFuzzPlan, { ...ofSnapshots(name), [name]: true }, runs),
   })),
-  ...MUTANTS.map((mutant) => ({
+  ...RAFT_MUTANTS.map((mutant) => ({
     name: mutant.name,
     measure: async (runs: number) =>
       tally(mutant.name, await runnerWith(mutant), ofSnapshots(mutant.file), runs),
   })),
 ]
 
-test.for(MUTANTS)('the pattern of mutant $name occurs exactly once in $file', ({ file, from }) => {
+test.for(RAFT_MUTANTS)('the pattern of mutant $name occurs exactly once in $file', ({ file, from }) => {
   const source = readFileSync(join(SRC, 'core/raft', file), 'utf8')
   expect(source.split(from).length - 1).toBe(1)
 })

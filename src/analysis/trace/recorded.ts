@@ -1,19 +1,19 @@
 import type { Role } from '../../core/raft/server.ts'
 
 /** What one line of a trace says, whatever its format. Servers have the names that the trace gives them. */
-export interface Recorded {
+export interface ParsedTraceLine {
   readonly node: string
-  readonly event: EventKind
+  readonly event: TraceEventKind
   /** In microseconds since any fixed moment; `null` if the line has no time. */
   readonly at: number | null
-  readonly state: RecordedState
+  readonly state: RecordedServerState
   /** The line shows the state from before the message was handled. */
   readonly early?: true
   /** For `send` and `recv`: the other server. */
   readonly peer: string | null
-  readonly message: Said | null
+  readonly message: TraceMessage | null
   /** For `recv`: what the handler answered. */
-  readonly reply: Said | null
+  readonly reply: TraceMessage | null
   /** Pairs a `send` with its `recv`. */
   readonly id: string | null
   /** For `apply` and `propose`. */
@@ -21,50 +21,50 @@ export interface Recorded {
   readonly command: string | null
 }
 
-export type EventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | 'propose' | 'apply' | 'state'
+export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | 'propose' | 'apply' | 'state'
 
 /** The server's state after the event. An absent field is unchanged. */
-export interface RecordedState {
+export interface RecordedServerState {
   readonly term?: number
   /** `null` for nobody. */
   readonly vote?: string | null
   readonly role?: Role
   readonly commit?: number
   readonly log?: RecordedLog
-  readonly snapshot?: RecordedPlace
+  readonly snapshot?: RecordedEntryId
 }
 
 export interface RecordedLog {
   /** The index of the first of these entries. Those before it are unchanged; `null` if this is all of the log. */
   readonly from: number | null
-  readonly entries: readonly RecordedEntry[]
+  readonly entries: readonly RecordedLogEntry[]
 }
 
-export interface RecordedEntry {
+export interface RecordedLogEntry {
   readonly term: number
   /** `null` if the trace has only terms. */
   readonly command: string | null
 }
 
-export interface RecordedPlace {
+export interface RecordedEntryId {
   readonly index: number
   readonly term: number
 }
 
 /** A message, as far as Raft's rules depend on it. `null` marks a field that the trace does not have. */
-export type Said =
+export type TraceMessage =
   | Candidacy<'RequestVote'>
   | Candidacy<'PreVote'>
   | { readonly kind: 'RequestVoteReply' | 'PreVoteReply'; readonly term: number; readonly granted: boolean }
   | {
       readonly kind: 'AppendEntries'
       readonly term: number
-      readonly prev: RecordedPlace | null
-      readonly entries: readonly RecordedEntry[]
+      readonly prev: RecordedEntryId | null
+      readonly entries: readonly RecordedLogEntry[]
       readonly leaderCommit: number
     }
   | { readonly kind: 'AppendEntriesReply'; readonly term: number; readonly success: boolean }
-  | { readonly kind: 'InstallSnapshot'; readonly term: number; readonly last: RecordedPlace | null }
+  | { readonly kind: 'InstallSnapshot'; readonly term: number; readonly last: RecordedEntryId | null }
   | { readonly kind: 'InstallSnapshotReply'; readonly term: number }
   /** Anything else that servers send each other. */
   | { readonly kind: 'Other'; readonly name: string; readonly term: number | null }
@@ -73,16 +73,16 @@ interface Candidacy<Kind extends string> {
   readonly kind: Kind
   readonly term: number
   /** The last entry of the candidate's log. */
-  readonly last: RecordedPlace | null
+  readonly last: RecordedEntryId | null
 }
 
 /** Whether a message answers another one. */
-export const isAnswer = ({ kind }: Said): boolean => kind.endsWith('Reply')
+export const isReplyMessage = ({ kind }: TraceMessage): boolean => kind.endsWith('Reply')
 
 /** A line that a format cannot read, with a sentence that says why. */
-export interface Unreadable {
+export interface LineParseError {
   readonly why: string
 }
 
 /** `null` for a line that says nothing about Raft, such as other lines of a log file. */
-export type LineRead = Recorded | Unreadable | null
+export type LineParseResult = ParsedTraceLine | LineParseError | null

@@ -1,15 +1,15 @@
 import { describeOutcomeProbability } from '../../content/narration/futures/likely.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useCalm } from '../../ui/hooks/run-context.ts'
-import { intervalOf } from './interval.ts'
-import { useLikely } from './use-likely.ts'
+import { wilsonInterval } from './interval.ts'
+import { useLikelihoodState } from './use-likely.ts'
 
 /** The share at the moment on the screen, in words; where it was not tried, at the last one before that was. */
-export function FromHere() {
+export function CurrentEstimate() {
   const events = useCalm(({ frame }) => frame?.events ?? 0)
   const time = useCalm(({ frame }) => frame?.time ?? 0)
-  const points = useLikely((state) => state.points)
-  const outcome = useLikely((state) => state.outcome)
+  const points = useLikelihoodState((state) => state.points)
+  const outcome = useLikelihoodState((state) => state.outcome)
   const point = points.findLast((one) => one.events <= events)
   const last = points.at(-1)
   if (point === undefined) return null
@@ -19,13 +19,13 @@ export function FromHere() {
         <b>It has come about</b> in this very history, at {msText(point.at)} ms.
       </p>
     )
-  const { low, high } = intervalOf(point.hits, point.tried)
-  const [many, become] = describeOutcomeProbability({ ...point, low, high }, outcome)
+  const { low, high } = wilsonInterval(point.hits, point.tried)
+  const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
   const isHere = point.events === events
   const isBeyond = point === last && !isHere && time > point.at
   return (
     <p className="likely-here">
-      <b>{many}</b> from {isHere ? 'here' : `${msText(point.at)} ms`} {become}.
+      <b>{subject}</b> from {isHere ? 'here' : `${msText(point.at)} ms`} {predicate}.
       {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
     </p>
   )

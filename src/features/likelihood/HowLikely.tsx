@@ -4,25 +4,32 @@ import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped, msText } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
-import { FromHere } from './FromHere.tsx'
-import { askOf, forgetLikely, type Likely, lookAt, startLikely, stopLikely } from './likely.ts'
-import { Moments } from './Moments.tsx'
-import { TurnWords } from './TurnWords.tsx'
-import { useLikely } from './use-likely.ts'
+import { CurrentEstimate } from './FromHere.tsx'
+import {
+  clearLikelihoodEstimate,
+  estimateLikelihoodAt,
+  type LikelihoodState,
+  setLikelihoodOutcome,
+  startLikelihoodEstimate,
+  stopLikelihoodEstimate,
+} from './likely.ts'
+import { EstimateTable } from './Moments.tsx'
+import { TurningPointSummary } from './TurnWords.tsx'
+import { useLikelihoodState } from './use-likely.ts'
 import './likely.css'
 
 const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
 /** While the viewer steps through moments, not each of them is tried. */
-const STILL_MS = 250
+const SAMPLE_DEBOUNCE_MS = 250
 
 /** Asks what else could have become of the scenario on the screen, with other luck. */
-export function HowLikely() {
+export function LikelihoodPanel() {
   const run = useRun()
-  const outcome = useLikely((state) => state.outcome)
-  const phase = useLikely((state) => state.phase)
-  const failure = useLikely((state) => state.failure)
-  const hasPoints = useLikely(({ points }) => points.length > 0)
-  useLookHere()
+  const outcome = useLikelihoodState((state) => state.outcome)
+  const phase = useLikelihoodState((state) => state.phase)
+  const failure = useLikelihoodState((state) => state.failure)
+  const hasPoints = useLikelihoodState(({ points }) => points.length > 0)
+  useSampleAtPlayhead()
   return (
     <section className="likely" aria-label="How likely?">
       <h3>
@@ -34,7 +41,7 @@ export function HowLikely() {
           id="likely-outcome"
           className="panel-select small"
           value={outcome}
-          onChange={({ target }) => askOf(run, target.value as SampledOutcome)}
+          onChange={({ target }) => setLikelihoodOutcome(run, target.value as SampledOutcome)}
         >
           {OUTCOMES.map((one) => (
             <option key={one} value={one}>
@@ -46,31 +53,31 @@ export function HowLikely() {
       <p className="safety-why">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
       <span className="panel-actions">
         {phase === 'running' ? (
-          <Button small onClick={() => stopLikely(run)}>
+          <Button small onClick={() => stopLikelihoodEstimate(run)}>
             Stop
           </Button>
         ) : (
-          <Button small look="primary" onClick={() => startLikely(run)}>
+          <Button small look="primary" onClick={() => startLikelihoodEstimate(run)}>
             {hasPoints ? 'Try anew' : 'Start'}
           </Button>
         )}
         {(hasPoints || phase === 'failed') && (
-          <Button small onClick={() => forgetLikely(run)}>
+          <Button small onClick={() => clearLikelihoodEstimate(run)}>
             Take the curve away
           </Button>
         )}
-        <Figures />
+        <EstimationProgress />
       </span>
       <p className="unseen" role="status">
-        {PHASES[phase]}
+        {PHASE_ANNOUNCEMENTS[phase]}
       </p>
       {phase === 'outdated' && <p>The scenario has changed, so what was found before no longer holds.</p>}
       {phase === 'failed' && <p className="panel-error">Nobody is left to try futures. {failure}</p>}
       {hasPoints && (
         <>
-          <FromHere />
-          <TurnWords />
-          <Moments />
+          <CurrentEstimate />
+          <TurningPointSummary />
+          <EstimateTable />
           <p className="safety-why">
             The curve above the timeline shows the share of the futures from each moment, and round it,
             shaded, where it can be with 95 % confidence. A click on a point goes to its moment.
@@ -86,7 +93,7 @@ export function HowLikely() {
   )
 }
 
-const PHASES: Readonly<Record<Likely['phase'], string>> = {
+const PHASE_ANNOUNCEMENTS: Readonly<Record<LikelihoodState['phase'], string>> = {
   none: '',
   running: 'Futures are being tried.',
   stopped: 'Stopped.',
@@ -96,11 +103,11 @@ const PHASES: Readonly<Record<Likely['phase'], string>> = {
 }
 
 /** How far it has come. */
-function Figures() {
-  const tried = useLikely((state) => state.tried)
-  const seconds = useLikely((state) => state.seconds)
-  const phase = useLikely((state) => state.phase)
-  const horizon = useLikely((state) => state.horizon)
+function EstimationProgress() {
+  const tried = useLikelihoodState((state) => state.tried)
+  const seconds = useLikelihoodState((state) => state.seconds)
+  const phase = useLikelihoodState((state) => state.phase)
+  const horizon = useLikelihoodState((state) => state.horizon)
   if (phase === 'running' && tried === 0) return <span className="likely-figures">Getting ready…</span>
   if (tried === 0) return null
   return (
@@ -111,15 +118,15 @@ function Figures() {
 }
 
 /** When the viewer stays at a moment, that moment is tried as well. */
-function useLookHere(): void {
+function useSampleAtPlayhead(): void {
   const run = useRun()
   const events = useCalm(({ frame, playing }) => (playing || frame === null ? null : frame.events))
   const at = useCalm(({ frame }) => frame?.at ?? null)
-  const phase = useLikely((state) => state.phase)
-  const isWithin = useLikely(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
+  const phase = useLikelihoodState((state) => state.phase)
+  const isWithin = useLikelihoodState(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
   useEffect(() => {
     if (events === null || at === null || !isWithin || (phase !== 'running' && phase !== 'done')) return
-    const timer = setTimeout(() => lookAt(run, { events, at }), STILL_MS)
+    const timer = setTimeout(() => estimateLikelihoodAt(run, { events, at }), SAMPLE_DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [events, at, isWithin, phase, run])
 }

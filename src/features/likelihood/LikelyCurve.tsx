@@ -6,15 +6,15 @@ import { goToEvents } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { CurvePlace } from './curve-place.ts'
-import { useLikely } from './use-likely.ts'
+import { CurveRenderer } from './curve-place.ts'
+import { useLikelihoodState } from './use-likely.ts'
 import './likely-curve.css'
 
-const SCALE = [1, 0.5, 0]
+const AXIS_TICKS = [1, 0.5, 0]
 
 /** How likely an outcome is, over the timeline and moving with it: a point for each moment that was tried. */
-export function LikelyCurve({ presenting }: { presenting: boolean }) {
-  const outcome = useLikely((state) => state.outcome)
+export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
+  const outcome = useLikelihoodState((state) => state.outcome)
   return (
     <section className={presenting ? 'likely-curve low' : 'likely-curve'} aria-label="How likely, over time">
       <p className="likely-legend">
@@ -22,7 +22,7 @@ export function LikelyCurve({ presenting }: { presenting: boolean }) {
         <span>, from each moment; shaded: 95 % confidence</span>
       </p>
       <ol className="likely-scale" aria-hidden="true">
-        {SCALE.map((share) => (
+        {AXIS_TICKS.map((share) => (
           <li key={share} style={{ top: `${100 * (1 - share)}%` }}>
             {100 * share} %
           </li>
@@ -35,34 +35,34 @@ export function LikelyCurve({ presenting }: { presenting: boolean }) {
 
 function Plot() {
   const run = useRun()
-  const points = useLikely((state) => state.points)
-  const turn = useLikely((state) => state.turn)
-  const outcome = useLikely((state) => state.outcome)
+  const points = useLikelihoodState((state) => state.points)
+  const turn = useLikelihoodState((state) => state.turn)
+  const outcome = useLikelihoodState((state) => state.outcome)
   const [focused, setFocused] = useState(0)
   const plot = useRef<HTMLDivElement>(null)
-  const place = useRef<CurvePlace | null>(null)
+  const renderer = useRef<CurveRenderer | null>(null)
 
   useEffect(() => {
     if (plot.current === null) return
-    place.current = new CurvePlace(run, plot.current)
-    const stop = run.player.onTick((now) => place.current?.tick(now))
+    renderer.current = new CurveRenderer(run, plot.current)
+    const stop = run.player.onTick((now) => renderer.current?.tick(now))
     return () => {
       stop()
-      place.current?.stop()
+      renderer.current?.stop()
     }
   }, [run])
   // After each rendering, since the marks are made by it.
-  useEffect(() => place.current?.take(points))
+  useEffect(() => renderer.current?.setPoints(points))
 
-  const reachable = Math.min(focused, points.length - 1)
+  const tabStop = Math.min(focused, points.length - 1)
   const move = (event: KeyboardEvent) => {
-    const to = targetOf(event.key, reachable, points.length)
+    const to = indexAfterKey(event.key, tabStop, points.length)
     if (to === null) return
     event.preventDefault()
     event.stopPropagation()
     timelineCamera.follow(false)
     setFocused(to)
-    place.current?.focus(to)
+    renderer.current?.focus(to)
   }
   return (
     <div className="likely-plot" ref={plot}>
@@ -80,9 +80,9 @@ function Plot() {
             data-at={point.at}
             data-share={point.share}
             data-turn={point.events === turn?.after.events ? '' : undefined}
-            tabIndex={i === reachable ? 0 : -1}
-            aria-label={`${msText(point.at)} ms: ${wordsOf(point, outcome)}. Go there`}
-            title={`${msText(point.at)} ms: ${wordsOf(point, outcome)}`}
+            tabIndex={i === tabStop ? 0 : -1}
+            aria-label={`${msText(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
+            title={`${msText(point.at)} ms: ${describePoint(point, outcome)}`}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
             onClick={() => goToEvents(run, point.events)}
@@ -98,12 +98,12 @@ function Plot() {
   )
 }
 
-const wordsOf = ({ share, tried, certain }: LikelihoodPoint, outcome: SampledOutcome): string =>
+const describePoint = ({ share, tried, certain }: LikelihoodPoint, outcome: SampledOutcome): string =>
   certain
     ? 'it has come about'
     : `${formatProbability(share)} of ${tried} futures ${SAMPLED_OUTCOME_TEXT[outcome].predicate}`
 
-function targetOf(key: string, at: number, count: number): number | null {
+function indexAfterKey(key: string, at: number, count: number): number | null {
   switch (key) {
     case 'ArrowLeft':
       return Math.max(0, at - 1)

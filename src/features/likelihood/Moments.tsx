@@ -2,13 +2,13 @@ import { formatConfidenceInterval, formatProbability } from '../../content/narra
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { intervalOf } from './interval.ts'
-import { useLikely } from './use-likely.ts'
+import { wilsonInterval } from './interval.ts'
+import { useLikelihoodState } from './use-likely.ts'
 
 /** The curve as a table. */
-export function Moments() {
+export function EstimateTable() {
   const run = useRun()
-  const points = useLikely((state) => state.points)
+  const points = useLikelihoodState((state) => state.points)
   return (
     <details className="likely-moments">
       <summary>{points.length} moments as a table</summary>
@@ -33,7 +33,7 @@ export function Moments() {
               <td>
                 {point.certain
                   ? 'came about'
-                  : formatConfidenceInterval({ ...point, ...intervalOf(point.hits, point.tried) })}
+                  : formatConfidenceInterval({ ...point, ...wilsonInterval(point.hits, point.tried) })}
               </td>
               <td>{point.certain ? '–' : point.tried}</td>
             </tr>

@@ -6,14 +6,14 @@ import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { Telling } from '../../ui/components/Telling.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useLikely } from './use-likely.ts'
+import { useLikelihoodState } from './use-likely.ts'
 
 /** Where it became unavoidable, or likelier by most, and what happened there. */
-export function TurnWords() {
+export function TurningPointSummary() {
   const run = useRun()
-  const turn = useLikely((state) => state.turn)
-  const isDone = useLikely(({ phase }) => phase === 'done')
-  const isCertain = useLikely(({ points }) => points.every(({ share }) => share === 1))
+  const turn = useLikelihoodState((state) => state.turn)
+  const isDone = useLikelihoodState(({ phase }) => phase === 'done')
+  const isCertain = useLikelihoodState(({ points }) => points.every(({ share }) => share === 1))
   if (turn === null)
     return isDone ? (
       <p>
@@ -35,7 +35,7 @@ export function TurnWords() {
         <b>{formatProbability(after.share)}</b> after.
       </p>
       {isExact &&
-        told(after.facts).map((sentence, i) => (
+        describeNotableFacts(after.facts).map((sentence, i) => (
           <p key={i} className="safety-why">
             {sentence.subject} <Telling sentence={sentence} />
           </p>
@@ -45,8 +45,8 @@ export function TurnWords() {
 }
 
 /** What is routine is told only where there is nothing else to tell. */
-function told(facts: readonly Fact[]): readonly EventSentence[] {
+function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
   const sentences = facts.map(describeFact)
-  const weighty = sentences.filter(({ weight }) => weight !== 'quiet')
-  return weighty.length > 0 ? weighty : sentences.slice(0, 1)
+  const notable = sentences.filter(({ weight }) => weight !== 'quiet')
+  return notable.length > 0 ? notable : sentences.slice(0, 1)
 }

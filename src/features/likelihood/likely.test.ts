@@ -4,17 +4,28 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
-import { intervalOf } from './interval.ts'
-import { askOf, forgetLikely, likelyOf, lookAt, startLikely, stopLikely } from './likely.ts'
-import { type FuturesJob, type FuturesReport, FuturesSession } from './worker/futures-session.ts'
+import { wilsonInterval } from './interval.ts'
+import {
+  clearLikelihoodEstimate,
+  estimateLikelihoodAt,
+  getLikelihoodStore,
+  setLikelihoodOutcome,
+  startLikelihoodEstimate,
+  stopLikelihoodEstimate,
+} from './likely.ts'
+import {
+  type LikelihoodWorkerRequest,
+  type LikelihoodWorkerResponse,
+  LikelihoodWorkerSession,
+} from './worker/futures-session.ts'
 
 const run = new Run()
 
 const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario as Scenario
 
 /** Answers at once: from event 23 on all futures come to the outcome, until then one in four. */
-const canned = {
-  do(job: FuturesJob): FuturesReport {
+const stubSession = {
+  do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     const at = (events: number) => (events * 10_000) as Micros
     const happened = { events: 50, at: at(50), facts: [] }
     const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
@@ -27,50 +38,50 @@ const canned = {
   },
 }
 
-let session: { do(job: FuturesJob): FuturesReport } | undefined
-type FuturesPort = FakeWorker<FuturesJob, FuturesReport>
+let session: { do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse } | undefined
+type FuturesPort = FakeWorker<LikelihoodWorkerRequest, LikelihoodWorkerResponse>
 let ports: FuturesPort[]
 beforeEach(() => {
-  session = canned
+  session = stubSession
   vi.useFakeTimers()
   vi.stubGlobal('navigator', { hardwareConcurrency: 3 })
   ports = stubWorkers()
   run.state.setState({ scenario })
-  likelyOf(run).setState({ outcome: 'two leaders' })
+  getLikelihoodStore(run).setState({ outcome: 'two leaders' })
 })
 afterEach(() => {
-  forgetLikely(run)
+  clearLikelihoodEstimate(run)
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
 
-const sessions = new WeakMap<FuturesPort, Pick<FuturesSession, 'do'>>()
+const sessions = new WeakMap<FuturesPort, Pick<LikelihoodWorkerSession, 'do'>>()
 
 /** Answers a worker's oldest job. Returns false if it has none. */
-function work(port: FuturesPort): boolean {
+function answerNextJob(port: FuturesPort): boolean {
   const job = port.requests.shift()
   if (job === undefined) return false
-  const own = sessions.get(port) ?? session ?? new FuturesSession()
+  const own = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
   sessions.set(port, own)
   port.respond(own.do(job))
   return true
 }
 
 /** All of them do one job. False if there was none. */
-const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(work).length > 0
-const workToTheEnd = () => {
+const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(answerNextJob).length > 0
+const runToCompletion = () => {
   while (round());
   vi.runAllTimers()
 }
-const state = () => likelyOf(run).getState()
+const state = () => getLikelihoodStore(run).getState()
 
 test('a crew tries futures until each moment has enough of them', () => {
   session = undefined
-  startLikely(run)
+  startLikelihoodEstimate(run)
   expect(ports).toHaveLength(2)
   expect(run.state.getState().curve).toBe(true)
   expect(state().phase).toBe('running')
-  workToTheEnd()
+  runToCompletion()
   const { phase, points, tried, turn, horizon } = state()
   expect(phase).toBe('done')
   expect(horizon).toBe(2_000_000)
@@ -81,35 +92,35 @@ test('a crew tries futures until each moment has enough of them', () => {
 })
 
 test('what is found does not depend on who is quicker', () => {
-  startLikely(run)
-  workToTheEnd()
+  startLikelihoodEstimate(run)
+  runToCompletion()
   const { points, turn } = state()
   expect(turn).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
-  startLikely(run)
+  startLikelihoodEstimate(run)
   const [quick, slow] = ports.slice(2) as [FuturesPort, FuturesPort]
-  for (let i = 0; work(quick) || work(slow); i++) if (i % 7 === 0) work(slow)
+  for (let i = 0; answerNextJob(quick) || answerNextJob(slow); i++) if (i % 7 === 0) answerNextJob(slow)
   vi.runAllTimers()
   expect(state().phase).toBe('done')
   expect(state().points).toEqual(points)
 })
 
 test('one that is stopped leaves what it has found', () => {
-  startLikely(run)
+  startLikelihoodEstimate(run)
   for (let i = 0; i < 10; i++) round()
-  stopLikely(run)
+  stopLikelihoodEstimate(run)
   expect(ports.map(({ isTerminated }) => isTerminated)).toEqual([true, true])
   expect(state().phase).toBe('stopped')
   expect(state().points.length).toBeGreaterThan(2)
   expect(state().tried).toBeGreaterThan(100)
-  startLikely(run)
-  stopLikely(run)
+  startLikelihoodEstimate(run)
+  stopLikelihoodEstimate(run)
   expect(state().phase).toBe('none')
   expect(run.state.getState().curve).toBe(false)
 })
 
 test('an edit of the scenario drops all that was found, and a new name does not', () => {
-  startLikely(run)
-  workToTheEnd()
+  startLikelihoodEstimate(run)
+  runToCompletion()
   run.state.setState({ scenario: { ...scenario, name: 'Another name' } })
   expect(state().phase).toBe('done')
   run.state.setState({ scenario: { ...scenario, script: scenario.script.slice(1) } })
@@ -119,39 +130,39 @@ test('an edit of the scenario drops all that was found, and a new name does not'
 })
 
 test('a moment that is looked at is tried as well, but none after it has come about', () => {
-  startLikely(run)
-  workToTheEnd()
+  startLikelihoodEstimate(run)
+  runToCompletion()
   const { points } = state()
   expect(points.some(({ events }) => events === 33)).toBe(false)
-  lookAt(run, { events: 33, at: scenario.view.at })
-  workToTheEnd()
+  estimateLikelihoodAt(run, { events: 33, at: scenario.view.at })
+  runToCompletion()
   expect(state().points.find(({ events }) => events === 33)?.tried).toBe(300)
   expect(points.at(-1)).toMatchObject({ events: 50, certain: true })
-  lookAt(run, { events: 51, at: scenario.view.at })
+  estimateLikelihoodAt(run, { events: 51, at: scenario.view.at })
   expect(round()).toBe(false)
 })
 
 test('a worker that dies leaves its share to the others, and the last one says that it is over', () => {
-  startLikely(run)
+  startLikelihoodEstimate(run)
   for (let i = 0; i < 5; i++) round()
   ports[0]?.crash('planted')
-  workToTheEnd()
+  runToCompletion()
   expect(state().phase).toBe('done')
   for (const point of state().points) expect(point.tried).toBe(point.certain ? 0 : 300)
-  startLikely(run)
+  startLikelihoodEstimate(run)
   for (const port of ports.slice(2)) port.crash('planted')
   expect(state().phase).toBe('failed')
   expect(state().failure).toContain('planted')
 })
 
 test('to ask of something else begins anew', () => {
-  startLikely(run)
-  workToTheEnd()
-  askOf(run, 'violation')
+  startLikelihoodEstimate(run)
+  runToCompletion()
+  setLikelihoodOutcome(run, 'violation')
   expect(state()).toMatchObject({ outcome: 'violation', phase: 'running', points: [] })
   expect(ports[2]?.requests[0]).toMatchObject({ kind: 'begin', outcome: 'violation' })
-  forgetLikely(run)
-  askOf(run, 'no leader')
+  clearLikelihoodEstimate(run)
+  setLikelihoodOutcome(run, 'no leader')
   expect(state().phase).toBe('none')
 })
 
@@ -162,7 +173,7 @@ test.for([
   [1, 2, 0.0945, 0.9055],
   [0, 0, 0, 1],
 ] as const)('%i of %i are between %f and %f', ([hits, tried, low, high]) => {
-  const interval = intervalOf(hits, tried)
+  const interval = wilsonInterval(hits, tried)
   expect(interval.low).toBeCloseTo(low, 3)
   expect(interval.high).toBeCloseTo(high, 3)
 })

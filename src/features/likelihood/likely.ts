@@ -11,10 +11,10 @@ import { perRun, type Run } from '../../engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
 import { sayMissing } from '../../services/ui-state/page.ts'
-import type { FuturesJob, FuturesReport } from './worker/futures-session.ts'
+import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/futures-session.ts'
 
 /** What is known of how likely an outcome is, moment by moment. */
-export interface Likely {
+export interface LikelihoodState {
   readonly outcome: SampledOutcome
   /** `outdated`: the scenario was edited, and what was found is gone. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
@@ -29,7 +29,7 @@ export interface Likely {
   readonly failure: string | null
 }
 
-const NOTHING = {
+const NO_RESULTS = {
   points: [],
   turn: null,
   tried: 0,
@@ -39,45 +39,50 @@ const NOTHING = {
 } as const
 
 /** What is tried and known of a run's futures. */
-class Futures {
-  readonly state = createStore<Likely>()(() => ({ outcome: 'violation', phase: 'none', ...NOTHING }))
-  trying: Trying | null = null
+class LikelihoodController {
+  readonly state = createStore<LikelihoodState>()(() => ({
+    outcome: 'violation',
+    phase: 'none',
+    ...NO_RESULTS,
+  }))
+  estimation: Estimation | null = null
 
   constructor(run: Run) {
     run.state.subscribe(({ scenario }) => {
-      if (this.trying !== null && !this.trying.isOf(scenario)) forgetLikely(run, 'outdated')
+      if (this.estimation !== null && !this.estimation.matches(scenario))
+        clearLikelihoodEstimate(run, 'outdated')
     })
   }
 }
 
-const futuresOf = perRun((run) => new Futures(run))
+const controllerOf = perRun((run) => new LikelihoodController(run))
 
-export const likelyOf = (run: Run) => futuresOf(run).state
+export const getLikelihoodStore = (run: Run) => controllerOf(run).state
 
 /** A history that nobody has looked at yet is looked at so far, in µs. */
-const LEAST = 1_000_000
+const MIN_HISTORY_MICROS = 1_000_000
 /** How far apart the page is told what was found, in ms. */
-const TOLD_EVERY = 100
+const PUBLISH_INTERVAL_MS = 100
 
 /** The futures that are being tried just now, and by whom. */
-class Trying {
+class Estimation {
   private readonly setup: Scenario
-  private readonly likely: ReturnType<typeof likelyOf>
+  private readonly store: ReturnType<typeof getLikelihoodStore>
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
-  private readonly given = new Map<number, SampleBatch>()
-  private readonly pool: WorkerPool<FuturesJob>
+  private readonly assigned = new Map<number, SampleBatch>()
+  private readonly pool: WorkerPool<LikelihoodWorkerRequest>
   private curve: LikelihoodCurve | null = null
-  private telling: ReturnType<typeof setTimeout> | null = null
+  private publishTimer: ReturnType<typeof setTimeout> | null = null
   private isOver = false
 
   constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
     this.setup = setup
-    this.likely = likelyOf(run)
-    const until = Math.max(LEAST, run.records.knownTo, Math.floor(run.player.now)) as Micros
+    this.store = getLikelihoodStore(run)
+    const until = Math.max(MIN_HISTORY_MICROS, run.records.knownTo, Math.floor(run.player.now)) as Micros
     const { seed, servers, settings, initial, script } = setup
     const bare = { seed, servers, settings, initial, script }
-    this.pool = startWorkerPool<FuturesJob, FuturesReport>({
+    this.pool = startWorkerPool<LikelihoodWorkerRequest, LikelihoodWorkerResponse>({
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/futures-worker.ts', import.meta.url), { type: 'module' }),
@@ -85,12 +90,12 @@ class Trying {
         ),
       size: workerPoolSize(),
       job: () => ({ kind: 'begin', setup: bare, outcome, until }),
-      onReport: (report, who) => this.take(report, who),
-      onFail: (message, who, left) => this.lose(message, who, left),
+      onReport: (report, worker) => this.handleResponse(report, worker),
+      onFail: (message, worker, left) => this.handleFailure(message, worker, left),
     })
   }
 
-  isOf({ seed, servers, settings, initial, script }: Scenario): boolean {
+  matches({ seed, servers, settings, initial, script }: Scenario): boolean {
     const { setup } = this
     return (
       seed === setup.seed &&
@@ -101,64 +106,64 @@ class Trying {
     )
   }
 
-  look(moment: SamplePosition): void {
-    this.curve?.sampleAt(moment)
-    this.handOut()
+  sampleAt(forkPoint: SamplePosition): void {
+    this.curve?.sampleAt(forkPoint)
+    this.assignBatches()
   }
 
   stop(): void {
     this.isOver = true
-    if (this.telling !== null) clearTimeout(this.telling)
+    if (this.publishTimer !== null) clearTimeout(this.publishTimer)
     this.pool.stop()
   }
 
-  private take(report: FuturesReport, who: number): void {
+  private handleResponse(report: LikelihoodWorkerResponse, worker: number): void {
     switch (report.kind) {
       case 'course':
-        if (this.curve === null) this.likely.setState({ horizon: report.course.horizon })
+        if (this.curve === null) this.store.setState({ horizon: report.course.horizon })
         this.curve ??= new LikelihoodCurve(report.course)
         break
       case 'tally':
-        this.given.delete(who)
+        this.assigned.delete(worker)
         this.curve?.addResult(report.tally)
         break
       default:
         return unreachable(report)
     }
-    this.idle.add(who)
-    this.handOut()
-    this.telling ??= setTimeout(() => this.tell(), TOLD_EVERY)
+    this.idle.add(worker)
+    this.assignBatches()
+    this.publishTimer ??= setTimeout(() => this.publish(), PUBLISH_INTERVAL_MS)
   }
 
-  private lose(message: string, who: number, left: number): void {
-    const batch = this.given.get(who)
-    this.given.delete(who)
-    this.idle.delete(who)
+  private handleFailure(message: string, worker: number, left: number): void {
+    const batch = this.assigned.get(worker)
+    this.assigned.delete(worker)
+    this.idle.delete(worker)
     if (batch !== undefined) this.curve?.requeue(batch)
-    this.likely.setState({ failure: message })
+    this.store.setState({ failure: message })
     if (left === 0) this.isOver = true
-    if (left === 0) this.likely.setState({ phase: 'failed' })
-    else this.handOut()
+    if (left === 0) this.store.setState({ phase: 'failed' })
+    else this.assignBatches()
   }
 
-  private handOut(): void {
-    for (const who of this.idle) {
+  private assignBatches(): void {
+    for (const worker of this.idle) {
       const batch = this.curve?.next() ?? null
       if (batch === null) return
-      this.idle.delete(who)
-      this.given.set(who, batch)
-      this.pool.post(who, { kind: 'try', batch })
+      this.idle.delete(worker)
+      this.assigned.set(worker, batch)
+      this.pool.post(worker, { kind: 'try', batch })
     }
   }
 
-  tell(): void {
-    this.telling = null
+  publish(): void {
+    this.publishTimer = null
     const { curve } = this
     if (curve === null || this.isOver) return
-    const isDone = curve.isDone && this.given.size === 0
+    const isDone = curve.isDone && this.assigned.size === 0
     const points = curve.points()
     const seconds = (performance.now() - this.startedAt) / 1000
-    this.likely.setState(({ phase, seconds: before }) => ({
+    this.store.setState(({ phase, seconds: before }) => ({
       points,
       turn: curve.isFirstPassDone ? findTurningPoint(points) : null,
       tried: curve.tried,
@@ -169,46 +174,46 @@ class Trying {
 }
 
 /** Begins to try futures of the scenario on the screen. */
-export function startLikely(run: Run): void {
+export function startLikelihoodEstimate(run: Run): void {
   const { scenario } = run.state.getState()
-  const futures = futuresOf(run)
-  futures.trying?.stop()
-  futures.trying = null
-  likelyOf(run).setState({ ...NOTHING, phase: 'running' })
+  const controller = controllerOf(run)
+  controller.estimation?.stop()
+  controller.estimation = null
+  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase: 'running' })
   run.state.setState({ curve: true })
-  futures.trying = new Trying(run, scenario, likelyOf(run).getState().outcome)
+  controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
 }
 
 /** Leaves it at what was found so far. */
-export function stopLikely(run: Run): void {
-  const { trying } = futuresOf(run)
-  trying?.tell()
-  trying?.stop()
-  const { phase, points } = likelyOf(run).getState()
+export function stopLikelihoodEstimate(run: Run): void {
+  const { estimation } = controllerOf(run)
+  estimation?.publish()
+  estimation?.stop()
+  const { phase, points } = getLikelihoodStore(run).getState()
   if (phase !== 'running') return
-  if (points.length === 0) forgetLikely(run)
-  else likelyOf(run).setState({ phase: 'stopped' })
+  if (points.length === 0) clearLikelihoodEstimate(run)
+  else getLikelihoodStore(run).setState({ phase: 'stopped' })
 }
 
 /** Takes the curve off the timeline. */
-export function forgetLikely(run: Run, phase: 'none' | 'outdated' = 'none'): void {
-  const futures = futuresOf(run)
-  futures.trying?.stop()
-  futures.trying = null
-  likelyOf(run).setState({ ...NOTHING, phase })
+export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
+  const controller = controllerOf(run)
+  controller.estimation?.stop()
+  controller.estimation = null
+  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase })
   run.state.setState({ curve: false })
 }
 
 /** Asks of something else. What was found of the other is gone; while it is being looked for, this is instead. */
-export function askOf(run: Run, outcome: SampledOutcome): void {
-  const { phase } = likelyOf(run).getState()
-  likelyOf(run).setState({ outcome })
-  if (phase === 'running' || phase === 'done') startLikely(run)
-  else if (phase !== 'none') forgetLikely(run)
+export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
+  const { phase } = getLikelihoodStore(run).getState()
+  getLikelihoodStore(run).setState({ outcome })
+  if (phase === 'running' || phase === 'done') startLikelihoodEstimate(run)
+  else if (phase !== 'none') clearLikelihoodEstimate(run)
 }
 
 /** Has one more moment tried, if futures are being tried at all. */
-export function lookAt(run: Run, moment: SamplePosition): void {
-  const { phase } = likelyOf(run).getState()
-  if (phase === 'running' || phase === 'done') futuresOf(run).trying?.look(moment)
+export function estimateLikelihoodAt(run: Run, forkPoint: SamplePosition): void {
+  const { phase } = getLikelihoodStore(run).getState()
+  if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(forkPoint)
 }

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type Likely, likelyOf } from './likely.ts'
+import { getLikelihoodStore, type LikelihoodState } from './likely.ts'
 
-export function useLikely<T>(selector: (state: Likely) => T): T {
-  return useStore(likelyOf(useRun()), selector)
+export function useLikelihoodState<T>(selector: (state: LikelihoodState) => T): T {
+  return useStore(getLikelihoodStore(useRun()), selector)
 }

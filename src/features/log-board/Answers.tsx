@@ -15,15 +15,15 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { Words } from '../../ui/components/Words.tsx'
-import { entryToAsk, holdersOf } from './question.ts'
-import { storyOf } from './story.ts'
-import type { Answered } from './use-answers.ts'
+import { findMostInstructiveEntry, findServersWithEntry } from './question.ts'
+import { withBoardHistoryTour } from './story.ts'
+import type { AnalyzedBoard } from './use-answers.ts'
 
 interface Props {
   /** `null` until the first answer is there. */
-  readonly answered: Answered | null
+  readonly analysis: AnalyzedBoard | null
   /** The answers are about the logs before the last change. */
-  readonly isLate: boolean
+  readonly isStale: boolean
   /** The entry that is asked about. */
   readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
@@ -31,20 +31,20 @@ interface Props {
 }
 
 /** What follows from the logs. */
-export function Answers({ answered, isLate, cell, onOpen, onLose }: Props) {
-  if (answered === null) return <p className="board-wait">Looking at the logs…</p>
-  const { board, answer, losses } = answered
+export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: Props) {
+  if (analysis === null) return <p className="board-wait">Looking at the logs…</p>
+  const { board, answer, losses } = analysis
   // An entry that has just been added is not answered yet.
   const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
-  const asked = isThere ? cell : entryToAsk(answered)
+  const asked = isThere ? cell : findMostInstructiveEntry(analysis)
   return (
-    <div className="board-found" data-late={isLate || undefined} aria-busy={isLate}>
-      <Reachable board={board} answer={answer} onOpen={onOpen} />
+    <div className="board-found" data-late={isStale || undefined} aria-busy={isStale}>
+      <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
       {answer.kind !== 'impossible' && (
         <>
           <Candidates candidates={answer.candidates} />
           {asked !== null && (
-            <Safety
+            <EntrySafety
               board={board}
               cell={asked}
               answer={answer}
@@ -58,7 +58,7 @@ export function Answers({ answered, isLate, cell, onOpen, onLose }: Props) {
   )
 }
 
-function Reachable({
+function ReachabilitySection({
   board,
   answer,
   onOpen,
@@ -74,7 +74,7 @@ function Reachable({
       </div>
       {answer.kind === 'possible' && (
         <div className="board-ways">
-          <Button onClick={() => onOpen(storyOf(buildBoardHistoryScenario(answer.replay)))}>
+          <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
           <Button look="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
@@ -142,7 +142,7 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
   )
 }
 
-interface SafetyProps {
+interface EntrySafetyProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell
   readonly answer: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
@@ -150,11 +150,16 @@ interface SafetyProps {
   readonly onLose: Props['onLose']
 }
 
-function Safety({ board, cell, answer, loss, onLose }: SafetyProps) {
+function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
   const { server, index } = cell
-  const fate = answer.fates[server - 1]?.[index - 1] ?? null
-  const told = describeEntrySafety(fate, holdersOf(board, cell).length, board.length, loss)
-  const [, verdict, rest = told] = /^(Yes\.|No\.) (.*)$/.exec(told) ?? []
+  const status = answer.fates[server - 1]?.[index - 1] ?? null
+  const description = describeEntrySafety(
+    status,
+    findServersWithEntry(board, cell).length,
+    board.length,
+    loss,
+  )
+  const [, verdict, rest = description] = /^(Yes\.|No\.) (.*)$/.exec(description) ?? []
   return (
     <section>
       <h2>

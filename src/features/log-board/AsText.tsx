@@ -1,9 +1,9 @@
 import { useId, useState } from 'react'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { formatBoard, parseBoard } from '../../content/log-board/parse.ts'
-import type { Change } from './use-board.ts'
+import type { BoardChangeHandler } from './use-board.ts'
 
-interface Typed {
+interface TextDraft {
   readonly text: string
   /** The board that it belongs to: with any other, it is out of date. */
   readonly board: LogBoardState
@@ -11,14 +11,14 @@ interface Typed {
 }
 
 /** The same logs as text, a line a server: to type, to paste, and to copy. */
-export function AsText({ board, onChange }: { board: LogBoardState; onChange: Change }) {
+export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
   const id = useId()
-  const [typed, setTyped] = useState<Typed | null>(null)
-  const mine = typed?.board === board ? typed : null
+  const [draft, setDraft] = useState<TextDraft | null>(null)
+  const currentDraft = draft?.board === board ? draft : null
   const type = (text: string) => {
     const parsed = parseBoard(text)
-    if (!parsed.ok) return setTyped({ text, board, problem: parsed.sentence })
-    setTyped({ text, board: parsed.board, problem: null })
+    if (!parsed.ok) return setDraft({ text, board, problem: parsed.sentence })
+    setDraft({ text, board: parsed.board, problem: null })
     onChange(parsed.board, null)
   }
   return (
@@ -33,13 +33,13 @@ export function AsText({ board, onChange }: { board: LogBoardState; onChange: Ch
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
-        value={mine?.text ?? formatBoard(board)}
-        aria-invalid={(mine?.problem ?? null) !== null}
+        value={currentDraft?.text ?? formatBoard(board)}
+        aria-invalid={(currentDraft?.problem ?? null) !== null}
         aria-describedby={`${id}-problem`}
         onChange={({ currentTarget }) => type(currentTarget.value)}
       />
       <p id={`${id}-problem`} className="board-problem" aria-live="polite">
-        {mine?.problem}
+        {currentDraft?.problem}
       </p>
     </div>
   )

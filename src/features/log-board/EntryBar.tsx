@@ -5,20 +5,20 @@ import { MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
-import { withoutEntry, withTerm } from './change.ts'
-import type { Change } from './use-board.ts'
+import { withEntryTerm, withoutLogEntry } from './change.ts'
+import type { BoardChangeHandler } from './use-board.ts'
 
 interface Props {
   readonly board: LogBoardState
   readonly cell: LogBoardCell | null
-  readonly onChange: Change
+  readonly onChange: BoardChangeHandler
 }
 
-const MOST_CHOICES = 7
-const FEWEST_CHOICES = 5
+const MAX_TERM_CHOICES = 7
+const MIN_TERM_CHOICES = 5
 
 /** What can be done to the selected entry by a click or a tap. */
-export function EntryBar({ board, cell, onChange }: Props) {
+export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
   return (
@@ -28,14 +28,14 @@ export function EntryBar({ board, cell, onChange }: Props) {
         {nameOf(cell.server)}, entry {cell.index}: term
       </span>
       <span className="board-terms">
-        {choices(board, term ?? 1).map((choice) => (
+        {termChoices(board, term ?? 1).map((choice) => (
           <button
             key={choice}
             type="button"
             style={{ '--term': termColor(choice) } as CSSProperties}
             aria-label={`Term ${choice}`}
             aria-pressed={choice === term}
-            onClick={() => onChange(withTerm(board, cell, choice), cell)}
+            onClick={() => onChange(withEntryTerm(board, cell, choice), cell)}
           >
             {choice}
           </button>
@@ -45,7 +45,9 @@ export function EntryBar({ board, cell, onChange }: Props) {
           singleClick
           label="Remove this entry"
           disabled={term === undefined}
-          onClick={() => onChange(withoutEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })}
+          onClick={() =>
+            onChange(withoutLogEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
+          }
         >
           <Trash2 aria-hidden="true" />
         </Button>
@@ -55,12 +57,12 @@ export function EntryBar({ board, cell, onChange }: Props) {
 }
 
 /** The terms on the board, and the next one; of many, those around the present one. */
-function choices(board: LogBoardState, term: number): readonly number[] {
+function termChoices(board: LogBoardState, term: number): readonly number[] {
   const latest = Math.min(
     MAX_BOARD_TERM,
-    Math.max(FEWEST_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
+    Math.max(MIN_TERM_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
   )
-  const count = Math.min(latest, MOST_CHOICES)
+  const count = Math.min(latest, MAX_TERM_CHOICES)
   const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
   return Array.from({ length: count }, (_, i) => last - count + 1 + i)
 }

@@ -2,35 +2,39 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
-import { likelyTerm, withTerm, withUp } from './change.ts'
-import { afterKey } from './keys.ts'
-import type { Answered } from './use-answers.ts'
-import type { Change } from './use-board.ts'
+import { defaultNewEntryTerm, withEntryTerm, withServerUp } from './change.ts'
+import { applyLogGridKey } from './keys.ts'
+import type { AnalyzedBoard } from './use-answers.ts'
+import type { BoardChangeHandler } from './use-board.ts'
 
 interface Props {
   readonly board: LogBoardState
-  readonly answered: Answered | null
+  readonly analysis: AnalyzedBoard | null
   readonly selected: LogBoardCell | null
   readonly onSelect: (cell: LogBoardCell) => void
-  readonly onChange: Change
+  readonly onChange: BoardChangeHandler
 }
 
-const FATES = { yes: 'certainly committed', maybe: 'may be committed', no: 'not committed' } as const
+const COMMIT_STATUS_LABELS = {
+  yes: 'certainly committed',
+  maybe: 'may be committed',
+  no: 'not committed',
+} as const
 
 /** The logs, a row for each server: a cell is one entry, and the one after the last begins a new one. */
-export function Grid({ board, answered, selected, onSelect, onChange }: Props) {
+export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
   const grid = useRef<HTMLTableElement>(null)
   const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
-  const impossible = answered?.board === board && answered.answer.kind === 'impossible'
+  const impossible = analysis?.board === board && analysis.answer.kind === 'impossible'
   useEffect(() => {
     // The keyboard leads from cell to cell.
     if (selected === null || !document.activeElement?.matches('[data-cell]')) return
-    grid.current?.querySelector<HTMLElement>(`[data-cell="${idOf(selected)}"]`)?.focus()
+    grid.current?.querySelector<HTMLElement>(`[data-cell="${cellId(selected)}"]`)?.focus()
   }, [selected])
   const onKeyDown = (event: KeyboardEvent) => {
     const cell = cellAt(event.target)
     if (cell === null || event.altKey || event.ctrlKey || event.metaKey) return
-    const next = afterKey(event.key, board, cell)
+    const next = applyLogGridKey(event.key, board, cell)
     if (next === null) return
     event.preventDefault()
     if (next.board === board) onSelect(next.cell)
@@ -58,17 +62,17 @@ export function Grid({ board, answered, selected, onSelect, onChange }: Props) {
           {board.map((one, s) => (
             <Row
               key={s}
-              {...{ board, answered, selected, onSelect, onChange, onKeyDown }}
+              {...{ board, analysis, selected, onSelect, onChange, onKeyDown }}
               server={serverId(s + 1)}
-              one={one}
+              state={one}
             />
           ))}
         </tbody>
       </table>
       <p className="board-key" data-off={impossible || undefined}>
-        {Object.entries(FATES).map(([fate, name]) => (
-          <span key={fate}>
-            <i data-fate={fate} /> {name}
+        {Object.entries(COMMIT_STATUS_LABELS).map(([status, name]) => (
+          <span key={status}>
+            <i data-fate={status} /> {name}
           </span>
         ))}
       </p>
@@ -78,20 +82,21 @@ export function Grid({ board, answered, selected, onSelect, onChange }: Props) {
 
 interface RowProps extends Props {
   readonly server: ServerId
-  readonly one: LogBoardServer
+  readonly state: LogBoardServer
   readonly onKeyDown: (event: KeyboardEvent) => void
 }
 
-function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server, one }: RowProps) {
-  const { log, up } = one
+function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server, state }: RowProps) {
+  const { log, up } = state
   const name = nameOf(server)
-  const guilty = guiltyCells(board, answered)
-  const isGuilty = (index: number) => guilty.some((cell) => cell.server === server && cell.index === index)
+  const conflicts = conflictingCells(board, analysis)
+  const isConflicting = (index: number) =>
+    conflicts.some((cell) => cell.server === server && cell.index === index)
   const isSelected = (index: number) => selected?.server === server && selected.index === index
   const first = selected ?? { server: 1, index: 1 }
   return (
     <tr data-down={up ? undefined : ''}>
-      <th scope="row" className="board-name" data-guilty={isGuilty(0) || undefined}>
+      <th scope="row" className="board-name" data-guilty={isConflicting(0) || undefined}>
         {name}
       </th>
       <td>
@@ -100,15 +105,15 @@ function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server,
           className="board-up"
           aria-label={`${name} is ${up ? 'up' : 'down'}`}
           title={up ? `Take ${name} down` : `Bring ${name} back`}
-          onClick={() => onChange(withUp(board, server, !up))}
+          onClick={() => onChange(withServerUp(board, server, !up))}
         >
           {up ? 'up' : 'down'}
         </button>
       </td>
       {[...log, null].map((term, i) => {
         const cell = { server, index: i + 1 }
-        const fate = fateOf(answered, cell, term)
-        const about = fate === null ? '' : `, ${FATES[fate]}`
+        const status = commitStatusOf(analysis, cell, term)
+        const about = status === null ? '' : `, ${COMMIT_STATUS_LABELS[status]}`
         return (
           <td key={i}>
             <button
@@ -116,9 +121,9 @@ function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server,
               className="board-cell"
               aria-pressed={isSelected(i + 1)}
               onKeyDown={onKeyDown}
-              data-cell={idOf(cell)}
-              data-fate={term === null ? 'new' : (fate ?? undefined)}
-              data-guilty={isGuilty(i + 1) || undefined}
+              data-cell={cellId(cell)}
+              data-fate={term === null ? 'new' : (status ?? undefined)}
+              data-guilty={isConflicting(i + 1) || undefined}
               style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
               tabIndex={first.server === server && first.index === i + 1 ? 0 : -1}
               aria-label={
@@ -126,7 +131,7 @@ function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server,
               }
               onClick={() =>
                 term === null
-                  ? onChange(withTerm(board, cell, likelyTerm(board, server)), cell)
+                  ? onChange(withEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
                   : onSelect(cell)
               }
             >
@@ -139,7 +144,7 @@ function Row({ board, answered, selected, onSelect, onChange, onKeyDown, server,
   )
 }
 
-const idOf = ({ server, index }: LogBoardCell): string => `${server}/${index}`
+const cellId = ({ server, index }: LogBoardCell): string => `${server}/${index}`
 
 function cellAt(target: EventTarget): LogBoardCell | null {
   const id = target instanceof HTMLElement ? target.dataset['cell'] : undefined
@@ -148,14 +153,18 @@ function cellAt(target: EventTarget): LogBoardCell | null {
 }
 
 /** The two cells that show why the logs are impossible. Index 0 is the server itself. */
-function guiltyCells(board: LogBoardState, answered: Answered | null): readonly LogBoardCell[] {
-  if (answered?.board !== board || answered.answer.kind !== 'impossible') return []
-  return answered.answer.why.cells
+function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
+  if (analysis?.board !== board || analysis.answer.kind !== 'impossible') return []
+  return analysis.answer.why.cells
 }
 
 /** What is known of an entry, also for the moment in which the answer is about the logs before. */
-function fateOf(answered: Answered | null, { server, index }: LogBoardCell, term: number | null) {
-  if (answered === null || answered.answer.kind === 'impossible') return null
-  if (answered.board[server - 1]?.log[index - 1] !== term) return null
-  return answered.answer.fates[server - 1]?.[index - 1] ?? null
+function commitStatusOf(
+  analysis: AnalyzedBoard | null,
+  { server, index }: LogBoardCell,
+  term: number | null,
+) {
+  if (analysis === null || analysis.answer.kind === 'impossible') return null
+  if (analysis.board[server - 1]?.log[index - 1] !== term) return null
+  return analysis.answer.fates[server - 1]?.[index - 1] ?? null
 }

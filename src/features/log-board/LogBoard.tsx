@@ -20,41 +20,42 @@ import { useTitle } from '../../ui/components/use-title.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
 import { shortcutHint } from '../../ui/extensions/command-table.ts'
 import { isKeyWithin, useCommands } from '../../ui/keyboard/use-commands.ts'
-import { Answers } from './Answers.tsx'
-import { AsText } from './AsText.tsx'
-import { withSize } from './change.ts'
-import { EntryBar } from './EntryBar.tsx'
-import { EXAMPLES } from './examples.ts'
-import { Grid } from './Grid.tsx'
-import { Puzzle } from './Puzzle.tsx'
+import { BoardAnalysisPanel } from './Answers.tsx'
+import { BoardTextEditor } from './AsText.tsx'
+import { withServerCount } from './change.ts'
+import { LogEntryToolbar } from './EntryBar.tsx'
+import { LOG_BOARD_EXAMPLES } from './examples.ts'
+import { EditableLogGrid } from './Grid.tsx'
+import { LogPuzzlePage } from './Puzzle.tsx'
 import { PuzzleList } from './PuzzleList.tsx'
-import { ASK } from './puzzles.ts'
-import { entryToAsk } from './question.ts'
-import { SavePicture } from './SavePicture.tsx'
-import { TermsAndVotes } from './TermsAndVotes.tsx'
-import { useAnswers } from './use-answers.ts'
-import { useBoard, usePaste } from './use-board.ts'
-import { useOpen } from './use-open.ts'
+import { PUZZLE_ROUTE_PREFIX } from './puzzles.ts'
+import { findMostInstructiveEntry } from './question.ts'
+import { BoardImageExport } from './SavePicture.tsx'
+import { TermAndVoteEditor } from './TermsAndVotes.tsx'
+import { useBoardAnalysis } from './use-answers.ts'
+import { useBoardEditor, usePasteLogs } from './use-board.ts'
+import { useOpenInWorkspace } from './use-open.ts'
 import '../../ui/components/field.css'
 import './log-board.css'
 
-const SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
+const CLUSTER_SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
 
-export function LogBoard({ route }: { route: RouteOf<'board'> }) {
+export function LogBoardPage({ route }: { route: RouteOf<'board'> }) {
   const { logs } = route
-  if (!logs?.startsWith(ASK)) return <OpenBoard route={route} />
-  return <Puzzle key={logs} logs={logs.slice(ASK.length)} />
+  if (!logs?.startsWith(PUZZLE_ROUTE_PREFIX)) return <EditableBoard route={route} />
+  return <LogPuzzlePage key={logs} logs={logs.slice(PUZZLE_ROUTE_PREFIX.length)} />
 }
 
 /** Any logs, and what follows from them. */
-function OpenBoard({ route }: { route: RouteOf<'board'> }) {
-  const { board, selected, change, select, undo } = useBoard(route)
-  const open = useOpen()
-  const [hasPicture, setPicture] = useState(false)
-  const { answered, lose } = useAnswers(board, open)
+function EditableBoard({ route }: { route: RouteOf<'board'> }) {
+  const { board, selected, change, select, undo } = useBoardEditor(route)
+  const open = useOpenInWorkspace()
+  const [isExportOpen, setExportOpen] = useState(false)
+  const { answered, lose } = useBoardAnalysis(board, open)
   // Before an entry is selected, the board asks about the most telling one.
   const asked =
-    selected ?? (answered === null || answered.answer.kind === 'impossible' ? null : entryToAsk(answered))
+    selected ??
+    (answered === null || answered.answer.kind === 'impossible' ? null : findMostInstructiveEntry(answered))
   const presenting = usePage(isPresenting)
   useCommands({
     only: ['presentation.toggle'],
@@ -62,11 +63,11 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
     focusOwnsKey: isInField,
   })
   useFocus()
-  usePaste(change)
+  usePasteLogs(change)
   useTitle('Log board')
   const share = async () => {
-    const address = fullAddress(BOARD_ADDRESS)
-    const isCopied = await copyText(Promise.resolve(`${address}/${encodeBoardForUrl(board)}`))
+    const url = fullAddress(BOARD_ADDRESS)
+    const isCopied = await copyText(Promise.resolve(`${url}/${encodeBoardForUrl(board)}`))
     say(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
@@ -76,17 +77,25 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
           <p className="board-hint">
             Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.
           </p>
-          <Grid board={board} answered={answered} selected={asked} onSelect={select} onChange={change} />
-          <EntryBar board={board} cell={asked} onChange={change} />
+          <EditableLogGrid
+            board={board}
+            analysis={answered}
+            selected={asked}
+            onSelect={select}
+            onChange={change}
+          />
+          <LogEntryToolbar board={board} cell={asked} onChange={change} />
           <div className="board-tools">
             <label>
               Servers{' '}
               <select
                 className="field"
                 value={board.length}
-                onChange={({ currentTarget }) => change(withSize(board, Number(currentTarget.value)), null)}
+                onChange={({ currentTarget }) =>
+                  change(withServerCount(board, Number(currentTarget.value)), null)
+                }
               >
-                {SIZES.map((size) => (
+                {CLUSTER_SIZES.map((size) => (
                   <option key={size}>{size}</option>
                 ))}
               </select>
@@ -102,22 +111,22 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
               {presenting ? 'Leave' : 'Present'}
             </Button>
             <Button onClick={() => void share()}>Share link</Button>
-            <a className="button" href={`${BOARD_ADDRESS}/${ASK}${encodeBoardForUrl(board)}`}>
+            <a className="button" href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${encodeBoardForUrl(board)}`}>
               Make it a puzzle
             </a>
-            <Button aria-expanded={hasPicture} onClick={() => setPicture(!hasPicture)}>
+            <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
               Picture for a sheet
             </Button>
             <Button label="Show a QR code" onClick={() => openDialog('join')}>
               <QrCode aria-hidden="true" />
             </Button>
           </div>
-          {hasPicture && <SavePicture answered={answered} />}
+          {isExportOpen && <BoardImageExport analysis={answered} />}
         </section>
         <aside className="board-answers" aria-label="Answers">
-          <Answers
-            answered={answered}
-            isLate={answered?.board !== board}
+          <BoardAnalysisPanel
+            analysis={answered}
+            isStale={answered?.board !== board}
             cell={asked}
             onOpen={open}
             onLose={lose}
@@ -129,7 +138,7 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
             <section aria-label="Examples">
               <h2>Examples</h2>
               <ul className="board-examples">
-                {EXAMPLES.map(({ name, about, logs }) => (
+                {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
                   <li key={name}>
                     <a href={`${BOARD_ADDRESS}/${logs}`}>
                       <b>{name}</b> <span>{about}</span>
@@ -140,8 +149,8 @@ function OpenBoard({ route }: { route: RouteOf<'board'> }) {
             </section>
           </div>
           <div>
-            <AsText board={board} onChange={change} />
-            <TermsAndVotes board={board} onChange={change} />
+            <BoardTextEditor board={board} onChange={change} />
+            <TermAndVoteEditor board={board} onChange={change} />
           </div>
         </div>
       </div>

@@ -11,18 +11,24 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
 import { useTitle } from '../../ui/components/use-title.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { Answers } from './Answers.tsx'
-import { Grid } from './Grid.tsx'
-import { ASK, PUZZLES, solvedId } from './puzzles.ts'
-import { entryToAsk } from './question.ts'
-import { type Answered, useAnswers } from './use-answers.ts'
-import { useOpen } from './use-open.ts'
-import { FATE_WORDS, type Given, isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
+import { BoardAnalysisPanel } from './Answers.tsx'
+import { EditableLogGrid } from './Grid.tsx'
+import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
+import { findMostInstructiveEntry } from './question.ts'
+import { type AnalyzedBoard, useBoardAnalysis } from './use-answers.ts'
+import { useOpenInWorkspace } from './use-open.ts'
+import {
+  COMMIT_STATUS_PHRASES,
+  EMPTY_PUZZLE_GUESS,
+  explainPuzzleMistakes,
+  isPuzzleGuessComplete,
+  type PuzzleGuess,
+} from './verdict.ts'
 
 /** Logs with questions: the answers stay hidden until the reader has given theirs. */
-export function Puzzle({ logs }: { logs: string }) {
-  const number = PUZZLES.indexOf(logs) + 1
-  const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${PUZZLES.length}`
+export function LogPuzzlePage({ logs }: { logs: string }) {
+  const number = LOG_PUZZLES.indexOf(logs) + 1
+  const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
   const read = decodeBoardFromUrl(logs)
   useFocus()
   useTitle(title)
@@ -38,26 +44,26 @@ export function Puzzle({ logs }: { logs: string }) {
 
 function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
   const [board] = useState(first)
-  const open = useOpen()
-  const { answered, lose } = useAnswers(board, open)
-  const [given, setGiven] = useState(NOTHING)
+  const open = useOpenInWorkspace()
+  const { answered, lose } = useBoardAnalysis(board, open)
+  const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
   const [reasons, setReasons] = useState<readonly string[] | null>(null)
   const [asked, setAsked] = useState<LogBoardCell | null>(null)
-  const cell = asked ?? (answered === null ? null : cellOf(answered))
+  const cell = asked ?? (answered === null ? null : questionCell(answered))
   const check = () => {
     if (answered === null) return
-    const found = reasonsAgainst(given, answered, cell)
+    const found = explainPuzzleMistakes(guess, answered, cell)
     setReasons(found)
-    if (found.length === 0) finish(solvedId(logs))
+    if (found.length === 0) finish(puzzleProgressId(logs))
   }
-  const next = PUZZLES[number]
+  const next = LOG_PUZZLES[number]
   const refuse = () => say('The logs of a puzzle stay as they are. Open them on the board to change them.')
   return (
     <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
       <section className="board-logs" aria-label="Logs">
-        <Grid
+        <EditableLogGrid
           board={board}
-          answered={reasons === null ? null : answered}
+          analysis={reasons === null ? null : answered}
           selected={cell}
           onSelect={reasons === null ? () => undefined : setAsked}
           onChange={refuse}
@@ -66,7 +72,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
       <aside className="board-answers" aria-label="Your answers">
         {reasons === null ? (
           <>
-            <Form board={board} cell={cell} given={given} onChange={setGiven} />
+            <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
             <div className="board-ways">
               <Button
                 look="primary"
@@ -74,7 +80,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
                 whyNot={
                   answered === null
                     ? 'The logs are still being looked at.'
-                    : isComplete(given, cell)
+                    : isPuzzleGuessComplete(guess, cell)
                       ? null
                       : 'Answer each question first.'
                 }
@@ -101,7 +107,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             <div className="board-ways">
               {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
               {number > 0 && next !== undefined && (
-                <a className="button" href={`${BOARD_ADDRESS}/${ASK}${next}`}>
+                <a className="button" href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${next}`}>
                   Next puzzle
                 </a>
               )}
@@ -112,7 +118,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           </section>
         )}
         {reasons !== null && (
-          <Answers answered={answered} isLate={false} cell={cell} onOpen={open} onLose={lose} />
+          <BoardAnalysisPanel analysis={answered} isStale={false} cell={cell} onOpen={open} onLose={lose} />
         )}
       </aside>
     </div>
@@ -123,52 +129,56 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
 const focusOn = (heading: HTMLElement | null) => heading?.focus()
 
 /** The entry that is asked about: impossible logs have none, but that must not show. */
-function cellOf(answered: Answered): LogBoardCell | null {
-  const found = answered.answer.kind === 'impossible' ? null : entryToAsk(answered)
+function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
+  const found = analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
   return (
     found ??
-    (answered.board[0]?.log.length ? { server: serverId(1), index: answered.board[0].log.length } : null)
+    (analysis.board[0]?.log.length ? { server: serverId(1), index: analysis.board[0].log.length } : null)
   )
 }
 
-interface FormProps {
+interface GuessFormProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell | null
-  readonly given: Given
-  readonly onChange: (given: Given) => void
+  readonly guess: PuzzleGuess
+  readonly onChange: (guess: PuzzleGuess) => void
 }
 
-function Form({ board, cell, given, onChange }: FormProps) {
-  const { can, winners, fate } = given
+function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
+  const { can, winners, fate } = guess
   const toggle = (id: ServerId) =>
     onChange({
-      ...given,
+      ...guess,
       winners: winners.includes(id) ? winners.filter((one) => one !== id) : [...winners, id],
     })
   return (
     <>
       <Choice title="Can a correct cluster get here?">
         {([true, false] as const).map((yes) => (
-          <Pick key={`${yes}`} isOn={can === yes} onClick={() => onChange({ ...given, can: yes })}>
+          <ToggleButton key={`${yes}`} isOn={can === yes} onClick={() => onChange({ ...guess, can: yes })}>
             {yes ? 'It can' : 'It cannot'}
-          </Pick>
+          </ToggleButton>
         ))}
       </Choice>
       {can !== false && (
         <>
           <Choice title="Who can win an election now?">
             {board.map((_, s) => (
-              <Pick key={s} isOn={winners.includes(serverId(s + 1))} onClick={() => toggle(serverId(s + 1))}>
+              <ToggleButton
+                key={s}
+                isOn={winners.includes(serverId(s + 1))}
+                onClick={() => toggle(serverId(s + 1))}
+              >
                 {nameOf(serverId(s + 1))}
-              </Pick>
+              </ToggleButton>
             ))}
           </Choice>
           {cell !== null && (
             <Choice title={`Entry ${cell.index} of ${nameOf(cell.server)} …`}>
-              {(Object.keys(FATE_WORDS) as CommitStatus[]).map((one) => (
-                <Pick key={one} isOn={fate === one} onClick={() => onChange({ ...given, fate: one })}>
-                  {FATE_WORDS[one]}
-                </Pick>
+              {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((one) => (
+                <ToggleButton key={one} isOn={fate === one} onClick={() => onChange({ ...guess, fate: one })}>
+                  {COMMIT_STATUS_PHRASES[one]}
+                </ToggleButton>
               ))}
             </Choice>
           )}
@@ -188,6 +198,11 @@ const Choice = ({ title, children }: { title: string; children: React.ReactNode 
   </section>
 )
 
-const Pick = ({ isOn, ...rest }: { isOn: boolean; onClick: () => void; children: React.ReactNode }) => (
-  <Button aria-pressed={isOn} className="board-pick" {...rest} />
-)
+const ToggleButton = ({
+  isOn,
+  ...rest
+}: {
+  isOn: boolean
+  onClick: () => void
+  children: React.ReactNode
+}) => <Button aria-pressed={isOn} className="board-pick" {...rest} />

@@ -2,12 +2,12 @@ import { Check } from 'lucide-react'
 import { useStore } from 'zustand'
 import { progress } from '../../services/persistence/progress.ts'
 import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
-import { ASK, PUZZLES, solvedId } from './puzzles.ts'
+import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 
 /** The puzzles, and how far the reader has come. */
 export function PuzzleList() {
   const done = useStore(progress, (state) => state.done)
-  const solved = PUZZLES.filter((logs) => done.includes(solvedId(logs)))
+  const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
   return (
     <section aria-label="Puzzles">
       <h2>Puzzles</h2>
@@ -15,16 +15,16 @@ export function PuzzleList() {
         What do the logs tell you? The last ones are hard.
         <br />
         <b>
-          {solved.length} of {PUZZLES.length} solved
+          {solved.length} of {LOG_PUZZLES.length} solved
         </b>
       </p>
       <ol className="board-puzzles">
-        {PUZZLES.map((logs, i) => {
+        {LOG_PUZZLES.map((logs, i) => {
           const isSolved = solved.includes(logs)
           return (
             <li key={logs}>
               <a
-                href={`${BOARD_ADDRESS}/${ASK}${logs}`}
+                href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${logs}`}
                 aria-label={`Puzzle ${i + 1}${isSolved ? ', solved' : ''}`}
                 data-solved={isSolved || undefined}
               >

@@ -1,11 +1,17 @@
 import { useState } from 'react'
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { nameOf, serverId, type Term, term } from '../../core/base/ids.ts'
-import { withCurrentTerm, withVote } from './change.ts'
-import type { Change } from './use-board.ts'
+import { withCurrentTerm, withVotedFor } from './change.ts'
+import type { BoardChangeHandler } from './use-board.ts'
 
 /** What else a server keeps on disk. Most questions leave it open. */
-export function TermsAndVotes({ board, onChange }: { board: LogBoardState; onChange: Change }) {
+export function TermAndVoteEditor({
+  board,
+  onChange,
+}: {
+  board: LogBoardState
+  onChange: BoardChangeHandler
+}) {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
   const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
   // From then on it is as the viewer leaves it.
@@ -40,7 +46,9 @@ export function TermsAndVotes({ board, onChange }: { board: LogBoardState; onCha
               aria-label={`Vote of ${name} in that term`}
               disabled={currentTerm === null}
               value={votedFor ?? ''}
-              onChange={({ currentTarget: { value } }) => onChange(withVote(board, server, voteIn(value)))}
+              onChange={({ currentTarget: { value } }) =>
+                onChange(withVotedFor(board, server, parseVote(value)))
+              }
             >
               <option value="">any vote</option>
               <option value="nobody">no vote</option>
@@ -57,5 +65,5 @@ export function TermsAndVotes({ board, onChange }: { board: LogBoardState; onCha
   )
 }
 
-const voteIn = (value: string): LogBoardServer['votedFor'] =>
+const parseVote = (value: string): LogBoardServer['votedFor'] =>
   value === '' ? null : value === 'nobody' ? value : serverId(Number(value))

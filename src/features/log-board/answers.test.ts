@@ -5,9 +5,9 @@ import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { buildBoardHistoryScenario } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { EXAMPLES } from './examples.ts'
-import { entryToAsk, holdersOf } from './question.ts'
-import { storyOf } from './story.ts'
+import { LOG_BOARD_EXAMPLES } from './examples.ts'
+import { findMostInstructiveEntry, findServersWithEntry } from './question.ts'
+import { withBoardHistoryTour } from './story.ts'
 
 function answersFor(address: string) {
   const read = decodeBoardFromUrl(address)
@@ -25,20 +25,22 @@ test.for([
   ['1.2.3', null, 'no entry is on a majority'],
   ['0.0.0', null, 'there is no entry'],
 ] as const)('%s: the board asks about %o: %s', ([address, cell]) => {
-  expect(entryToAsk(answersFor(address))).toEqual(cell)
+  expect(findMostInstructiveEntry(answersFor(address))).toEqual(cell)
 })
 
 test('servers have an entry only with all that comes before it', () => {
-  expect(holdersOf(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([1, 2])
+  expect(findServersWithEntry(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([
+    1, 2,
+  ])
 })
 
-test.for(EXAMPLES)(
+test.for(LOG_BOARD_EXAMPLES)(
   '$name can be watched from its start to the very logs, or cannot occur',
   ({ name, logs }) => {
     const { answer } = answersFor(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (answer.kind !== 'possible') return
-    const story = storyOf(buildBoardHistoryScenario(answer.replay))
+    const story = withBoardHistoryTour(buildBoardHistoryScenario(answer.replay))
     expect(validateScenario(story)).toEqual({ ok: true, scenario: story })
     expect(story.view.at).toBe(0)
     expect(story.stops.at(-1)?.text).toContain('These are your logs')
@@ -50,7 +52,7 @@ test.for(EXAMPLES)(
 
 test('empty logs are a story of one stop', () => {
   const { answer } = answersFor('0.0.0')
-  expect(answer.kind === 'possible' && storyOf(buildBoardHistoryScenario(answer.replay)).stops).toHaveLength(
-    1,
-  )
+  expect(
+    answer.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)).stops,
+  ).toHaveLength(1)
 })

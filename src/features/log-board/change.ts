@@ -4,7 +4,7 @@ import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
 // What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.
 
-const EMPTY: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
+const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
 const withServer = (
   board: LogBoardState,
@@ -13,7 +13,7 @@ const withServer = (
 ): LogBoardState => board.map((one, s) => (s === server - 1 ? change(one) : one))
 
 /** Sets an entry's term. The cell after the last entry begins a new one. */
-export function withTerm(
+export function withEntryTerm(
   board: LogBoardState,
   { server, index }: LogBoardCell,
   wanted: number,
@@ -29,17 +29,17 @@ export function withTerm(
 }
 
 /** Takes an entry away; the cell after the last entry stands for the last one. */
-export const withoutEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
+export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (one) => ({
     ...one,
     log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
   }))
 
 /** The term that a new entry most likely has: that of the entry before it. */
-export const likelyTerm = (board: LogBoardState, server: ServerId): Term =>
+export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
-export const withUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
+export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (one) => ({ ...one, up }))
 
 /** A vote belongs to a term, so it goes with it. */
@@ -54,17 +54,17 @@ export const withCurrentTerm = (
     votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
   }))
 
-export const withVote = (
+export const withVotedFor = (
   board: LogBoardState,
   server: ServerId,
   votedFor: LogBoardServer['votedFor'],
 ): LogBoardState => withServer(board, server, (one) => ({ ...one, votedFor }))
 
 /** New servers have empty logs. Votes for a server that goes are left open. */
-export function withSize(board: LogBoardState, servers: number): LogBoardState {
+export function withServerCount(board: LogBoardState, servers: number): LogBoardState {
   const kept = board.slice(0, servers).map((one) => {
     const isGone = typeof one.votedFor === 'number' && one.votedFor > servers
     return isGone ? { ...one, votedFor: null } : one
   })
-  return [...kept, ...Array.from({ length: servers - kept.length }, () => EMPTY)]
+  return [...kept, ...Array.from({ length: servers - kept.length }, () => EMPTY_SERVER)]
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
-import { Desk } from './desk.ts'
+import { BoardWorkerClient } from './desk.ts'
 
 const boardOf = (entries: number): LogBoardState => [
   { log: Array(entries).fill(1), currentTerm: null, votedFor: null, up: true },
@@ -11,16 +11,16 @@ const jobOf = (entries: number) => ({ kind: 'answer', board: boardOf(entries) })
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-function openDesk() {
+function createClient() {
   const workers = stubWorkers()
   const reported: unknown[] = []
-  const desk = new Desk({ onReport: (_, job) => reported.push(job), onFail: () => undefined })
+  const desk = new BoardWorkerClient({ onReport: (_, job) => reported.push(job), onFail: () => undefined })
   return { desk, workers, reported }
 }
 
 test('while logs are typed, only the last ones wait for an answer', () => {
-  const { desk, workers, reported } = openDesk()
-  for (const entries of [1, 2, 3]) desk.ask(jobOf(entries))
+  const { desk, workers, reported } = createClient()
+  for (const entries of [1, 2, 3]) desk.request(jobOf(entries))
   expect(workers[0]?.requests).toEqual([jobOf(1)])
   workers[0]?.respond({ kind: 'answer' })
   workers[0]?.respond({ kind: 'answer' })
@@ -30,11 +30,11 @@ test('while logs are typed, only the last ones wait for an answer', () => {
 })
 
 test('a long answer is given up for the next question, and not before there is one', () => {
-  const { desk, workers, reported } = openDesk()
-  desk.ask(jobOf(1))
+  const { desk, workers, reported } = createClient()
+  desk.request(jobOf(1))
   vi.advanceTimersByTime(10_000)
   expect(workers).toHaveLength(1)
-  desk.ask(jobOf(2))
+  desk.request(jobOf(2))
   vi.advanceTimersByTime(1)
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false])
   workers[0]?.respond({ kind: 'answer' })

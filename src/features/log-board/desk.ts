@@ -1,34 +1,34 @@
 import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
-import type { BoardJob, BoardReport } from './worker/board-messages.ts'
+import type { BoardWorkerRequest, BoardWorkerResponse } from './worker/board-messages.ts'
 
 /** A question that takes longer than this is given up as soon as there is another. */
-const PATIENCE_MS = 1000
+const SUPERSEDE_AFTER_MS = 1000
 
-type BoardPort = WorkerPort<BoardJob, BoardReport>
+type BoardPort = WorkerPort<BoardWorkerRequest, BoardWorkerResponse>
 
 interface Options {
-  readonly onReport: (report: BoardReport, job: BoardJob) => void
+  readonly onReport: (report: BoardWorkerResponse, job: BoardWorkerRequest) => void
   readonly onFail: () => void
 }
 
 /** Where questions about logs are answered. Of those that wait, only the last counts: it is about what is typed by now. */
-export class Desk {
+export class BoardWorkerClient {
   private readonly options: Options
   private worker: BoardPort
-  private asked: { readonly job: BoardJob; readonly at: number } | null = null
-  private waiting: BoardJob | null = null
+  private inProgress: { readonly job: BoardWorkerRequest; readonly at: number } | null = null
+  private queued: BoardWorkerRequest | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(options: Options) {
     this.options = options
-    this.worker = this.hire()
+    this.worker = this.startWorker()
   }
 
-  ask(job: BoardJob): void {
-    if (this.asked === null) return this.hand(job)
-    this.waiting = job
+  request(job: BoardWorkerRequest): void {
+    if (this.inProgress === null) return this.send(job)
+    this.queued = job
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.replace(), this.asked.at + PATIENCE_MS - Date.now())
+    this.timer = setTimeout(() => this.restartWorker(), this.inProgress.at + SUPERSEDE_AFTER_MS - Date.now())
   }
 
   close(): void {
@@ -36,37 +36,37 @@ export class Desk {
     this.worker.terminate()
   }
 
-  private hire(): BoardPort {
+  private startWorker(): BoardPort {
     const worker: BoardPort = openWorkerPort(
       () => new Worker(new URL('./worker/board-worker.ts', import.meta.url), { type: 'module' }),
     )
-    worker.onmessage = ({ data }) => this.hear(data)
+    worker.onmessage = ({ data }) => this.handleResponse(data)
     worker.onerror = () => this.options.onFail()
     return worker
   }
 
-  private hand(job: BoardJob): void {
-    this.asked = { job, at: Date.now() }
+  private send(job: BoardWorkerRequest): void {
+    this.inProgress = { job, at: Date.now() }
     this.worker.postMessage(job)
   }
 
-  private hear(report: BoardReport): void {
+  private handleResponse(report: BoardWorkerResponse): void {
     clearTimeout(this.timer)
-    const job = this.asked?.job
-    this.asked = null
-    this.handNext()
+    const job = this.inProgress?.job
+    this.inProgress = null
+    this.sendQueued()
     if (job !== undefined) this.options.onReport(report, job)
   }
 
-  private replace(): void {
+  private restartWorker(): void {
     this.worker.terminate()
-    this.worker = this.hire()
-    this.handNext()
+    this.worker = this.startWorker()
+    this.sendQueued()
   }
 
-  private handNext(): void {
-    const next = this.waiting
-    this.waiting = null
-    if (next !== null) this.hand(next)
+  private sendQueued(): void {
+    const next = this.queued
+    this.queued = null
+    if (next !== null) this.send(next)
   }
 }

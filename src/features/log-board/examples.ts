@@ -1,5 +1,5 @@
 /** Logs to begin with, as `board/address.ts` writes them. */
-export const EXAMPLES = [
+export const LOG_BOARD_EXAMPLES = [
   { name: 'Exam question', about: 'Three of five have an entry. Is it safe?', logs: '1124.112.112.11.113d' },
   {
     name: 'Figure 6',
@@ -19,4 +19,4 @@ export const EXAMPLES = [
   { name: 'Impossible logs', about: 'Two entries that cannot both exist.', logs: '1122.1222.11.1.1' },
 ] as const
 
-export const FIRST = EXAMPLES[0].logs
+export const DEFAULT_BOARD_LOGS = LOG_BOARD_EXAMPLES[0].logs

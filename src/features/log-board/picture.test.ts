@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
-import { INKS, pictureOf } from './picture.ts'
+import { LIGHT_THEME_TERM_COLORS, renderBoardImage } from './picture.ts'
 
 const font = 'AAAA'
 
@@ -14,12 +14,12 @@ function figure8() {
 
 test('the picture has the colours of the page', () => {
   const css = readFileSync('src/app/tokens.css', 'utf8')
-  const light = INKS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
-  expect(INKS).toEqual(light)
+  const light = LIGHT_THEME_TERM_COLORS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
+  expect(LIGHT_THEME_TERM_COLORS).toEqual(light)
 })
 
 test('without the solution it tells nothing', () => {
-  const { svg } = pictureOf(figure8().board, { colored: true, solution: null, font })
+  const { svg } = renderBoardImage(figure8().board, { colored: true, solution: null, font })
   expect(
     svg
       .match(/<text[^>]*>[^<]*/g)
@@ -31,8 +31,8 @@ test('without the solution it tells nothing', () => {
 
 test('with the solution it says who can win, in black if wanted', () => {
   const { board, solution } = figure8()
-  const { svg } = pictureOf(board, { colored: false, solution, font })
+  const { svg } = renderBoardImage(board, { colored: false, solution, font })
   expect(svg).toContain('wins with S2, S3 and S4')
   expect(svg).toContain('not committed')
-  expect(INKS.filter((ink) => svg.includes(ink))).toEqual([])
+  expect(LIGHT_THEME_TERM_COLORS.filter((ink) => svg.includes(ink))).toEqual([])
 })

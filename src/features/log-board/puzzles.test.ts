@@ -3,10 +3,10 @@ import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
 import { serverId } from '../../core/base/ids.ts'
-import { PUZZLES } from './puzzles.ts'
-import { entryToAsk } from './question.ts'
-import { hardnessOf, makePuzzles } from './testing/puzzle-kit.ts'
-import { isComplete, NOTHING, reasonsAgainst } from './verdict.ts'
+import { LOG_PUZZLES } from './puzzles.ts'
+import { findMostInstructiveEntry } from './question.ts'
+import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-kit.ts'
+import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete } from './verdict.ts'
 
 function answersTo(logs: string) {
   const read = decodeBoardFromUrl(logs)
@@ -19,27 +19,27 @@ function answersTo(logs: string) {
 }
 
 test('the puzzles are as the machine makes them, and none is easier than the one before', () => {
-  expect(PUZZLES).toEqual(makePuzzles())
-  const points = PUZZLES.map((logs) => hardnessOf(answersTo(logs).board)?.points ?? 0)
+  expect(LOG_PUZZLES).toEqual(generateLogPuzzles())
+  const points = LOG_PUZZLES.map((logs) => ratePuzzleDifficulty(answersTo(logs).board)?.points ?? 0)
   expect(points).toEqual(points.toSorted((a, b) => a - b))
-  expect(new Set(PUZZLES).size).toBe(20)
+  expect(new Set(LOG_PUZZLES).size).toBe(20)
 })
 
-test.for(PUZZLES)('%s: nothing speaks against the right answers, and a reason against others', (logs) => {
+test.for(LOG_PUZZLES)('%s: nothing speaks against the right answers, and a reason against others', (logs) => {
   const answered = answersTo(logs)
   const { answer } = answered
   if (answer.kind === 'undecided') throw new Error('it is not decided')
   if (answer.kind === 'impossible') {
-    expect(reasonsAgainst({ ...NOTHING, can: false }, answered, null)).toEqual([])
-    expect(reasonsAgainst({ ...NOTHING, can: true }, answered, null)).toHaveLength(1)
+    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, can: false }, answered, null)).toEqual([])
+    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, can: true }, answered, null)).toHaveLength(1)
     return
   }
-  const cell = entryToAsk(answered)
+  const cell = findMostInstructiveEntry(answered)
   const fate = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
   const right = { can: true, winners, fate }
-  expect(isComplete(right, cell)).toBe(true)
-  expect(reasonsAgainst(right, answered, cell)).toEqual([])
-  expect(reasonsAgainst({ ...right, can: false }, answered, cell)).toHaveLength(1)
-  expect(reasonsAgainst({ ...right, winners: [] }, answered, cell)).toHaveLength(winners.length)
+  expect(isPuzzleGuessComplete(right, cell)).toBe(true)
+  expect(explainPuzzleMistakes(right, answered, cell)).toEqual([])
+  expect(explainPuzzleMistakes({ ...right, can: false }, answered, cell)).toHaveLength(1)
+  expect(explainPuzzleMistakes({ ...right, winners: [] }, answered, cell)).toHaveLength(winners.length)
 })

@@ -1,5 +1,5 @@
 /** Logs that ask something, the easiest first. `board/puzzle-kit.ts` makes them, and a test compares. */
-export const PUZZLES: readonly string[] = [
+export const LOG_PUZZLES: readonly string[] = [
   '112.111.1',
   '3.44.4',
   '1113.21.222',
@@ -23,7 +23,7 @@ export const PUZZLES: readonly string[] = [
 ]
 
 /** Logs whose answers are hidden at first, as part of an address: `#/board/ask/112.11.1`. */
-export const ASK = 'ask/'
+export const PUZZLE_ROUTE_PREFIX = 'ask/'
 
 /** What the browser remembers of a puzzle that was solved. */
-export const solvedId = (logs: string): string => `board/${logs}`
+export const puzzleProgressId = (logs: string): string => `board/${logs}`

@@ -1,9 +1,12 @@
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import type { Answered } from './use-answers.ts'
+import type { AnalyzedBoard } from './use-answers.ts'
 
 /** The servers that have an entry, with all that comes before it. */
-export function holdersOf(board: LogBoardState, { server, index }: LogBoardCell): readonly ServerId[] {
+export function findServersWithEntry(
+  board: LogBoardState,
+  { server, index }: LogBoardCell,
+): readonly ServerId[] {
   const log = board[server - 1]?.log.slice(0, index) ?? []
   return board.flatMap((other, s) => (log.every((term, i) => other.log[i] === term) ? [serverId(s + 1)] : []))
 }
@@ -12,12 +15,12 @@ export function holdersOf(board: LogBoardState, { server, index }: LogBoardCell)
  * The entry most worth asking about: one that a majority has and that can be lost all the same, as in Figure 8. Else the
  * last one that a majority has; else none.
  */
-export function entryToAsk({ board, losses }: Answered): LogBoardCell | null {
+export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogBoardCell | null {
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
   )
   const common = cells
-    .filter((cell) => holdersOf(board, cell).length * 2 > board.length)
+    .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
     .sort((a, b) => b.index - a.index)
   const isLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
   return common.find(isLost) ?? common[0] ?? null

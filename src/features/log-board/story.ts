@@ -3,21 +3,27 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
 
 const START = { at: 0 as Micros, skip: 0 }
-const PLAIN = { targets: [], shows: ['logs'], question: null, notes: '' } as const
+const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /** The run that leads to the logs, told from its start: it opens at rest, and its last stop is at the logs. */
-export function storyOf(run: Scenario): Scenario {
+export function withBoardHistoryTour(run: Scenario): Scenario {
   const first: TourStep = {
     ...START,
-    ...PLAIN,
+    ...STEP_DEFAULTS,
     text: 'Every cluster starts with empty logs. **Watch how this one gets to yours.**',
   }
-  const last: TourStep = { at: run.view.at, skip: run.view.skip, ...PLAIN, text: '**These are your logs.**' }
+  const last: TourStep = {
+    at: run.view.at,
+    skip: run.view.skip,
+    ...STEP_DEFAULTS,
+    text: '**These are your logs.**',
+  }
   // What the last leader does may end just there.
-  const led = run.stops.map((stop) =>
+  const leaderSteps = run.stops.map((stop) =>
     stop.at === last.at ? { ...stop, text: `${stop.text} ${last.text}` } : stop,
   )
-  const isTold = run.stops.at(-1)?.at === last.at
-  const stops = last.at === 0 ? [{ ...first, text: last.text }] : [first, ...led, ...(isTold ? [] : [last])]
+  const hasFinalStep = run.stops.at(-1)?.at === last.at
+  const stops =
+    last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
   return { ...run, stops, view: { ...run.view, ...START } }
 }

@@ -3,31 +3,31 @@ import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board
 import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { sayMissing } from '../../services/ui-state/page.ts'
-import { Desk } from './desk.ts'
-import type { Answers } from './worker/board-messages.ts'
+import { BoardWorkerClient } from './desk.ts'
+import type { BoardAnalysisResult } from './worker/board-messages.ts'
 
 /** Some logs, and what is known of them. */
-export interface Answered extends Answers {
+export interface AnalyzedBoard extends BoardAnalysisResult {
   readonly board: LogBoardState
 }
 
 /** The last answers: those about the board, or, for a moment, about the one before it. */
-export function useAnswers(board: LogBoardState, onLost: (run: Scenario) => void) {
-  const [answered, setAnswered] = useState<Answered | null>(null)
-  const desk = useRef<Desk | null>(null)
-  const tellLost = useRef(onLost)
-  tellLost.current = onLost
+export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) => void) {
+  const [answered, setAnalysis] = useState<AnalyzedBoard | null>(null)
+  const client = useRef<BoardWorkerClient | null>(null)
+  const onLostRef = useRef(onLost)
+  onLostRef.current = onLost
   useEffect(() => {
-    const opened = new Desk({
+    const opened = new BoardWorkerClient({
       onReport: (report, { board }) =>
-        report.kind === 'lost' ? tellLost.current(report.run) : setAnswered({ ...report, board }),
+        report.kind === 'lost' ? onLostRef.current(report.run) : setAnalysis({ ...report, board }),
       onFail: sayMissing,
     })
-    desk.current = opened
+    client.current = opened
     return () => opened.close()
   }, [])
-  useEffect(() => desk.current?.ask({ kind: 'answer', board }), [board])
+  useEffect(() => client.current?.request({ kind: 'answer', board }), [board])
   const lose = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
-    desk.current?.ask({ kind: 'lose', board, start, loss, cell })
+    client.current?.request({ kind: 'lose', board, start, loss, cell })
   return { answered, lose }
 }

@@ -4,7 +4,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { useExplore } from '../../ui/tour/use-explore.ts'
 
 /** Opens a run in the viewer's own cluster: a story at rest, anything else playing. */
-export function useOpen(): (scenario: Scenario) => void {
+export function useOpenInWorkspace(): (scenario: Scenario) => void {
   const run = useRun()
   const explore = useExplore()
   return (scenario) => {

@@ -8,29 +8,29 @@ import {
   explainUnreachableLogs,
 } from '../../content/narration/board.ts'
 import { nameOf, type ServerId } from '../../core/base/ids.ts'
-import { holdersOf } from './question.ts'
-import type { Answered } from './use-answers.ts'
+import { findServersWithEntry } from './question.ts'
+import type { AnalyzedBoard } from './use-answers.ts'
 
 /** What the reader says about the logs of a puzzle; `null` for what is still open. */
-export interface Given {
+export interface PuzzleGuess {
   readonly can: boolean | null
   readonly winners: readonly ServerId[]
   readonly fate: CommitStatus | null
 }
 
-export const NOTHING: Given = { can: null, winners: [], fate: null }
+export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { can: null, winners: [], fate: null }
 
 /** If the logs are impossible, the rest needs no answer. */
-export const isComplete = ({ can, fate }: Given, cell: LogBoardCell | null): boolean =>
+export const isPuzzleGuessComplete = ({ can, fate }: PuzzleGuess, cell: LogBoardCell | null): boolean =>
   can === false || (can === true && (fate !== null || cell === null))
 
 /** Where the logs say something else than the reader, each with its reason. Nothing is left if all of it is right. */
-export function reasonsAgainst(
-  { can, winners, fate }: Given,
-  answered: Answered,
+export function explainPuzzleMistakes(
+  { can, winners, fate }: PuzzleGuess,
+  analysis: AnalyzedBoard,
   cell: LogBoardCell | null,
 ): string[] {
-  const { answer, board, losses } = answered
+  const { answer, board, losses } = analysis
   if (answer.kind === 'impossible')
     return can ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
   if (answer.kind === 'undecided') return []
@@ -41,17 +41,17 @@ export function reasonsAgainst(
   const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || real === null || real === fate) return aboutWinners
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
-  const holders = holdersOf(board, cell).length
+  const holders = findServersWithEntry(board, cell).length
   return [
     ...aboutWinners,
-    `Entry ${cell.index} ${FATE_WORDS[real]}. ${whyFate(real, holders, answered, loss)}`,
+    `Entry ${cell.index} ${COMMIT_STATUS_PHRASES[real]}. ${explainCommitStatus(real, holders, analysis, loss)}`,
   ]
 }
 
-function whyFate(
+function explainCommitStatus(
   fate: CommitStatus,
   holders: number,
-  { board }: Answered,
+  { board }: AnalyzedBoard,
   loss: EntryLossPlan | null,
 ): string {
   if (fate === 'yes') return 'Every run that ends in these logs commits it.'
@@ -60,7 +60,7 @@ function whyFate(
   return describeEntrySafety(fate, holders, board.length, loss).replace(/^No\. /, '')
 }
 
-export const FATE_WORDS = {
+export const COMMIT_STATUS_PHRASES = {
   yes: 'is certainly committed',
   maybe: 'may be committed',
   no: 'is not committed',

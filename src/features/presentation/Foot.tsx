@@ -9,19 +9,19 @@ import { usePlace, useTour } from '../../ui/hooks/use-tour.ts'
 import { HallWays } from '../../ui/presentation/HallWays.tsx'
 import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
 import { useWayOn } from '../../ui/tour/Ways.tsx'
-import { openSpeaker } from './speaker/host.ts'
+import { openSpeakerWindow } from './speaker/host.ts'
 
-interface Props {
+interface FooterProps {
   /** A number on its way to a stop. */
-  readonly typed: string
+  readonly typedStep: string
 }
 
 /** How far the run has come, and where in the lecture that is. The buttons are for the lecturer alone. */
-export function Foot({ typed }: Props) {
+export function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => actIn(tour).title) || titleOf(name)
   const count = useTour((tour) => tour.legs.length)
-  const place = usePlace()
+  const stepIndex = usePlace()
   const wayOn = useWayOn()
   return (
     <footer className="hall-foot">
@@ -36,13 +36,13 @@ export function Foot({ typed }: Props) {
         {title}
         {count > 0 && (
           <span>
-            {place + 1} / {count}
+            {stepIndex + 1} / {count}
           </span>
         )}
       </h1>
-      {typed !== '' && (
+      {typedStep !== '' && (
         <p className="hall-typed" role="status">
-          Go to stop <b>{typed}</b> <kbd>Enter</kbd>
+          Go to stop <b>{typedStep}</b> <kbd>Enter</kbd>
         </p>
       )}
     </footer>
@@ -50,5 +50,6 @@ export function Foot({ typed }: Props) {
 }
 
 function openNotes(): void {
-  if (!openSpeaker()) say('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
+  if (!openSpeakerWindow())
+    say('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
 }

@@ -14,30 +14,30 @@ import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 import { Dialogs } from '../../ui/workspace/Dialogs.tsx'
 import { usePresentationCommands } from './commands.ts'
-import { Foot } from './Foot.tsx'
-import { HallWords } from './HallWords.tsx'
-import { useHost } from './speaker/use-host.ts'
+import { PresentationFooter } from './Foot.tsx'
+import { PresentationCaption } from './HallWords.tsx'
+import { useSpeakerConnection } from './speaker/use-host.ts'
 import '../../ui/presentation/hall.css'
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 
 /** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
-export function Hall({ onward }: { onward: Onward | null }) {
+export function PresentationView({ onward }: { onward: Onward | null }) {
   const typed = usePresentationCommands(onward)
-  const hasSpeaker = useHost()
+  const hasSpeaker = useSpeakerConnection()
   const isIdle = useIsIdle()
   const isBlank = usePage(isScreenBlank)
   const curve = useRunState((state) => state.curve)
-  const shows = useTour(shownBy)
+  const shows = useTour(visiblePanels)
   // What is tried may be a command.
   const isAway = useIsAway()
-  const hasTime = curve || shows.includes('timeline')
+  const hasTimeline = curve || shows.includes('timeline')
   return (
     <div
       className="hall"
       data-idle={isIdle || hasSpeaker}
       data-logs={shows === '' || shows.includes('logs') || isAway}
-      data-time={hasTime}
+      data-time={hasTimeline}
     >
       <main className="hall-room">
         <div className="hall-stage">
@@ -48,7 +48,7 @@ export function Hall({ onward }: { onward: Onward | null }) {
             <LogMatrix large plain={shows !== ''} />
           </Area>
         </aside>
-        {hasTime && (
+        {hasTimeline && (
           <div className="hall-time">
             {curve && (
               <Part>
@@ -61,8 +61,8 @@ export function Hall({ onward }: { onward: Onward | null }) {
           </div>
         )}
       </main>
-      <HallWords onward={onward} />
-      <Foot typed={typed} />
+      <PresentationCaption onward={onward} />
+      <PresentationFooter typedStep={typed} />
       <Notice />
       <Dialogs />
       {isBlank && <Blank />}
@@ -74,9 +74,9 @@ export function Hall({ onward }: { onward: Onward | null }) {
  * What the present stop shows beside the ring; '' where the story does not say so, as those of the library: they have the
  * logs there. A lesson, whose scenes have no names, always says it.
  */
-function shownBy({ legs, scenes, index }: Tour): string {
+function visiblePanels({ legs, scenes, index }: Tour): string {
   const here = legs[index]
   const isLesson = here !== undefined && scenes[here.scene]?.name === ''
-  const isSaid = isLesson || legs.some(({ act, stop }) => act === here?.act && stop.shows.length > 0)
-  return isSaid ? here?.stop.shows.join(' ') || 'nothing' : ''
+  const isSpecified = isLesson || legs.some(({ act, stop }) => act === here?.act && stop.shows.length > 0)
+  return isSpecified ? here?.stop.shows.join(' ') || 'nothing' : ''
 }

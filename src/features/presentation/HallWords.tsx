@@ -12,24 +12,24 @@ import type { Onward } from '../../ui/tour/Ways.tsx'
 import '../../ui/presentation/hall-words.css'
 
 /** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
-export function HallWords({ onward }: { onward: Onward | null }) {
+export function PresentationCaption({ onward }: { onward: Onward | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
-  const hasStops = useTour(({ legs }) => legs.length > 0)
+  const hasSteps = useTour(({ legs }) => legs.length > 0)
   const isAtStop = useIsAtStop()
   const isAway = useIsAway()
   const isOver = useTour((tour) => tour.isOver)
   const box = useRef<HTMLDivElement>(null)
   useFit(box)
   return (
-    <section className="hall-words" aria-label={hasStops ? 'Story' : 'What happened'}>
+    <section className="hall-words" aria-label={hasSteps ? 'Story' : 'What happened'}>
       {/* What happens on the way could not be listened to. */}
-      <div className="hall-fit" ref={box} aria-live={isAtStop || !hasStops ? 'polite' : 'off'}>
+      <div className="hall-fit" ref={box} aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}>
         {isAway ? (
-          <Trying />
+          <DetourCaption />
         ) : isOver && isAtStop ? (
-          <End onward={onward} />
+          <EndCaption onward={onward} />
         ) : isAtStop ? (
-          <AtStop />
+          <StepCaption />
         ) : (
           <EventCaption />
         )}
@@ -43,7 +43,7 @@ export function HallWords({ onward }: { onward: Onward | null }) {
   )
 }
 
-function AtStop() {
+function StepCaption() {
   const run = useRun()
   const title = useTour(beginning)
   const question = useTour(({ legs, index }) => legs[index]?.stop.question ?? null)
@@ -52,34 +52,38 @@ function AtStop() {
     <>
       {title !== '' && question === null && <h2>{title}</h2>}
       <StopWords />
-      {question?.kind === 'do' && <Answer onClick={() => forward(run)}>{question.button}</Answer>}
-      {question?.kind === 'what if' && !isAnswered && <Answer onClick={() => forward(run)}>Try it</Answer>}
+      {question?.kind === 'do' && (
+        <CaptionButton onClick={() => forward(run)}>{question.button}</CaptionButton>
+      )}
+      {question?.kind === 'what if' && !isAnswered && (
+        <CaptionButton onClick={() => forward(run)}>Try it</CaptionButton>
+      )}
     </>
   )
 }
 
 /** Somebody asked "what if …?", and the cluster answers. */
-function Trying() {
+function DetourCaption() {
   const run = useRun()
   return (
     <>
       <p className="hall-trying">You are trying something</p>
       <EventCaption />
-      <Answer onClick={() => void comeBack(run)}>Back to the story</Answer>
+      <CaptionButton onClick={() => void comeBack(run)}>Back to the story</CaptionButton>
     </>
   )
 }
 
-function End({ onward }: { onward: Onward | null }) {
+function EndCaption({ onward }: { onward: Onward | null }) {
   return (
     <>
       <h2>The end</h2>
-      {onward !== null && <Answer onClick={onward.go}>{onward.label}</Answer>}
+      {onward !== null && <CaptionButton onClick={onward.go}>{onward.label}</CaptionButton>}
     </>
   )
 }
 
-const Answer = ({ onClick, children }: { onClick: () => void; children: ReactNode }) => (
+const CaptionButton = ({ onClick, children }: { onClick: () => void; children: ReactNode }) => (
   <div className="ask-options">
     <button type="button" className="ask-option" onClick={onClick}>
       {children}

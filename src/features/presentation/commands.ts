@@ -40,7 +40,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   { id: 'presentation.blank', label: 'Black screen, until any key', keys: ['b', '.'], group },
 ]
 
-const STOP_NUMBER_TIMEOUT_MS = 4000
+const STEP_NUMBER_TIMEOUT_MS = 4000
 
 /** Binds the commands for presenting a simulation. Returns the digits of the stop number typed so far. */
 export function usePresentationCommands(onward: Onward | null): string {
@@ -48,7 +48,7 @@ export function usePresentationCommands(onward: Onward | null): string {
   const [typed, setTyped] = useState('')
   useEffect(() => {
     if (typed === '') return
-    const timer = setTimeout(() => setTyped(''), STOP_NUMBER_TIMEOUT_MS)
+    const timer = setTimeout(() => setTyped(''), STEP_NUMBER_TIMEOUT_MS)
     // Any key but a digit ends the number. Enter and Escape belong to it, whatever has the focus.
     const onKeyDown = (event: KeyboardEvent) => {
       if (/^\d$/.test(event.key)) return
@@ -56,7 +56,7 @@ export function usePresentationCommands(onward: Onward | null): string {
       if (event.defaultPrevented || (event.key !== 'Enter' && event.key !== 'Escape')) return
       event.preventDefault()
       event.stopPropagation()
-      if (event.key === 'Enter') goToStop(run, Number(typed))
+      if (event.key === 'Enter') goToStepNumber(run, Number(typed))
     }
     addEventListener('keydown', onKeyDown, true)
     return () => {
@@ -66,17 +66,17 @@ export function usePresentationCommands(onward: Onward | null): string {
   }, [typed, run])
   const next = () => advance(run, onward)
   const back = () => stepMainEvent(run, -1)
-  const hasStops = () => tourOf(run).getState().legs.length > 0
+  const hasSteps = () => tourOf(run).getState().legs.length > 0
   const hasLeftTour = () => isAway(run, tourOf(run).getState())
   useCommands({
     bindings: [
       ...presenterBindings(next, back),
-      { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasStops, run: next },
-      { id: 'presentation.next', keys: ['Space'], enabled: () => hasStops() && !hasLeftTour(), run: next },
-      { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasStops, run: back },
+      { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
+      { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
+      { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       {
         id: 'presentation.goToStop',
-        enabled: hasStops,
+        enabled: hasSteps,
         run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-2)),
       },
       // On a clicked button, Enter reaches the table before the listener above.
@@ -84,7 +84,7 @@ export function usePresentationCommands(onward: Onward | null): string {
         id: 'presentation.goToStop',
         keys: ['Enter'],
         enabled: () => typed !== '',
-        run: () => goToStop(run, Number(typed)),
+        run: () => goToStepNumber(run, Number(typed)),
       },
       { id: 'page.cancel', enabled: () => hasLeftTour() && !hasToolOrSelection(run), run: comeBack },
     ],
@@ -92,10 +92,10 @@ export function usePresentationCommands(onward: Onward | null): string {
   return typed
 }
 
-function goToStop(run: Run, stop: number): void {
+function goToStepNumber(run: Run, stepNumber: number): void {
   const { length } = tourOf(run).getState().legs
-  if (stop > length) say(`There are ${length} stops.`)
-  else void jumpTo(run, stop - 1)
+  if (stepNumber > length) say(`There are ${length} stops.`)
+  else void jumpTo(run, stepNumber - 1)
 }
 
 /** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `onward`. */

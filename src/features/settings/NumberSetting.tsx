@@ -1,11 +1,19 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
-import { type NumberRow, shown, stepped, stopAt, stops, typed, withUnit } from './setting-scale.ts'
+import {
+  formatSettingNumber,
+  formatSettingWithUnit,
+  listSliderValues,
+  type NumericSettingDefinition,
+  nearestSliderIndex,
+  parseSettingInput,
+  stepSettingValue,
+} from './setting-scale.ts'
 
 interface Props {
-  readonly row: NumberRow
+  readonly row: NumericSettingDefinition
   readonly aboutId: string
   readonly value: number
-  readonly fixed: boolean
+  readonly disabled: boolean
   /** While it is being dragged or typed. */
   readonly onDraft: (value: number) => void
   /** When that is over. */
@@ -13,51 +21,51 @@ interface Props {
 }
 
 /** A slider for round values and a field for exact ones. */
-export function NumberSetting(props: Props) {
-  const { row, value, fixed, onDraft, onCommit } = props
-  const all = useMemo(() => stops(row), [row])
+export function NumberSettingInput(props: Props) {
+  const { row, value, disabled, onDraft, onCommit } = props
+  const values = useMemo(() => listSliderValues(row), [row])
   const commit = () => onCommit(value)
   return (
     <div className="setting-number">
       <input
         type="range"
         min={0}
-        max={all.length - 1}
-        value={stopAt(all, value)}
-        disabled={fixed}
+        max={values.length - 1}
+        value={nearestSliderIndex(values, value)}
+        disabled={disabled}
         aria-label={row.label}
         aria-describedby={props.aboutId}
-        aria-valuetext={withUnit(row, value)}
-        onChange={({ currentTarget }) => onDraft(all[Number(currentTarget.value)] ?? value)}
+        aria-valuetext={formatSettingWithUnit(row, value)}
+        onChange={({ currentTarget }) => onDraft(values[Number(currentTarget.value)] ?? value)}
         onPointerUp={commit}
         onPointerCancel={commit}
         onBlur={commit}
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
-      <TypedNumber {...props} />
+      <NumberField {...props} />
       <span className="setting-unit">{row.unit}</span>
     </div>
   )
 }
 
-function TypedNumber({ row, aboutId, value, fixed, onDraft, onCommit }: Props) {
+function NumberField({ row, aboutId, value, disabled, onDraft, onCommit }: Props) {
   /** What is being typed; `null` while nothing is. */
   const [text, setText] = useState<string | null>(null)
-  const bad = text !== null && typed(row, text) === null
+  const isInvalid = text !== null && parseSettingInput(row, text) === null
   const draft = (next: string) => {
     setText(next)
-    const found = typed(row, next)
+    const found = parseSettingInput(row, next)
     if (found !== null) onDraft(found)
   }
   const commit = () => {
-    if (text !== null && !bad) onCommit(value)
+    if (text !== null && !isInvalid) onCommit(value)
     setText(null)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') commit()
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
     event.preventDefault()
-    draft(shown(row, stepped(row, value, event.key === 'ArrowUp' ? 1 : -1)))
+    draft(formatSettingNumber(row, stepSettingValue(row, value, event.key === 'ArrowUp' ? 1 : -1)))
   }
   return (
     <>
@@ -65,18 +73,18 @@ function TypedNumber({ row, aboutId, value, fixed, onDraft, onCommit }: Props) {
         className="field"
         inputMode="decimal"
         autoComplete="off"
-        value={text ?? shown(row, value)}
-        disabled={fixed}
+        value={text ?? formatSettingNumber(row, value)}
+        disabled={disabled}
         aria-label={row.label}
         aria-describedby={aboutId}
-        aria-invalid={bad}
+        aria-invalid={isInvalid}
         onChange={({ currentTarget }) => draft(currentTarget.value)}
         onBlur={commit}
         onKeyDown={onKeyDown}
       />
-      {bad && (
+      {isInvalid && (
         <p className="setting-bad" role="alert">
-          From {withUnit(row, row.min)} to {withUnit(row, row.max)}.
+          From {formatSettingWithUnit(row, row.min)} to {formatSettingWithUnit(row, row.max)}.
         </p>
       )}
     </>

@@ -3,5 +3,7 @@ import { SettingsSheet } from './SettingsSheet.tsx'
 
 /** Which rules of the paper and the dissertation hold, beyond §5. */
 export function RulesDialog() {
-  return <SettingsSheet which="rules" groups={rules} calm="No setting here breaks Raft’s promises." />
+  return (
+    <SettingsSheet which="rules" groups={rules} noWarningsText="No setting here breaks Raft’s promises." />
+  )
 }

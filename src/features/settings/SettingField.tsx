@@ -5,15 +5,15 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { Switch } from '../../ui/components/Switch.tsx'
-import { NumberSetting } from './NumberSetting.tsx'
-import { withUnit } from './setting-scale.ts'
+import { NumberSettingInput } from './NumberSetting.tsx'
+import { formatSettingWithUnit } from './setting-scale.ts'
 
 interface Props {
   readonly row: SettingDefinition
   readonly value: Settings[keyof Settings]
-  readonly usual: Settings[keyof Settings]
+  readonly defaultValue: Settings[keyof Settings]
   /** Nothing can be changed here. */
-  readonly fixed: boolean
+  readonly disabled: boolean
   /** As it is, Raft does not keep what it promises. */
   readonly unsafe: boolean
   /** Has to do with a warning. */
@@ -27,42 +27,42 @@ interface Props {
 
 /** One setting: its name, its value, what it is for, what is usual, and what is doubtful about it. */
 export const SettingField = memo(function SettingField(props: Props) {
-  const { row, value, usual, fixed, unsafe, warned, warning, onDraft, onCommit } = props
+  const { row, value, defaultValue, disabled, unsafe, warned, warning, onDraft, onCommit } = props
   const id = useId()
-  const reset = () => onCommit({ [row.key]: usual })
+  const reset = () => onCommit({ [row.key]: defaultValue })
   return (
     <div className={`setting${warned ? ' warned' : ''}${unsafe ? ' unsafe' : ''}`}>
       <div className="setting-name">
         <span id={id}>{row.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
         {warned && !unsafe && <TriangleAlert aria-label="see the warning" />}
-        {value !== usual && (
-          <Button small look="quiet" className="setting-reset" disabled={fixed} onClick={reset}>
-            <RotateCcw aria-hidden="true" /> Default: {usualText(row, usual)}
+        {value !== defaultValue && (
+          <Button small look="quiet" className="setting-reset" disabled={disabled} onClick={reset}>
+            <RotateCcw aria-hidden="true" /> Default: {formatDefault(row, defaultValue)}
           </Button>
         )}
         {row.kind === 'switch' && (
           <Switch
             labelId={id}
             value={value === true}
-            fixed={fixed}
+            fixed={disabled}
             onCommit={(on) => onCommit({ [row.key]: on })}
           />
         )}
       </div>
       {row.kind === 'switch' ? null : row.kind === 'choice' ? (
-        <Choice row={row} labelId={id} value={value as string} fixed={fixed} onCommit={onCommit} />
+        <Choice row={row} labelId={id} value={value as string} disabled={disabled} onCommit={onCommit} />
       ) : (
-        <NumberSetting
+        <NumberSettingInput
           row={row}
           aboutId={`${id}-about`}
           value={value as number}
-          fixed={fixed}
+          disabled={disabled}
           onDraft={(next) => onDraft({ [row.key]: next })}
           onCommit={(next) => onCommit({ [row.key]: next })}
         />
       )}
-      <About id={`${id}-about`} about={row.about} rule={row.rule} />
+      <SettingDescription id={`${id}-about`} about={row.about} rule={row.rule} />
       {warning.split('\n').map(
         (sentence) =>
           sentence !== '' && (
@@ -76,7 +76,15 @@ export const SettingField = memo(function SettingField(props: Props) {
 })
 
 /** What a setting is for, and where it is written about. */
-export function About({ id, about, rule }: { id?: string; about: string; rule: SettingDefinition['rule'] }) {
+export function SettingDescription({
+  id,
+  about,
+  rule,
+}: {
+  id?: string
+  about: string
+  rule: SettingDefinition['rule']
+}) {
   return (
     <p className="setting-about" id={id}>
       {about}
@@ -90,21 +98,21 @@ export function About({ id, about, rule }: { id?: string; about: string; rule: S
   )
 }
 
-function usualText(row: SettingDefinition, usual: Settings[keyof Settings]): string {
-  if (row.kind === 'switch') return usual === true ? 'on' : 'off'
-  if (row.kind !== 'choice') return withUnit(row, usual as number)
-  return row.choices.find(({ value }) => value === usual)?.label ?? ''
+function formatDefault(row: SettingDefinition, defaultValue: Settings[keyof Settings]): string {
+  if (row.kind === 'switch') return defaultValue === true ? 'on' : 'off'
+  if (row.kind !== 'choice') return formatSettingWithUnit(row, defaultValue as number)
+  return row.choices.find(({ value }) => value === defaultValue)?.label ?? ''
 }
 
 interface ChoiceProps {
   readonly row: Extract<SettingDefinition, { kind: 'choice' }>
   readonly labelId: string
   readonly value: string
-  readonly fixed: boolean
+  readonly disabled: boolean
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-function Choice({ row, labelId, value, fixed, onCommit }: ChoiceProps) {
+function Choice({ row, labelId, value, disabled, onCommit }: ChoiceProps) {
   return (
     <div className="segments setting-choice" role="radiogroup" aria-labelledby={labelId}>
       {row.choices.map((choice) => (
@@ -113,7 +121,7 @@ function Choice({ row, labelId, value, fixed, onCommit }: ChoiceProps) {
             type="radio"
             name={row.key}
             checked={choice.value === value}
-            disabled={fixed}
+            disabled={disabled}
             onChange={() => onCommit({ [row.key]: choice.value })}
           />
           <span>{choice.label}</span>

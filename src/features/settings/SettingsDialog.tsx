@@ -7,7 +7,7 @@ export function SettingsDialog() {
     <SettingsSheet
       which="settings"
       groups={surroundings}
-      calm="With these settings, a leader can keep its role."
+      noWarningsText="With these settings, a leader can keep its role."
     />
   )
 }

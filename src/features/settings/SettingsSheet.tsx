@@ -17,20 +17,21 @@ import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { Slot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { SettingField } from './SettingField.tsx'
-import { UnsafeWays } from './UnsafeWays.tsx'
+import { UnsafeOptionFields } from './UnsafeWays.tsx'
 import './settings-dialog.css'
 
 interface Props {
   readonly which: Sheet
   readonly groups: readonly Group[]
   /** Said where there is no warning. */
-  readonly calm: string
+  readonly noWarningsText: string
 }
 
 type Sheet = 'settings' | 'rules'
 
-const BREAKABLE = 'Rules you can break'
-const WHAT_FOR = 'Unsafe: each switch breaks one rule, to show why Raft needs it. “On” means broken.'
+const BREAKABLE_GROUP = 'Rules you can break'
+const BREAKABLE_GROUP_HELP =
+  'Unsafe: each switch breaks one rule, to show why Raft needs it. “On” means broken.'
 
 const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
   { which: 'rules', title: 'Rules' },
@@ -38,13 +39,13 @@ const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
 ]
 
 /** Settings of the whole cluster at the moment on the screen; a change to them is an intervention there. */
-export function SettingsSheet({ which, groups, calm }: Props) {
-  const { wanted, draft, commit, fixed } = useWanted()
+export function SettingsSheet({ which, groups, noWarningsText }: Props) {
+  const { wanted, draft, commit, fixed } = useDraftSettings()
   const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
   const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
   const rates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
-  const found = useMemo(
-    () => warningsAbout(wanted, rates).filter((warning) => keys.includes(placeOf(warning))),
+  const warnings = useMemo(
+    () => warningsAbout(wanted, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
     [wanted, rates, keys],
   )
   const unsafe = unsafeIn(wanted, rates)
@@ -56,37 +57,48 @@ export function SettingsSheet({ which, groups, calm }: Props) {
       about="A change takes effect at the moment on the screen, and can be undone."
       shape="side"
       foot={
-        <Foot found={found} calm={calm} canReset={!fixed && differing > 0} onReset={reset}>
+        <SheetFooter
+          warnings={warnings}
+          noWarningsText={noWarningsText}
+          canReset={!fixed && differing > 0}
+          onReset={reset}
+        >
           {which === 'rules' && unsafe.length > 0 && <Slot name="safetyActions" />}
-        </Foot>
+        </SheetFooter>
       }
     >
-      <OtherSheet which={which} />
+      <SheetTabs which={which} />
       {fixed && (
         <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
       )}
-      <ToFirstUnsafe />
+      <ScrollToFirstUnsafe />
       {groups.map(({ name, rows }) => (
         <section key={name} className={classOf(name)} aria-label={name}>
           <h3>{name}</h3>
-          {name === BREAKABLE && <p className="settings-unsafe">{WHAT_FOR}</p>}
-          {name === BREAKABLE && unsafe.length === 0 && <Slot name="safetyActions" />}
+          {name === BREAKABLE_GROUP && <p className="settings-unsafe">{BREAKABLE_GROUP_HELP}</p>}
+          {name === BREAKABLE_GROUP && unsafe.length === 0 && <Slot name="safetyActions" />}
           {rows.map((row) => (
             <SettingField
               key={row.key}
               row={row}
               value={wanted[row.key]}
-              usual={usualSettings[row.key]}
-              fixed={fixed}
+              defaultValue={usualSettings[row.key]}
+              disabled={fixed}
               unsafe={unsafe.includes(row.key)}
-              warned={found.some((warning) => warning.keys.includes(row.key))}
-              warning={textUnder(row.key, found)}
+              warned={warnings.some((warning) => warning.keys.includes(row.key))}
+              warning={warningTextFor(row.key, warnings)}
               onDraft={draft}
               onCommit={commit}
             />
           ))}
-          {name === BREAKABLE && (
-            <UnsafeWays settings={wanted} clocks={rates} unsafe={unsafe} fixed={fixed} onCommit={commit} />
+          {name === BREAKABLE_GROUP && (
+            <UnsafeOptionFields
+              settings={wanted}
+              clocks={rates}
+              unsafe={unsafe}
+              disabled={fixed}
+              onCommit={commit}
+            />
           )}
         </section>
       ))}
@@ -94,21 +106,21 @@ export function SettingsSheet({ which, groups, calm }: Props) {
   )
 }
 
-const classOf = (name: string) => (name === BREAKABLE ? 'settings-group breakable' : 'settings-group')
+const classOf = (name: string) => (name === BREAKABLE_GROUP ? 'settings-group breakable' : 'settings-group')
 
 /** Who opens the sheet while a rule is broken finds that rule, once the sheet is in its place. */
-function ToFirstUnsafe() {
+function ScrollToFirstUnsafe() {
   useEffect(() => {
-    const soon = requestAnimationFrame(() =>
+    const frameId = requestAnimationFrame(() =>
       document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' }),
     )
-    return () => cancelAnimationFrame(soon)
+    return () => cancelAnimationFrame(frameId)
   }, [])
   return null
 }
 
 /** Both sheets are settings of the cluster: from either it is one step to the other. */
-function OtherSheet({ which }: { which: Sheet }) {
+function SheetTabs({ which }: { which: Sheet }) {
   return (
     <nav className="segments settings-ways" aria-label="Settings">
       {SHEETS.map(({ which: each, title }) => (
@@ -126,7 +138,7 @@ function OtherSheet({ which }: { which: Sheet }) {
 }
 
 /** What the settings would be with what is being dragged or typed, which is not yet done. */
-function useWanted() {
+function useDraftSettings() {
   const run = useRun()
   const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
   const fixed = useRunState(({ frame }) => frame !== null && frame.end !== null)
@@ -138,52 +150,55 @@ function useWanted() {
     setDrafted({})
   }
   const wanted = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
-  const draft = useCallback((some: Partial<Settings>) => setDrafted((before) => ({ ...before, ...some })), [])
+  const draft = useCallback(
+    (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
+    [],
+  )
   const commit = useCallback(
-    (some: Partial<Settings>) => {
-      draft(some)
-      changeSettings(run, some)
+    (changes: Partial<Settings>) => {
+      draft(changes)
+      changeSettings(run, changes)
     },
     [draft, run],
   )
   return { wanted, draft, commit, fixed }
 }
 
-const order = [...surroundings, ...rules].flatMap(({ rows }) => rows.map(({ key }) => key))
+const SETTING_ORDER = [...surroundings, ...rules].flatMap(({ rows }) => rows.map(({ key }) => key))
 
 /**
  * The setting that a warning stands under: the last of those that it is about, so that it pushes away no slider that is
  * being dragged.
  */
-const placeOf = ({ keys }: SettingsWarning): keyof Settings =>
-  order.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'
+const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
+  SETTING_ORDER.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'
 
-function textUnder(key: keyof Settings, found: readonly SettingsWarning[]): string {
-  return found
-    .filter((warning) => placeOf(warning) === key)
+function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[]): string {
+  return warnings
+    .filter((warning) => anchorSettingOf(warning) === key)
     .map(({ sentence }) => sentence)
     .join('\n')
 }
 
-interface FootProps {
-  readonly found: readonly SettingsWarning[]
-  readonly calm: string
+interface SheetFooterProps {
+  readonly warnings: readonly SettingsWarning[]
+  readonly noWarningsText: string
   readonly canReset: boolean
   readonly onReset: () => void
   readonly children: ReactNode
 }
 
-function Foot({ found, calm, canReset, onReset, children }: FootProps) {
+function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: SheetFooterProps) {
   const toFirst = () => document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
   return (
     <div className="settings-foot">
       <div aria-live="polite">
-        {found.length === 0 ? (
-          <span className="settings-calm">{calm}</span>
+        {warnings.length === 0 ? (
+          <span className="settings-calm">{noWarningsText}</span>
         ) : (
           <Button small look="quiet" className="settings-warnings" onClick={toFirst}>
             <TriangleAlert aria-hidden="true" />
-            {found.length === 1 ? 'One warning' : `${found.length} warnings`}
+            {warnings.length === 1 ? 'One warning' : `${warnings.length} warnings`}
           </Button>
         )}
       </div>

@@ -3,56 +3,65 @@ import type { UnsafeRaftVariant } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, waysAmongOthers } from '../../services/actions/unsafe-ways.ts'
 import { Switch } from '../../ui/components/Switch.tsx'
-import { About } from './SettingField.tsx'
+import { SettingDescription } from './SettingField.tsx'
 
-interface Props {
+interface UnsafeOptionFieldsProps {
   readonly settings: Settings
   readonly clocks: readonly number[]
   /** The settings among them that break what Raft promises. */
   readonly unsafe: readonly (keyof Settings)[]
-  readonly fixed: boolean
+  readonly disabled: boolean
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
 /** The unsafe ways that are one value of a setting further up, so that the list of rules to break is whole. */
-export function UnsafeWays({ settings, clocks, unsafe, fixed, onCommit }: Props) {
-  return waysAmongOthers.map((way) => {
-    const isBroken = isWayBroken(way, settings, clocks)
+export function UnsafeOptionFields({
+  settings,
+  clocks,
+  unsafe,
+  disabled,
+  onCommit,
+}: UnsafeOptionFieldsProps) {
+  return waysAmongOthers.map((option) => {
+    const isBroken = isWayBroken(option, settings, clocks)
     return (
-      <Way
-        key={way.id}
-        way={way}
+      <UnsafeOptionField
+        key={option.id}
+        option={option}
         broken={isBroken}
-        unsafe={isBroken && unsafe.includes(way.key)}
-        fixed={fixed}
-        onSwitch={(on) => onCommit(on ? way.unsafeSettings : way.safeSettings)}
+        unsafe={isBroken && unsafe.includes(option.key)}
+        disabled={disabled}
+        onSwitch={(on) => onCommit(on ? option.unsafeSettings : option.safeSettings)}
       />
     )
   })
 }
 
-const UNCOUNTED = 'The paper’s figures have no sessions, so this alone does not count as a broken rule.'
+const SESSIONS_NOTE = 'The paper’s figures have no sessions, so this alone does not count as a broken rule.'
 
-interface WayProps {
-  readonly way: UnsafeRaftVariant
+interface UnsafeOptionFieldProps {
+  readonly option: UnsafeRaftVariant
   readonly broken: boolean
   readonly unsafe: boolean
-  readonly fixed: boolean
+  readonly disabled: boolean
   readonly onSwitch: (on: boolean) => void
 }
 
-function Way({ way, broken, unsafe, fixed, onSwitch }: WayProps) {
+function UnsafeOptionField({ option, broken, unsafe, disabled, onSwitch }: UnsafeOptionFieldProps) {
   const id = useId()
   return (
     <div className={unsafe ? 'setting unsafe' : 'setting'}>
       <div className="setting-name">
-        <span id={id}>{way.label}</span>
+        <span id={id}>{option.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
-        {way.needsClockDrift === undefined && (
-          <Switch labelId={id} value={broken} fixed={fixed} onCommit={onSwitch} />
+        {option.needsClockDrift === undefined && (
+          <Switch labelId={id} value={broken} fixed={disabled} onCommit={onSwitch} />
         )}
       </div>
-      <About about={way.key === 'sessions' ? `${way.about} ${UNCOUNTED}` : way.about} rule={way.rule} />
+      <SettingDescription
+        about={option.key === 'sessions' ? `${option.about} ${SESSIONS_NOTE}` : option.about}
+        rule={option.rule}
+      />
     </div>
   )
 }

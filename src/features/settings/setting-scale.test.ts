@@ -1,22 +1,30 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
-import { type NumberRow, shown, stepped, stopAt, stops, typed, withUnit } from './setting-scale.ts'
+import {
+  formatSettingNumber,
+  formatSettingWithUnit,
+  listSliderValues,
+  type NumericSettingDefinition,
+  nearestSliderIndex,
+  parseSettingInput,
+  stepSettingValue,
+} from './setting-scale.ts'
 
-const isNumber = (row: (typeof SETTING_DEFINITIONS)[number]): row is NumberRow =>
+const isNumber = (row: (typeof SETTING_DEFINITIONS)[number]): row is NumericSettingDefinition =>
   row.kind !== 'choice' && row.kind !== 'switch'
 const rows = SETTING_DEFINITIONS.filter(isNumber)
-const latency = getSettingDefinition('latencyMin') as NumberRow
-const loss = getSettingDefinition('loss') as NumberRow
+const latency = getSettingDefinition('latencyMin') as NumericSettingDefinition
+const loss = getSettingDefinition('loss') as NumericSettingDefinition
 
 test.for(rows.map((row) => [row.key, row] as const))(
   '%s slides from end to end, and stops at what is usual',
   ([key, row]) => {
-    const all = stops(row)
+    const all = listSliderValues(row)
     expect([all[0], all.at(-1)]).toEqual([row.min, row.max])
     expect(all).toEqual([...new Set(all)].toSorted((a, b) => a - b))
     expect(all).toContain(DEFAULT_SCENARIO.settings[key as keyof typeof DEFAULT_SCENARIO.settings])
-    for (const stop of all) expect(typed(row, shown(row, stop))).toBe(stop)
+    for (const stop of all) expect(parseSettingInput(row, formatSettingNumber(row, stop))).toBe(stop)
   },
 )
 
@@ -33,24 +41,26 @@ test.for([
   ['', null],
   ['soon', null],
 ] as const)('a latency typed as %j is %s µs', ([text, value]) => {
-  expect(typed(latency, text)).toBe(value)
+  expect(parseSettingInput(latency, text)).toBe(value)
 })
 
 test('values have their units', () => {
-  expect([withUnit(latency, 1_500), withUnit(loss, 50_000), withUnit(latency, 60_000_000)]).toEqual([
-    '1.5 ms',
-    '5 %',
-    '60,000 ms',
-  ])
+  expect([
+    formatSettingWithUnit(latency, 1_500),
+    formatSettingWithUnit(loss, 50_000),
+    formatSettingWithUnit(latency, 60_000_000),
+  ]).toEqual(['1.5 ms', '5 %', '60,000 ms'])
 })
 
 test('arrow keys stay within the bounds', () => {
-  expect([stepped(loss, 0, -1), stepped(loss, 0, 1), stepped(loss, 1_000_000, 1)]).toEqual([
-    0, 10_000, 1_000_000,
-  ])
+  expect([
+    stepSettingValue(loss, 0, -1),
+    stepSettingValue(loss, 0, 1),
+    stepSettingValue(loss, 1_000_000, 1),
+  ]).toEqual([0, 10_000, 1_000_000])
 })
 
 test('the slider stands at the nearest stop', () => {
-  expect(stopAt([0, 10, 100], 54)).toBe(1)
-  expect(stopAt([0, 10, 100], 56)).toBe(2)
+  expect(nearestSliderIndex([0, 10, 100], 54)).toBe(1)
+  expect(nearestSliderIndex([0, 10, 100], 56)).toBe(2)
 })

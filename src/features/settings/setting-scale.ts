@@ -2,19 +2,20 @@ import { minIndex } from 'd3'
 import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 
 /** Settings with numbers, as people read, type and slide them. */
-export type NumberRow = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>
+export type NumericSettingDefinition = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>
 
 const SCALES = { time: 1000, chance: 10_000, count: 1 } as const
 
 /** The value in the unit that is written beside it. */
-export const shown = (row: NumberRow, value: number): string => `${value / SCALES[row.kind]}`
+export const formatSettingNumber = (row: NumericSettingDefinition, value: number): string =>
+  `${value / SCALES[row.kind]}`
 
 /** `50 ms`, `0 %`, `10 entries` */
-export const withUnit = (row: NumberRow, value: number): string =>
-  `${Number(shown(row, value)).toLocaleString('en')} ${row.unit}`
+export const formatSettingWithUnit = (row: NumericSettingDefinition, value: number): string =>
+  `${Number(formatSettingNumber(row, value)).toLocaleString('en')} ${row.unit}`
 
 /** A typed text as a value; `null` if this setting cannot have it. */
-export function typed(row: NumberRow, text: string): number | null {
+export function parseSettingInput(row: NumericSettingDefinition, text: string): number | null {
   const plain = text.trim().replace(',', '.')
   if (!/^\d+(\.\d*)?$/.test(plain)) return null
   const value = Math.round(Number(plain) * SCALES[row.kind])
@@ -22,27 +23,27 @@ export function typed(row: NumberRow, text: string): number | null {
 }
 
 /** One press of an arrow key; stays within what the setting can have. */
-export const stepped = (row: NumberRow, value: number, by: 1 | -1): number =>
+export const stepSettingValue = (row: NumericSettingDefinition, value: number, by: 1 | -1): number =>
   Math.max(row.min, Math.min(row.max, value + by * row.step))
 
 /** Round numbers, ten to each power of ten. */
-const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
+const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
 
 /**
  * The values that a slider stops at: round ones, evenly spaced to the eye from a millisecond to an hour. Sliders are
  * for finding out; what lies between can be typed.
  */
-export function stops(row: NumberRow): number[] {
+export function listSliderValues(row: NumericSettingDefinition): number[] {
   const scale = SCALES[row.kind]
   const found = new Set([row.min, row.max])
-  const least = row.kind === 'time' ? 0.1 : 1
-  for (let power = least; power * scale <= row.max; power *= 10) {
-    for (const round of ROUND) found.add(Math.round(round * power * scale))
+  const minPower = row.kind === 'time' ? 0.1 : 1
+  for (let power = minPower; power * scale <= row.max; power *= 10) {
+    for (const round of ROUND_MULTIPLIERS) found.add(Math.round(round * power * scale))
   }
-  const whole = row.kind === 'time' ? 1 : scale
-  return [...found].filter((v) => v >= row.min && v <= row.max && v % whole === 0).sort((a, b) => a - b)
+  const granularity = row.kind === 'time' ? 1 : scale
+  return [...found].filter((v) => v >= row.min && v <= row.max && v % granularity === 0).sort((a, b) => a - b)
 }
 
 /** The place of the stop that is nearest. */
-export const stopAt = (all: readonly number[], value: number): number =>
-  minIndex(all, (stop) => Math.abs(stop - value))
+export const nearestSliderIndex = (values: readonly number[], value: number): number =>
+  minIndex(values, (stop) => Math.abs(stop - value))

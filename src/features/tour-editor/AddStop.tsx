@@ -3,15 +3,15 @@ import { addStop } from '../../services/tour/stops.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { firstWords } from './first-words.ts'
-import { wishFor } from './focus.ts'
+import { initialStepContent } from './first-words.ts'
+import { requestStepEditorFocus } from './focus.ts'
 
 /** Adds a stop at the moment on the screen, and opens it to be written. */
-export function AddStop() {
+export function AddTourStepButton() {
   const run = useRun()
   const add = () => {
-    addStop(run, firstWords(run))
-    wishFor('write')
+    addStop(run, initialStepContent(run))
+    requestStepEditorFocus('write')
     openDialog('stops')
   }
   return (

@@ -6,30 +6,32 @@ import { pointAt } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { wishFor } from './focus.ts'
-import { nameOfTarget } from './stop-names.ts'
+import { requestStepEditorFocus } from './focus.ts'
+import { formatTarget } from './stop-names.ts'
 
 /** What the stop rings on the stage and in the logs. It is clicked there; servers and links can be chosen here, too. */
-export function PointsAt({ stop }: { stop: TourStep }) {
+export function StepTargetsField({ step }: { step: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
-  const others = everyTarget(servers).filter((one) => !names(stop).includes(nameOfTarget(one)))
+  const others = listServerAndLinkTargets(servers).filter(
+    (one) => !targetNames(step).includes(formatTarget(one)),
+  )
   const click = () => {
-    wishFor('point')
+    requestStepEditorFocus('point')
     takeTool(run, 'point')
     bring(document.querySelector('.stage'), 'nearest')
   }
   return (
     <fieldset className="stop-points">
       <legend>What it points at</legend>
-      {stop.targets.map((target) => (
+      {step.targets.map((target) => (
         <span key={JSON.stringify(target)} className="chip">
-          {nameOfTarget(target)}
+          {formatTarget(target)}
           <Button
             look="quiet"
             small
             singleClick
-            label={`Let go of ${nameOfTarget(target)}`}
+            label={`Let go of ${formatTarget(target)}`}
             onClick={() => pointAt(run, target)}
           >
             <X aria-hidden="true" />
@@ -51,8 +53,8 @@ export function PointsAt({ stop }: { stop: TourStep }) {
         >
           <option value="">or choose …</option>
           {others.map((target, i) => (
-            <option key={nameOfTarget(target)} value={i}>
-              {nameOfTarget(target)}
+            <option key={formatTarget(target)} value={i}>
+              {formatTarget(target)}
             </option>
           ))}
         </select>
@@ -61,9 +63,9 @@ export function PointsAt({ stop }: { stop: TourStep }) {
   )
 }
 
-const names = ({ targets }: TourStep): readonly string[] => targets.map(nameOfTarget)
+const targetNames = ({ targets }: TourStep): readonly string[] => targets.map(formatTarget)
 
-function everyTarget(servers: number): readonly HighlightTarget[] {
+function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
   const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
   return [
     ...ids.map((server): HighlightTarget => ({ kind: 'server', server })),

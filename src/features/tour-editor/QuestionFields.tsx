@@ -11,8 +11,8 @@ import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { Typed } from './Typed.tsx'
-import { firstWhatIf, WhatIfFields } from './WhatIfFields.tsx'
+import { AutosaveTextField } from './Typed.tsx'
+import { defaultWhatIfQuestion, WhatIfFields } from './WhatIfFields.tsx'
 
 type Kind = keyof typeof FIRST_QUESTIONS
 
@@ -26,12 +26,12 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
 /** It begins with something that the cluster can do at this moment. */
 const WHAT_IF = 'what if'
 
-type Change = (question: TourQuestion, goesOn?: boolean) => void
+type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void
 
 /** What the audience is asked at a stop, before it sees the answer. */
-export function QuestionFields({ index, stop: { at, question } }: { index: number; stop: TourStep }) {
+export function StepQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
   const run = useRun()
-  const change: Change = (question, goesOn) => changeStop(run, index, { question }, goesOn)
+  const change: QuestionChangeHandler = (question, coalesce) => changeStop(run, index, { question }, coalesce)
   return (
     <fieldset className="stop-question">
       <legend>A question</legend>
@@ -42,7 +42,7 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
         onChange={({ currentTarget: { value } }) => {
           const kind = KINDS.find((one) => one.kind === value)?.kind
           const first = kind === undefined ? null : FIRST_QUESTIONS[kind]
-          changeStop(run, index, { question: value === WHAT_IF ? firstWhatIf(run, at) : first })
+          changeStop(run, index, { question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : first })
         }}
       >
         <option value="">No question</option>
@@ -55,21 +55,23 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
         {question?.kind === 'do' && <option value="do">Something to do</option>}
       </select>
       {question !== null && (
-        <Typed
+        <AutosaveTextField
           label="The question"
           value={question.text}
-          most={MAX_STEP_TEXT_LENGTH}
-          onWrite={(text, goesOn) => change({ ...question, text }, goesOn)}
+          maxLength={MAX_STEP_TEXT_LENGTH}
+          onSave={(text, coalesce) => change({ ...question, text }, coalesce)}
         />
       )}
-      {question?.kind === 'choice' && <Options question={question} change={change} />}
-      {question?.kind === 'servers' && <RightServers question={question} change={change} />}
+      {question?.kind === 'choice' && <ChoiceOptions question={question} change={change} />}
+      {question?.kind === 'servers' && <CorrectServers question={question} change={change} />}
       {question?.kind === 'number' && (
-        <Typed
+        <AutosaveTextField
           label="The right number"
           value={String(question.right)}
-          most={9}
-          onWrite={(text, goesOn) => change({ ...question, right: Number(text.replace(/\D/g, '')) }, goesOn)}
+          maxLength={9}
+          onSave={(text, coalesce) =>
+            change({ ...question, right: Number(text.replace(/\D/g, '')) }, coalesce)
+          }
         />
       )}
       {question?.kind === 'what if' && <WhatIfFields at={at} question={question} change={change} />}
@@ -77,22 +79,28 @@ export function QuestionFields({ index, stop: { at, question } }: { index: numbe
         <p>The cluster answers: each server tries to become leader, in its own copy of this moment.</p>
       )}
       {question !== null && 'reply' in question && (
-        <Typed
+        <AutosaveTextField
           label="What you say after the answer"
           value={question.reply}
-          most={MAX_STEP_TEXT_LENGTH}
+          maxLength={MAX_STEP_TEXT_LENGTH}
           rows={2}
-          onWrite={(reply, goesOn) => change({ ...question, reply }, goesOn)}
+          onSave={(reply, coalesce) => change({ ...question, reply }, coalesce)}
         />
       )}
     </fieldset>
   )
 }
 
-function Options({ question, change }: { question: TourQuestion & { kind: 'choice' }; change: Change }) {
+function ChoiceOptions({
+  question,
+  change,
+}: {
+  question: TourQuestion & { kind: 'choice' }
+  change: QuestionChangeHandler
+}) {
   const { options, right } = question
-  const put = (i: number, to: Partial<(typeof options)[number]>, goesOn: boolean) =>
-    change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, goesOn)
+  const put = (i: number, to: Partial<(typeof options)[number]>, coalesce: boolean) =>
+    change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, coalesce)
   const remove = (i: number) => {
     const moved = right === null || right === i ? null : right > i ? right - 1 : right
     change({ ...question, options: options.filter((_, k) => k !== i), right: moved })
@@ -102,11 +110,11 @@ function Options({ question, change }: { question: TourQuestion & { kind: 'choic
       <ol className="stop-options">
         {options.map(({ text, reply }, i) => (
           <li key={i}>
-            <Typed
+            <AutosaveTextField
               label={`Answer ${i + 1}`}
               value={text}
-              most={MAX_STEP_TEXT_LENGTH}
-              onWrite={(to, goesOn) => put(i, { text: to }, goesOn)}
+              maxLength={MAX_STEP_TEXT_LENGTH}
+              onSave={(to, coalesce) => put(i, { text: to }, coalesce)}
             />
             <Button
               aria-pressed={right === i}
@@ -117,11 +125,11 @@ function Options({ question, change }: { question: TourQuestion & { kind: 'choic
             <Button look="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
               <X aria-hidden="true" />
             </Button>
-            <Typed
+            <AutosaveTextField
               label={`What you say to answer ${i + 1}`}
               value={reply}
-              most={MAX_STEP_TEXT_LENGTH}
-              onWrite={(to, goesOn) => put(i, { reply: to }, goesOn)}
+              maxLength={MAX_STEP_TEXT_LENGTH}
+              onSave={(to, coalesce) => put(i, { reply: to }, coalesce)}
             />
           </li>
         ))}
@@ -141,16 +149,16 @@ function Options({ question, change }: { question: TourQuestion & { kind: 'choic
   )
 }
 
-function RightServers({
+function CorrectServers({
   question,
   change,
 }: {
   question: TourQuestion & { kind: 'servers' }
-  change: Change
+  change: QuestionChangeHandler
 }) {
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const { right } = question
-  const turn = (id: number) => {
+  const toggle = (id: number) => {
     const left = right.filter((one) => one !== id)
     const added = [...right, serverId(id)].sort((a, b) => a - b)
     change({ ...question, right: left.length < right.length ? left : added })
@@ -159,7 +167,7 @@ function RightServers({
     <fieldset className="stop-servers">
       <legend>Which are right?</legend>
       {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
-        <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => turn(id)}>
+        <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => toggle(id)}>
           {serverName(id)}
         </Button>
       ))}

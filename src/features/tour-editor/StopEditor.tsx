@@ -10,62 +10,62 @@ import { changeStop, deleteStop, moveStopHere, reorderStop } from '../../service
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop } from '../../ui/hooks/use-tour.ts'
-import { focusWished } from './focus.ts'
-import { PointsAt } from './PointsAt.tsx'
-import { QuestionFields } from './QuestionFields.tsx'
-import { Typed } from './Typed.tsx'
+import { applyPendingFocus } from './focus.ts'
+import { StepTargetsField } from './PointsAt.tsx'
+import { StepQuestionEditor } from './QuestionFields.tsx'
+import { AutosaveTextField } from './Typed.tsx'
 
 interface Props {
   readonly index: number
-  readonly stop: TourStep
+  readonly step: TourStep
   /** How many stops the story has. */
   readonly count: number
 }
 
 /** One stop with all that can be written of it. The audience’s view of it is in the bar below the stage. */
-export function StopEditor({ index, stop, count }: Props) {
+export function TourStepEditor({ index, step, count }: Props) {
   const run = useRun()
-  const write = (field: 'text' | 'notes') => (text: string, goesOn: boolean) =>
-    changeStop(run, index, { [field]: text }, goesOn)
-  useEffect(focusWished)
+  const write = (field: 'text' | 'notes') => (text: string, coalesce: boolean) =>
+    changeStop(run, index, { [field]: text }, coalesce)
+  useEffect(applyPendingFocus)
   return (
     <div className="stop-editor">
-      <Typed
+      <AutosaveTextField
         label="What the audience reads"
-        value={stop.text}
-        most={MAX_STEP_TEXT_LENGTH}
+        value={step.text}
+        maxLength={MAX_STEP_TEXT_LENGTH}
         rows={3}
         help="Words between ** and ** are bold."
-        onWrite={write('text')}
+        onSave={write('text')}
       />
-      <PointsAt stop={stop} />
-      <QuestionFields index={index} stop={stop} />
-      <Typed
+      <StepTargetsField step={step} />
+      <StepQuestionEditor index={index} step={step} />
+      <AutosaveTextField
         label="Notes for you"
-        value={stop.notes}
-        most={MAX_STEP_NOTES_LENGTH}
+        value={step.notes}
+        maxLength={MAX_STEP_NOTES_LENGTH}
         rows={2}
         help="Only the speaker sees them. A link does not have them; a file does."
-        onWrite={write('notes')}
+        onSave={write('notes')}
       />
-      <Beside index={index} shows={stop.shows} />
-      <Place index={index} count={count} />
+      <VisiblePanelsField index={index} shows={step.shows} />
+      <StepActions index={index} count={count} />
     </div>
   )
 }
 
-const BESIDE: readonly { readonly what: TourPanelId; readonly name: string }[] = [
+const OPTIONAL_PANELS: readonly { readonly what: TourPanelId; readonly name: string }[] = [
   { what: 'logs', name: 'Logs' },
   { what: 'timeline', name: 'Timeline' },
 ]
 
 /** What is shown beside the servers. */
-function Beside({ index, shows }: { index: number; shows: TourStep['shows'] }) {
+function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['shows'] }) {
   const run = useRun()
   return (
     <fieldset className="stop-beside">
       <legend>On the big screen, also show</legend>
-      {BESIDE.map(({ what, name }) => (
+      {OPTIONAL_PANELS.map(({ what, name }) => (
         <label key={what}>
           <input
             type="checkbox"
@@ -84,7 +84,7 @@ function Beside({ index, shows }: { index: number; shows: TourStep['shows'] }) {
 }
 
 /** Where the stop is in the story and in time. */
-function Place({ index, count }: { index: number; count: number }) {
+function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
   const isAtStop = useIsAtStop()
   return (

@@ -3,27 +3,27 @@ import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { msText } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useTour } from '../../ui/hooks/use-tour.ts'
-import { StopEditor } from './StopEditor.tsx'
-import { nameOfStop } from './stop-names.ts'
+import { TourStepEditor } from './StopEditor.tsx'
+import { formatTourStepLabel } from './stop-names.ts'
 import './stops.css'
 
 /** Where the viewer writes the story of a scenario: its stops in order, and the open one with all that it has. */
-export function StopsDialog() {
+export function TourEditorDialog() {
   const run = useRun()
-  const stops = useRunState(({ scenario }) => scenario.stops)
+  const steps = useRunState(({ scenario }) => scenario.stops)
   const index = useTour((tour) => tour.index)
   const shown = useTour((tour) => tour.legs[tour.index]?.stop)
   const isPointing = useRunState(({ tool }) => tool === 'point')
-  const open = shown !== undefined && stops[index] === shown ? index : -1
+  const open = shown !== undefined && steps[index] === shown ? index : -1
   // What it points at is clicked on the stage and in the logs, which this covers.
   if (isPointing) return null
   return (
-    <DialogFrame title="Your story" shape="side" focus={focusedHere}>
-      {stops.length === 0 && (
+    <DialogFrame title="Your story" shape="side" focus={focusedElementInList}>
+      {steps.length === 0 && (
         <p className="stops-none">There are no stops yet. Go to a moment that matters, and add one there.</p>
       )}
       <ol className="stops-list">
-        {stops.map((stop, i) => (
+        {steps.map((step, i) => (
           <li key={i} data-open={i === open ? '' : undefined}>
             <button
               type="button"
@@ -32,10 +32,10 @@ export function StopsDialog() {
               onClick={() => openStory(run, i)}
             >
               <b>{i + 1}</b>
-              <span>{nameOfStop(stop)}</span>
-              <small>{msText(stop.at)} ms</small>
+              <span>{formatTourStepLabel(step)}</span>
+              <small>{msText(step.at)} ms</small>
             </button>
-            {i === open && <StopEditor index={i} stop={stop} count={stops.length} />}
+            {i === open && <TourStepEditor index={i} step={step} count={steps.length} />}
           </li>
         ))}
       </ol>
@@ -44,7 +44,7 @@ export function StopsDialog() {
 }
 
 /** The wish has come true by then. */
-const focusedHere = (): HTMLElement | null => {
+const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
   return focused instanceof HTMLElement && focused.closest('.stops-list') !== null ? focused : null
 }

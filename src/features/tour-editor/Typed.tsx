@@ -4,42 +4,42 @@ import { typedLines } from '../../services/persistence/names.ts'
 interface Props {
   readonly label: string
   readonly value: string
-  readonly most: number
+  readonly maxLength: number
   /** How high it is; a field of one line has none. */
   readonly rows?: number
   readonly help?: string
   readonly placeholder?: string
   /** `goesOn`: it is the same typing as the last time. */
-  readonly onWrite: (text: string, goesOn: boolean) => void
+  readonly onSave: (text: string, coalesce: boolean) => void
 }
 
 /** How long somebody rests before what they typed is kept. */
-const PAUSE_MS = 500
+const SAVE_DEBOUNCE_MS = 500
 
 /**
  * A text that is kept while it is typed, but not letter by letter: at each pause, when the field is left, and when the page
  * is.
  */
-export function Typed({ label, value, most, rows, help, placeholder, onWrite }: Props) {
+export function AutosaveTextField({ label, value, maxLength, rows, help, placeholder, onSave }: Props) {
   const id = useId()
   const [draft, setDraft] = useState<string | null>(null)
-  const keep = useKeeping(draft, (text, goesOn) => onWrite(typedLines(text, most), goesOn))
+  const save = useAutosave(draft, (text, coalesce) => onSave(typedLines(text, maxLength), coalesce))
   const text = draft ?? value
-  const left = most - text.length
+  const left = maxLength - text.length
   const field = {
     id,
     className: 'field',
     value: text,
-    maxLength: most,
+    maxLength: maxLength,
     placeholder,
     'aria-describedby': `${id}-help`,
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => setDraft(currentTarget.value),
     onBlur: () => {
-      keep()
+      save()
       setDraft(null)
     },
   }
-  const isNearlyFull = left <= most / 10
+  const isNearlyFull = left <= maxLength / 10
   return (
     <div className="stop-field">
       <label htmlFor={id}>{label}</label>
@@ -54,14 +54,14 @@ export function Typed({ label, value, most, rows, help, placeholder, onWrite }: 
 }
 
 /** Keeps a draft at each pause; returns how to keep it now. */
-function useKeeping(draft: string | null, write: Props['onWrite']): () => void {
+function useAutosave(draft: string | null, write: Props['onSave']): () => void {
   const latest = useRef({ draft, write })
   const hasBegun = useRef(false)
   useEffect(() => {
     latest.current = { draft, write }
     if (draft === null) hasBegun.current = false
   })
-  const [keep] = useState(() => () => {
+  const [save] = useState(() => () => {
     const { draft, write } = latest.current
     if (draft === null) return
     write(draft, hasBegun.current)
@@ -69,15 +69,15 @@ function useKeeping(draft: string | null, write: Props['onWrite']): () => void {
   })
   useEffect(() => {
     if (draft === null) return
-    const timer = setTimeout(keep, PAUSE_MS)
+    const timer = setTimeout(save, SAVE_DEBOUNCE_MS)
     return () => clearTimeout(timer)
-  }, [draft, keep])
+  }, [draft, save])
   useEffect(() => {
-    addEventListener('pagehide', keep)
+    addEventListener('pagehide', save)
     return () => {
-      removeEventListener('pagehide', keep)
-      keep()
+      removeEventListener('pagehide', save)
+      save()
     }
-  }, [keep])
-  return keep
+  }, [save])
+  return save
 }

@@ -10,28 +10,34 @@ import { listPossibleServerInterventions } from '../../ui/cluster/actions/server
 import { durationText } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
-type WhatIf = Extract<TourQuestion, { kind: 'what if' }>
+type WhatIfStepQuestion = Extract<TourQuestion, { kind: 'what if' }>
 
 /** For how long the two runs are shown, in ms. */
-const TIMES = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
+const COMPARISON_DURATIONS = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
 
-interface Props {
+interface WhatIfFieldsProps {
   /** When the stop is. */
   readonly at: Micros
-  readonly question: WhatIf
+  readonly question: WhatIfStepQuestion
   readonly change: (question: TourQuestion) => void
 }
 
 /** What is done in the run beside the story's, and up to when both are shown. */
-export function WhatIfFields({ at, question, change }: Props) {
+export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const { act, until } = question
-  const acts = useRunState(({ frame }) => (frame === null ? '' : JSON.stringify(actsIn(frame))))
-  const groups: readonly Group[] = acts === '' ? [] : JSON.parse(acts)
-  const present = JSON.stringify(act)
-  const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === present))
+  const groupsJson = useRunState(({ frame }) =>
+    frame === null ? '' : JSON.stringify(listInterventions(frame)),
+  )
+  const groups: readonly InterventionGroup[] = groupsJson === '' ? [] : JSON.parse(groupsJson)
+  const selected = JSON.stringify(act)
+  const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === selected))
   const put = (next: Intervention) =>
     // Words of the author stay.
-    change({ ...question, act: next, text: question.text === asked(act) ? asked(next) : question.text })
+    change({
+      ...question,
+      act: next,
+      text: question.text === defaultQuestionText(act) ? defaultQuestionText(next) : question.text,
+    })
   const duration = (until - at) as Micros
   return (
     <>
@@ -40,10 +46,10 @@ export function WhatIfFields({ at, question, change }: Props) {
         <select
           id="what-if-act"
           className="field"
-          value={present}
+          value={selected}
           onChange={({ currentTarget: { value } }) => put(JSON.parse(value))}
         >
-          {!isListed && <option value={present}>{describeIntervention(act)}</option>}
+          {!isListed && <option value={selected}>{describeIntervention(act)}</option>}
           {groups.map(({ name, options }) => (
             <optgroup key={name} label={name}>
               {options.map(([label, one]) => (
@@ -65,7 +71,7 @@ export function WhatIfFields({ at, question, change }: Props) {
             change({ ...question, until: (at + Number(value)) as Micros })
           }
         >
-          {[...new Set([...TIMES, duration])]
+          {[...new Set([...COMPARISON_DURATIONS, duration])]
             .sort((a, b) => a - b)
             .map((time) => (
               <option key={time} value={time}>
@@ -79,28 +85,36 @@ export function WhatIfFields({ at, question, change }: Props) {
 }
 
 /** The question that most ask first: what if the leader crashes? */
-export function firstWhatIf(run: Run, at: Micros): WhatIf | null {
+export function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
   const servers = run.state.getState().frame?.servers ?? []
   const server = currentLeader(servers) ?? servers[0]
   if (server === undefined) return null
   const act: Intervention = { kind: 'Crash', server: server.id }
-  return { kind: 'what if', text: asked(act), act, until: (at + millis(500)) as Micros, reply: '' }
+  return {
+    kind: 'what if',
+    text: defaultQuestionText(act),
+    act,
+    until: (at + millis(500)) as Micros,
+    reply: '',
+  }
 }
 
-const asked = (act: Intervention): string => `What if ${describeIntervention(act)}?`
+const defaultQuestionText = (act: Intervention): string => `What if ${describeIntervention(act)}?`
 
-interface Group {
+interface InterventionGroup {
   readonly name: string
   readonly options: readonly (readonly [string, Intervention])[]
 }
 
 /** What can be tried at a moment. */
-function actsIn({ servers, flights, cuts }: Frame): readonly Group[] {
-  const messages = flights.map(({ name, message: { kind, from, to } }): Group['options'][number] => [
-    `${formatMessageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
-    { kind: 'Drop', message: name },
-  ])
-  const heal: Group = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
+function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
+  const messages = flights.map(
+    ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [
+      `${formatMessageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
+      { kind: 'Drop', message: name },
+    ],
+  )
+  const heal: InterventionGroup = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
   return [
     ...servers.map((server) => ({
       name: nameOf(server.id),

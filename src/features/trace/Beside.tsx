@@ -6,13 +6,13 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { RunContext } from '../../ui/hooks/run-context.ts'
-import { stopCorrectRaft } from './state/correct-raft.ts'
+import { stopReferenceRun } from './state/correct-raft.ts'
 
-const YOURS = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
-const CORRECT = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
+const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
+const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
 
 /** The run in the trace, and what a correct Raft makes of the same faults and commands. `own` is the viewer's cluster. */
-export function Beside({ correct, own }: { correct: Run; own: Run }) {
+export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
   useEffect(() => {
     correct.player.start()
     return () => correct.player.stop()
@@ -20,7 +20,7 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
   const open = () => {
     const { scenario, frame } = correct.state.getState()
     const view = frame === null ? scenario.view : { ...scenario.view, at: correct.player.here(frame).at }
-    stopCorrectRaft()
+    stopReferenceRun()
     void openAnother(own, { ...scenario, view })
     navigate('#/')
   }
@@ -30,7 +30,7 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
         <header>
           <h2>Your Raft</h2>
         </header>
-        <ClusterStage beside={YOURS} />
+        <ClusterStage beside={TRACE_STAGE} />
       </section>
       <section aria-label="A correct Raft">
         <header>
@@ -39,12 +39,12 @@ export function Beside({ correct, own }: { correct: Run; own: Run }) {
           <Button small onClick={open}>
             Open alone
           </Button>
-          <Button small look="quiet" label="Close the correct Raft" onClick={stopCorrectRaft}>
+          <Button small look="quiet" label="Close the correct Raft" onClick={stopReferenceRun}>
             <X aria-hidden="true" />
           </Button>
         </header>
         <RunContext value={correct}>
-          <ClusterStage beside={CORRECT} />
+          <ClusterStage beside={REFERENCE_STAGE} />
         </RunContext>
       </section>
     </div>

@@ -4,15 +4,15 @@ import { say } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** A part of a file in `docs`, under its heading. */
-export interface GuideSection {
+export interface MarkdownSection {
   readonly title: string
-  readonly parts: readonly GuidePart[]
+  readonly parts: readonly MarkdownBlock[]
 }
 
-export type GuidePart = { readonly html: string } | { readonly code: string }
+export type MarkdownBlock = { readonly html: string } | { readonly code: string }
 
 /** What a section says. Its code has a button that copies it. */
-export const Guide = ({ section }: { section: GuideSection }) =>
+export const DocSectionBody = ({ section }: { section: MarkdownSection }) =>
   section.parts.map((part) =>
     'code' in part ? (
       <div key={part.code} className="trace-code">

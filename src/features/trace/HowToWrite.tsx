@@ -2,19 +2,19 @@ import { useState } from 'react'
 import { sections as format } from '../../../docs/trace.md'
 import { sections as guide } from '../../../docs/your-own-raft.md'
 import { Button } from '../../ui/components/Button.tsx'
-import { Guide } from './Guide.tsx'
+import { DocSectionBody } from './Guide.tsx'
 
 const [INTRODUCTION, CALLS, ...LANGUAGES] = guide
 /** The page itself says what comes before. */
-const FIELDS = format.slice(1)
+const FORMAT_SECTIONS = format.slice(1)
 
 /** For people who have no trace yet. */
-export function HowToWrite() {
+export function TraceFormatGuide() {
   const [chosen, choose] = useState(LANGUAGES[0])
   return (
     <section className="trace-how" aria-label="How to write a trace">
       <h2>{INTRODUCTION?.title}</h2>
-      {INTRODUCTION !== undefined && <Guide section={INTRODUCTION} />}
+      {INTRODUCTION !== undefined && <DocSectionBody section={INTRODUCTION} />}
       <nav className="trace-languages" aria-label="Languages">
         {LANGUAGES.map((language) => (
           <Button key={language.title} aria-pressed={language === chosen} onClick={() => choose(language)}>
@@ -22,15 +22,15 @@ export function HowToWrite() {
           </Button>
         ))}
       </nav>
-      {chosen !== undefined && <Guide section={chosen} />}
+      {chosen !== undefined && <DocSectionBody section={chosen} />}
       <h3>{CALLS?.title}</h3>
-      {CALLS !== undefined && <Guide section={CALLS} />}
+      {CALLS !== undefined && <DocSectionBody section={CALLS} />}
       <details>
         <summary>All about the format</summary>
-        {FIELDS.map((section) => (
+        {FORMAT_SECTIONS.map((section) => (
           <section key={section.title} aria-label={section.title}>
             <h3>{section.title}</h3>
-            <Guide section={section} />
+            <DocSectionBody section={section} />
           </section>
         ))}
       </details>

@@ -1,14 +1,14 @@
 import { CircleCheck } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { count } from '../../ui/components/format.ts'
-import { HowToWrite } from './HowToWrite.tsx'
-import { Problem } from './Problem.tsx'
-import { Unreadable } from './Unreadable.tsx'
-import type { JudgedTrace } from './worker/trace-messages.ts'
+import { TraceFormatGuide } from './HowToWrite.tsx'
+import { ProblemCard } from './Problem.tsx'
+import { UnreadableLineList } from './Unreadable.tsx'
+import type { TraceCheckResult } from './worker/trace-messages.ts'
 
 /** What was found in a trace: the first problem first. */
-export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) {
-  const { servers, events, problems, texts } = judged
+export function TraceCheckResults({ name, result }: { name: string; result: TraceCheckResult }) {
+  const { servers, events, problems, texts } = result
   const [first, ...others] = problems
   const about = useRef<HTMLParagraphElement>(null)
   // What was used to open the trace is gone. The result is read out, and Tab goes on from it.
@@ -20,12 +20,12 @@ export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) 
         {events > 0 &&
           ` · ${count(servers, 'server')} · ${count(events, 'event')} · ${count(problems.length, 'problem')}`}
       </p>
-      {first !== undefined && <Problem problem={first} texts={texts} isFirst />}
+      {first !== undefined && <ProblemCard problem={first} texts={texts} isFirst />}
       {others.length > 0 && (
         <section className="trace-others" aria-label="Other problems">
           <h2>Other problems</h2>
           {others.map((problem) => (
-            <Problem
+            <ProblemCard
               key={`${problem.line} ${problem.sentence}`}
               problem={problem}
               texts={texts}
@@ -34,11 +34,11 @@ export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) 
           ))}
         </section>
       )}
-      {first === undefined && events > 0 && judged.undecided === undefined && <NoProblem />}
-      {judged.undecided !== undefined && (
+      {first === undefined && events > 0 && result.undecided === undefined && <NoProblem />}
+      {result.undecided !== undefined && (
         <section className="trace-card">
           <h2>Undecided</h2>
-          <p>{judged.undecided}</p>
+          <p>{result.undecided}</p>
         </section>
       )}
       {events === 0 && (
@@ -47,8 +47,8 @@ export function Judged({ name, judged }: { name: string; judged: JudgedTrace }) 
           <p>Whitewater found no event of a server in this file. It needs lines like those below.</p>
         </section>
       )}
-      <Unreadable judged={judged} />
-      {events === 0 && <HowToWrite />}
+      <UnreadableLineList result={result} />
+      {events === 0 && <TraceFormatGuide />}
     </>
   )
 }

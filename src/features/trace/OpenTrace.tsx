@@ -1,14 +1,14 @@
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { Button } from '../../ui/components/Button.tsx'
-import { paste } from './paste.ts'
-import { checkTrace } from './state/trace-check.ts'
-import { useTraceFile } from './use-trace-file.tsx'
+import { checkClipboard } from './paste.ts'
+import { startTraceCheck } from './state/trace-check.ts'
+import { useTraceFilePicker } from './use-trace-file.tsx'
 
-const EXAMPLE = 'Example'
+const EXAMPLE_TRACE_NAME = 'Example'
 
 /** The ways to open a trace. Files are also dropped onto the page. */
-export function OpenTrace({ isFirst }: { isFirst: boolean }) {
-  const { input, choose } = useTraceFile()
+export function TracePicker({ isFirst }: { isFirst: boolean }) {
+  const { input, choose } = useTraceFilePicker()
   return (
     <section className="trace-open" data-first={isFirst || undefined} aria-label="Open a trace">
       {isFirst && (
@@ -21,10 +21,14 @@ export function OpenTrace({ isFirst }: { isFirst: boolean }) {
         <Button look={isFirst ? 'primary' : 'plain'} onClick={choose}>
           <FolderOpen aria-hidden="true" /> {isFirst ? 'Open a trace' : 'Open another trace'}
         </Button>
-        <Button onClick={() => void paste()}>
+        <Button onClick={() => void checkClipboard()}>
           <ClipboardPaste aria-hidden="true" /> Paste
         </Button>
-        {isFirst && <Button onClick={() => checkTrace(EXAMPLE, { kind: 'example' })}>Try an example</Button>}
+        {isFirst && (
+          <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { kind: 'example' })}>
+            Try an example
+          </Button>
+        )}
       </div>
       <p className="trace-private">Your trace stays in this browser. Nothing is uploaded.</p>
     </section>

@@ -1,10 +1,10 @@
 import type { ReportedTraceProblem, TraceProblemSummary } from '../../content/narration/trace/report.ts'
 import { grouped } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
-import { Excerpt } from './report/Excerpt.tsx'
-import { someLines } from './report/lines.ts'
+import { TraceExcerpt } from './report/Excerpt.tsx'
+import { formatLineNumbers } from './report/lines.ts'
 
-interface Props {
+interface ProblemCardProps {
   readonly problem: ReportedTraceProblem
   readonly texts: ReadonlyMap<number, string>
   /** The one to look at first is larger. */
@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** A mistake of a program: where it shows, where to look in the code, and what it led to. */
-export function Problem({ problem, texts, isFirst }: Props) {
+export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
   const { line, detail, hint, again, then } = problem
   // Only what it led to first comes with its lines.
   const shown = then.filter((other) => texts.has(other.line))
@@ -21,14 +21,14 @@ export function Problem({ problem, texts, isFirst }: Props) {
   return (
     <article className="trace-problem" data-first={isFirst || undefined}>
       <Heading>
-        <Told told={problem} /> <Section rule={problem.section} />
+        <LineSummary summary={problem} /> <Section rule={problem.section} />
       </Heading>
       {detail !== '' && <p>{detail}</p>}
-      <Excerpt line={line} texts={texts} field={problem.field} />
+      <TraceExcerpt line={line} texts={texts} field={problem.field} />
       <p className="trace-hint">{hint}</p>
       {again.length > 0 && (
         <p>
-          The same mistake shows again in {again.length === 1 ? 'line' : 'lines'} {someLines(again)}.
+          The same mistake shows again in {again.length === 1 ? 'line' : 'lines'} {formatLineNumbers(again)}.
         </p>
       )}
       {then.length > 0 && (
@@ -37,9 +37,9 @@ export function Problem({ problem, texts, isFirst }: Props) {
           {shown.map((other) => (
             <details key={`${other.line} ${other.sentence}`}>
               <summary>
-                <Told told={other} />
+                <LineSummary summary={other} />
               </summary>
-              <Excerpt line={other.line} texts={texts} />
+              <TraceExcerpt line={other.line} texts={texts} />
               <p>
                 What Raft promises: <Section rule={other.section} />
               </p>
@@ -52,7 +52,7 @@ export function Problem({ problem, texts, isFirst }: Props) {
   )
 }
 
-const Told = ({ told: { line, sentence } }: { told: TraceProblemSummary }) => (
+const LineSummary = ({ summary: { line, sentence } }: { summary: TraceProblemSummary }) => (
   <>
     <span className="trace-line">Line {grouped(line)}:</span> {sentence}
   </>

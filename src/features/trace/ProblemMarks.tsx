@@ -5,12 +5,12 @@ import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import '../../ui/cluster/timeline/broken-marks.css'
-import { useProblems } from './trace-context.ts'
+import { useTraceProblems } from './trace-context.ts'
 
 /** Where the program broke a rule: a line over the lanes, and a ring on the lane of the server that did. */
-export function ProblemMarks() {
+export function TraceProblemMarkers() {
   const run = useRun()
-  const problems = useProblems()
+  const problems = useTraceProblems()
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(box, { height: 190 })

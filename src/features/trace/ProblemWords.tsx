@@ -1,10 +1,10 @@
 import { msText } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { useCalm } from '../../ui/hooks/run-context.ts'
-import type { ShownProblem } from './worker/trace-messages.ts'
+import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 
 /** Which rule the server on the screen has just broken, and the values that say so. */
-export function ProblemWords({ problem }: { problem: ShownProblem }) {
+export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem }) {
   const at = useCalm(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem
   return (

@@ -3,7 +3,7 @@ import { select } from '../../services/selection/selection.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 
 /** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */
-export function RecordedServers() {
+export function ServerTable() {
   const run = useRun()
   const servers = useCalm(({ frame }) => frame?.servers ?? [])
   const selected = useCalm(({ selection }) => (selection?.kind === 'server' ? selection.server : null))

@@ -12,28 +12,28 @@ import { Part } from '../../ui/errors/Part.tsx'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import { Aside, EVENTS_PANEL, type PanelList, SAFETY_PANEL } from '../../ui/workspace/Aside.tsx'
-import { Beside } from './Beside.tsx'
-import { ProblemBar } from './ProblemBar.tsx'
-import { ProblemMarks } from './ProblemMarks.tsx'
-import { RecordedServers } from './RecordedServers.tsx'
-import { correctRaft } from './state/correct-raft.ts'
-import { TraceHall } from './TraceHall.tsx'
+import { ReferenceComparison } from './Beside.tsx'
+import { TraceProblemBar } from './ProblemBar.tsx'
+import { TraceProblemMarkers } from './ProblemMarks.tsx'
+import { ServerTable } from './RecordedServers.tsx'
+import { referenceRunStore } from './state/correct-raft.ts'
+import { TracePresentationView } from './TraceHall.tsx'
 import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
-import { type ShownTrace, TraceContext, useTrace } from './trace-context.ts'
+import { type PlayableTrace, TraceContext, useTrace } from './trace-context.ts'
 import './trace-desk.css'
 
 const PANELS: PanelList = [
   { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
   EVENTS_PANEL,
-  { id: 'server', label: 'Server', Body: RecordedServers },
+  { id: 'server', label: 'Server', Body: ServerTable },
   SAFETY_PANEL,
 ]
 
 /** The run in a trace, as any run is looked at, with the lines of the trace beside it. */
-export function TraceDesk({ trace }: { trace: ShownTrace }) {
+export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   const own = useRun()
-  const { run, read } = trace.shown
+  const { run, read } = trace.playback
   // Before anything is drawn: every name on the page is the trace's.
   callServers(read.names)
   useEffect(() => {
@@ -44,42 +44,42 @@ export function TraceDesk({ trace }: { trace: ShownTrace }) {
     run.player.start()
     return () => run.player.stop()
   }, [run])
-  useZoom(read.flight)
+  useZoomToLatency(read.latencyMicros)
   return (
     <RunContext value={run}>
       <TraceContext value={trace}>
-        <Shown own={own} />
+        <ActiveView own={own} />
       </TraceContext>
     </RunContext>
   )
 }
 
 /** On the viewer's desk, or before an audience. */
-function Shown({ own }: { own: Run }) {
+function ActiveView({ own }: { own: Run }) {
   const presenting = usePage(isPresenting)
-  if (!presenting) return <Desk own={own} />
+  if (!presenting) return <WorkspaceLayout own={own} />
   return (
     <Part onMissing={stopPresenting}>
-      <TraceHall />
+      <TracePresentationView />
     </Part>
   )
 }
 
-function Desk({ own }: { own: Run }) {
-  const correct = useStore(correctRaft, ({ run }) => run)
-  const isJudging = useTrace().judged === null
+function WorkspaceLayout({ own }: { own: Run }) {
+  const correct = useStore(referenceRunStore, ({ run }) => run)
+  const isChecking = useTrace().result === null
   useCommands()
   return (
-    <div className="app trace-desk" data-judging={isJudging || undefined}>
+    <div className="app trace-desk" data-judging={isChecking || undefined}>
       <TraceHeader />
       <main className="app-main">
         <div className="app-stage">
-          {correct === null ? <ClusterStage /> : <Beside correct={correct} own={own} />}
+          {correct === null ? <ClusterStage /> : <ReferenceComparison correct={correct} own={own} />}
         </div>
         <Aside panels={PANELS} />
       </main>
       <Area name="The caption">
-        <ProblemBar />
+        <TraceProblemBar />
       </Area>
       <footer className="app-time">
         <Area name="The playback bar">
@@ -87,7 +87,7 @@ function Desk({ own }: { own: Run }) {
         </Area>
         <Area name="The timeline">
           <Timeline>
-            <ProblemMarks />
+            <TraceProblemMarkers />
           </Timeline>
         </Area>
       </footer>
@@ -96,16 +96,16 @@ function Desk({ own }: { own: Run }) {
 }
 
 /** How wide a message is on the timeline, in CSS pixels. */
-const WIDE = 12
+const MESSAGE_WIDTH_PX = 12
 
 /** Programs differ in how fast their messages are: the timeline shows them as long as those of a simulated run. */
-function useZoom(flight: number): void {
+function useZoomToLatency(latencyMicros: number): void {
   useEffect(() => {
     const { perPixel, start } = timelineCamera
-    if (flight > 0) timelineCamera.zoom((perPixel * WIDE) / flight, 0)
+    if (latencyMicros > 0) timelineCamera.zoom((perPixel * MESSAGE_WIDTH_PX) / latencyMicros, 0)
     return () => {
       timelineCamera.zoom(timelineCamera.perPixel / perPixel, 0)
       timelineCamera.start = start
     }
-  }, [flight])
+  }, [latencyMicros])
 }

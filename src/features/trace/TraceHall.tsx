@@ -15,18 +15,18 @@ import { HallWays } from '../../ui/presentation/HallWays.tsx'
 import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
 import { useFit } from '../../ui/presentation/use-fit.ts'
 import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
-import { ProblemWords } from './ProblemWords.tsx'
-import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
+import { TraceProblemCaption } from './ProblemWords.tsx'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 import '../../ui/presentation/hall.css'
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-words.css'
 
 /** The run in a trace before an audience: a clicker leads along its main events, and stops at each problem. */
-export function TraceHall() {
+export function TracePresentationView() {
   const run = useRun()
   const { name } = useTrace()
-  const stops = useProblems().map(({ events }) => events)
-  const problem = useProblemHere()
+  const stops = useTraceProblems().map(({ events }) => events)
+  const problem = useCurrentTraceProblem()
   const isBlank = usePage(isScreenBlank)
   const isIdle = useIsIdle()
   const box = useRef<HTMLDivElement>(null)
@@ -52,7 +52,7 @@ export function TraceHall() {
       </main>
       <section className="hall-words" aria-label="What happened">
         <div className="hall-fit" ref={box} aria-live="polite">
-          {problem === null ? <EventCaption /> : <ProblemWords problem={problem} />}
+          {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
         </div>
       </section>
       <footer className="hall-foot">

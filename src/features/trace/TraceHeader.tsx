@@ -5,26 +5,26 @@ import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { count } from '../../ui/components/format.ts'
 import { Notice } from '../../ui/components/Notice.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { tryCorrectRaft } from './state/correct-raft.ts'
-import { stopCheck } from './state/trace-check.ts'
-import type { ShownProblem } from './worker/trace-messages.ts'
+import { startReferenceRun } from './state/correct-raft.ts'
+import { closeTrace } from './state/trace-check.ts'
+import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 import '../../ui/workspace/header.css'
-import { useProblemHere, useProblems, useTrace } from './trace-context.ts'
-import { useTraceFile } from './use-trace-file.tsx'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import { useTraceFilePicker } from './use-trace-file.tsx'
 
 /** Which trace this is, and the ways to others. */
 export function TraceHeader() {
   const run = useRun()
   const trace = useTrace()
-  const { name, shown } = trace
-  const here = useProblemHere()
-  const [first] = useProblems()
-  const save = async (problem: ShownProblem) => {
-    const { saveReport } = await import('./report/save-report.tsx')
-    await saveReport(run, trace, problem)
+  const { name, playback } = trace
+  const here = useCurrentTraceProblem()
+  const [first] = useTraceProblems()
+  const save = async (problem: LocatedTraceProblem) => {
+    const { downloadTraceReport } = await import('./report/save-report.tsx')
+    await downloadTraceReport(run, trace, problem)
   }
-  const { input, choose } = useTraceFile()
-  const { names, events } = shown.read
+  const { input, choose } = useTraceFilePicker()
+  const { names, events } = playback.read
   return (
     <header className="header">
       <h1 className="header-mark">
@@ -53,7 +53,7 @@ export function TraceHeader() {
         <Button
           look="quiet"
           title="See what a correct Raft makes of the same faults and commands"
-          onClick={() => void tryCorrectRaft(run)}
+          onClick={() => void startReferenceRun(run)}
         >
           <span className="header-wide">Open as scenario</span>
           <span className="header-narrow">Compare</span>
@@ -61,7 +61,7 @@ export function TraceHeader() {
         <CommandButton command="presentation.toggle" className="header-wide">
           Present
         </CommandButton>
-        <Button onClick={stopCheck}>Close</Button>
+        <Button onClick={closeTrace}>Close</Button>
         {first !== undefined && (
           <Button look="primary" onClick={() => void save(here ?? first)}>
             <span className="header-wide">Save report</span>

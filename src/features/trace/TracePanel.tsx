@@ -3,18 +3,18 @@ import type { TraceLine } from '../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { grouped, serverName } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
-import { ProblemHere } from './ProblemHere.tsx'
-import { partsAt } from './report/lines.ts'
-import { useProblemHere } from './trace-context.ts'
-import { Verdict } from './Verdict.tsx'
+import { ProblemDetails } from './ProblemHere.tsx'
+import { splitAroundJsonField } from './report/lines.ts'
+import { useCurrentTraceProblem } from './trace-context.ts'
+import { CheckSummary } from './Verdict.tsx'
 
-const AROUND = 3
+const CONTEXT_LINES = 3
 
 /** The lines of the trace around the present event, and what was found there. A click on a line goes to its event. */
 export function TracePanel() {
   const run = useRun()
   const events = useCalm(({ frame }) => frame?.events ?? 0)
-  const problem = useProblemHere()
+  const problem = useCurrentTraceProblem()
   // It stays while the viewer walks along what led to it.
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
@@ -35,7 +35,7 @@ export function TracePanel() {
       <ol className="trace-lines" aria-label="Lines of the trace">
         {lines.map(({ line, text, events: at }) => {
           const isHere = line === here?.line
-          const [before, marked, after] = partsAt(text, isHere ? (problem?.field ?? null) : null)
+          const [before, marked, after] = splitAroundJsonField(text, isHere ? (problem?.field ?? null) : null)
           return (
             <li
               key={line}
@@ -54,8 +54,8 @@ export function TracePanel() {
           )
         })}
       </ol>
-      {followed !== null && <ProblemHere problem={followed} events={events} />}
-      <Verdict here={followed} />
+      {followed !== null && <ProblemDetails problem={followed} events={events} />}
+      <CheckSummary here={followed} />
     </div>
   )
 }
@@ -64,12 +64,12 @@ function useLines(events: number): readonly TraceLine[] {
   const run = useRun()
   const [lines, setLines] = useState<readonly TraceLine[]>([])
   useEffect(() => {
-    let isOver = false
-    void run.ask({ kind: 'lines', events, around: AROUND }).then((answer) => {
-      if (!isOver && answer !== null) setLines(answer.lines)
+    let isCanceled = false
+    void run.ask({ kind: 'lines', events, around: CONTEXT_LINES }).then((response) => {
+      if (!isCanceled && response !== null) setLines(response.lines)
     })
     return () => {
-      isOver = true
+      isCanceled = true
     }
   }, [run, events])
   return lines

@@ -1,8 +1,12 @@
 import { count, grouped } from '../../ui/components/format.ts'
-import type { JudgedTrace } from './worker/trace-messages.ts'
+import type { TraceCheckResult } from './worker/trace-messages.ts'
 
 /** The lines that could not be read, each with the reason. */
-export function Unreadable({ judged: { unreadable, unreadableLines } }: { judged: JudgedTrace }) {
+export function UnreadableLineList({
+  result: { unreadable, unreadableLines },
+}: {
+  result: TraceCheckResult
+}) {
   if (unreadable.length === 0) return null
   const more = unreadableLines - unreadable.length
   return (

@@ -1,4 +1,4 @@
 /** A file of `docs`, as src/tooling/vite/markdown.ts has taken it apart. */
 declare module '*.md' {
-  export const sections: readonly import('./Guide.tsx').GuideSection[]
+  export const sections: readonly import('./Guide.tsx').MarkdownSection[]
 }

@@ -1,16 +1,16 @@
 import { useEffect } from 'react'
 import { say } from '../../services/ui-state/page.ts'
-import { checkTrace } from './state/trace-check.ts'
+import { startTraceCheck } from './state/trace-check.ts'
 
-const PASTED = 'Pasted trace'
+const PASTED_TRACE_NAME = 'Pasted trace'
 
 function checkText(text: string): void {
   if (text.trim() === '') say('There is no text to paste. Copy the lines of a trace first.')
-  else checkTrace(PASTED, { kind: 'file', file: new Blob([text]) })
+  else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
 }
 
 /** Checks what was copied, if the browser allows to read it. */
-export async function paste(): Promise<void> {
+export async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
     say('The browser does not allow this button to paste. Press Ctrl+V.')
@@ -18,11 +18,11 @@ export async function paste(): Promise<void> {
 }
 
 /** Lines, or a copied file, can be pasted anywhere on the page. */
-export function usePaste(): void {
+export function usePasteTrace(): void {
   useEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {
       const file = clipboardData?.files[0]
-      if (file !== undefined) checkTrace(file.name, { kind: 'file', file })
+      if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
       else checkText(clipboardData?.getData('text') ?? '')
     }
     addEventListener('paste', onPaste)

@@ -1,8 +1,8 @@
 import { type ReactNode, useRef } from 'react'
-import { checkTrace } from './state/trace-check.ts'
+import { startTraceCheck } from './state/trace-check.ts'
 
 /** Lets the viewer choose the file of a trace, which is then checked. `input` has to stand somewhere, and is not seen. */
-export function useTraceFile(): { readonly input: ReactNode; readonly choose: () => void } {
+export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
   const ref = useRef<HTMLInputElement>(null)
   const input = (
     <input
@@ -12,7 +12,7 @@ export function useTraceFile(): { readonly input: ReactNode; readonly choose: ()
       aria-label="Trace"
       onChange={({ currentTarget }) => {
         const file = currentTarget.files?.[0]
-        if (file !== undefined) checkTrace(file.name, { kind: 'file', file })
+        if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
         // The same file can be chosen again once the program has written a new one.
         currentTarget.value = ''
       }}

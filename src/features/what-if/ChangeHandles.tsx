@@ -6,21 +6,21 @@ import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { moveAct } from './state/move.ts'
-import { useChange } from './use-change.ts'
+import { rescheduleIntervention } from './state/move.ts'
+import { useScenarioDiff } from './use-change.ts'
 
 /** How far an arrow key moves it, in µs. */
-const STEP = 1000
+const KEY_STEP_MICROS = 1000
 
 /** What is tried, as handles on the timeline: pulled to another time, the run changes at once. */
-export function ChangeHandles() {
-  const { acts } = useChange()
+export function InterventionDragHandles() {
+  const { interventions } = useScenarioDiff()
   const box = useRef<HTMLDivElement>(null)
   useTimelineMarkerPositions(box)
   return (
     <div className="what-if-handles" ref={box}>
-      {acts.map((item, place) => (
-        <Handle key={place} item={item} />
+      {interventions.map((item, i) => (
+        <Handle key={i} item={item} />
       ))}
     </div>
   )
@@ -29,11 +29,11 @@ export function ChangeHandles() {
 function Handle({ item }: { item: ScriptItem }) {
   const run = useRun()
   const handle = useRef<HTMLDivElement>(null)
-  const move = (at: number, goesOn: boolean) =>
-    moveAct(run, item, Math.max(0, Math.round(at)) as Micros, goesOn)
-  usePull(handle, (x, goesOn) => move(timelineCamera.timeAt(x), goesOn))
+  const move = (at: number, coalesce: boolean) =>
+    rescheduleIntervention(run, item, Math.max(0, Math.round(at)) as Micros, coalesce)
+  useDrag(handle, (x, coalesce) => move(timelineCamera.timeAt(x), coalesce))
   const onKey = (event: KeyboardEvent) => {
-    const by = event.key === 'ArrowRight' ? STEP : event.key === 'ArrowLeft' ? -STEP : 0
+    const by = event.key === 'ArrowRight' ? KEY_STEP_MICROS : event.key === 'ArrowLeft' ? -KEY_STEP_MICROS : 0
     if (by === 0) return
     event.preventDefault()
     move(item.at + by * (event.shiftKey ? 10 : 1), event.repeat)
@@ -56,10 +56,13 @@ function Handle({ item }: { item: ScriptItem }) {
 }
 
 /** Tells where on the timeline an element is pulled to, and whether that goes on with what it told before. */
-function usePull(handle: RefObject<HTMLElement | null>, pull: (x: number, goesOn: boolean) => void): void {
-  const latest = useRef(pull)
+function useDrag(
+  handle: RefObject<HTMLElement | null>,
+  onDrag: (x: number, coalesce: boolean) => void,
+): void {
+  const latest = useRef(onDrag)
   useEffect(() => {
-    latest.current = pull
+    latest.current = onDrag
   })
   useEffect(() => {
     const element = handle.current

@@ -6,7 +6,7 @@ import { formatSvgTransform, pointOnMessagePath, type StageLayout } from '../../
 import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/glyph-size.ts'
 import { getCutMarkPosition } from '../../ui/cluster/stage/walls.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { useCompared } from './use-pair.ts'
+import { useRunDifferences } from './use-pair.ts'
 
 interface Props {
   readonly layout: StageLayout
@@ -14,8 +14,8 @@ interface Props {
 }
 
 /** What this run has and the other has not: other servers, entries, messages and cut links. */
-export function DifferenceMarks({ layout, side }: Props) {
-  const difference = useCompared(({ now }) => now)
+export function StageDifferenceMarkers({ layout, side }: Props) {
+  const difference = useRunDifferences(({ now }) => now)
   return (
     <g className="differs">
       {difference.links.map(([from, to]) => (
@@ -25,7 +25,7 @@ export function DifferenceMarks({ layout, side }: Props) {
         <ServerMark key={one.server} id={one.server} aspects={one.in} layout={layout} />
       ))}
       <EntryMarks layout={layout} entries={difference.entries} />
-      <Messages layout={layout} names={difference.messages[side]} />
+      <MessageMarks layout={layout} names={difference.messages[side]} />
     </g>
   )
 }
@@ -40,25 +40,25 @@ function ServerMark({
   aspects: readonly ServerDiffField[]
   layout: StageLayout
 }) {
-  const place = layout.servers[id - 1]
-  if (place === undefined) return null
+  const position = layout.servers[id - 1]
+  if (position === undefined) return null
   return (
-    <g transform={formatSvgTransform(place, layout.scale)}>
+    <g transform={formatSvgTransform(position, layout.scale)}>
       <g transform={`translate(${-SERVER_DISC_RADIUS * 0.98} ${-SERVER_DISC_RADIUS * 0.92})`}>
-        <Sign title={describeServerDifferences(aspects)} />
+        <NotEqualSign title={describeServerDifferences(aspects)} />
       </g>
     </g>
   )
 }
 
 /** How far from where a link is cut its ≠ stands, in px. */
-const BESIDE_WALL = 21
+const LINK_MARK_OFFSET_PX = 21
 
 function LinkMark({ from, to, layout }: { from: number; to: number; layout: StageLayout }) {
   const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
   if (a === undefined || b === undefined) return null
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const share = getCutMarkPosition(layout, from, to) + BESIDE_WALL / (Math.hypot(dx, dy) || 1)
+  const share = getCutMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
   return (
     <g
       transform={formatSvgTransform(
@@ -66,12 +66,12 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
         Math.max(0.7, layout.scale),
       )}
     >
-      <Sign title="This link is cut in one of the two only." />
+      <NotEqualSign title="This link is cut in one of the two only." />
     </g>
   )
 }
 
-const Sign = ({ title }: { title: string }) => (
+const NotEqualSign = ({ title }: { title: string }) => (
   <g className="differs-sign">
     <title>{title}</title>
     <circle r={11} />
@@ -83,13 +83,13 @@ const Sign = ({ title }: { title: string }) => (
 function EntryMarks({ layout, entries }: { layout: StageLayout; entries: ClusterStateDiff['entries'] }) {
   const servers = useRunState(({ frame }) => frame?.servers)
   return servers?.map(({ id, tail, lastIndex, snapshot }) => {
-    const place = layout.servers[id - 1]
+    const position = layout.servers[id - 1]
     const shown = Math.min(tail.length, layout.tail - (snapshot === null ? 0 : 1))
     const first = lastIndex - shown + 1
     const cells = entries.filter(({ server, index }) => server === id && index >= first && index <= lastIndex)
-    if (place === undefined || snapshot !== null || cells.length === 0) return null
+    if (position === undefined || snapshot !== null || cells.length === 0) return null
     return (
-      <g key={id} transform={formatSvgTransform(place, layout.scale)}>
+      <g key={id} transform={formatSvgTransform(position, layout.scale)}>
         {cells.map(({ index }) => (
           <path
             key={index}
@@ -103,7 +103,7 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Cluster
 }
 
 /** Rings around messages that are in flight here alone, while time stands still. */
-function Messages({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
+function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
   return flights

@@ -6,18 +6,18 @@ import { Clock } from '../../ui/components/Clock.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { msText } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { toDifference } from './state/differences.ts'
-import { hasEnded } from './state/pair.ts'
+import { seekToDifference } from './state/differences.ts'
+import { hasRunEnded } from './state/pair.ts'
 import '../../ui/cluster/playback/Transport.css'
-import { useCompared, usePair } from './use-pair.ts'
+import { useRunComparison, useRunDifferences } from './use-pair.ts'
 
 /** One clock for both runs, and the ways to where they differ. */
-export function Foot() {
-  const pair = usePair()
-  const { own } = pair
+export function ComparisonFooter() {
+  const pair = useRunComparison()
+  const { original } = pair
   const playing = useRunState((state) => state.playing)
   const presenting = usePage(isPresenting)
-  const isOver = useStore(pair.other.state, () => hasEnded(own) && hasEnded(pair.other))
+  const isOver = useStore(pair.variant.state, () => hasRunEnded(original) && hasRunEnded(pair.variant))
   return (
     <section className="what-if-foot transport" aria-label="Playback">
       {presenting && (
@@ -40,20 +40,20 @@ export function Foot() {
         <CommandButton command="time.nextEvent" look="quiet" iconOnly>
           <ChevronRight />
         </CommandButton>
-        <Clock run={pair.own} />
+        <Clock run={pair.original} />
       </div>
       <p className="what-if-note">
         One clock and the same luck on both sides: what differs comes from the change.
       </p>
-      <ToDifference />
+      <DifferenceButtons />
     </section>
   )
 }
 
 /** The first difference, and from there on always the next. */
-function ToDifference() {
-  const pair = usePair()
-  const times = useCompared((compared) => compared.times)
+function DifferenceButtons() {
+  const pair = useRunComparison()
+  const times = useRunDifferences((compared) => compared.times)
   const now = useRunState(({ frame }) => frame?.time ?? 0)
   const next = times.find((at) => at > now)
   const [first] = times
@@ -61,13 +61,13 @@ function ToDifference() {
   return (
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
-        <Button look="quiet" onClick={() => toDifference(pair, first)}>
+        <Button look="quiet" onClick={() => seekToDifference(pair, first)}>
           First difference
         </Button>
       )}
       <Button
         whyNot={goal === undefined ? 'No further difference is known. Play on.' : null}
-        onClick={() => goal !== undefined && toDifference(pair, goal)}
+        onClick={() => goal !== undefined && seekToDifference(pair, goal)}
       >
         {goal === first ? 'First difference' : 'Next difference'}
         {goal !== undefined && <small className="tabular">{msText(goal)} ms</small>}

@@ -7,21 +7,21 @@ import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
-import { lanesApart } from './state/lanes.ts'
-import { useBoth, usePair } from './use-pair.ts'
+import { findDivergentIntervals } from './state/lanes.ts'
+import { useBothRunsSelector, useRunComparison } from './use-pair.ts'
 
 /** The width of the ≠, in px: a shorter stretch has no room for it. */
-const SIGN = 13
+const SIGN_WIDTH_PX = 13
 
 /** On the timeline, ≠ and a line below each lane for as long as the server is in another condition on the other side. */
-export function LaneMarks() {
-  const pair = usePair()
+export function TimelineDifferenceMarkers() {
+  const pair = useRunComparison()
   const run = useRun()
   const presenting = usePage(isPresenting)
   const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
-  const text = useBoth(() => JSON.stringify(lanesApart(pair)))
+  const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(pair)))
   const box = useRef<HTMLDivElement>(null)
-  const room = presenting ? presentationMinFontSize() : SIGN
+  const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX
   // Any render may add marks that have no position yet.
   useEffect(requestRedraw)
   useEffect(
@@ -37,10 +37,10 @@ export function LaneMarks() {
           line.hidden = right <= left
           line.style.transform = `translateX(${left}px)`
           stroke.style.transform = `scaleX(${Math.max(0, right - left)})`
-          sign.hidden = right - left < room
+          sign.hidden = right - left < signWidth
         }
       }),
-    [run.player.onTick, room],
+    [run.player.onTick, signWidth],
   )
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)

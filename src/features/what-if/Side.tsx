@@ -7,24 +7,30 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Area } from '../../ui/errors/Area.tsx'
 import type { SlotProps } from '../../ui/extensions/registry.ts'
 import { useMediaQuery } from '../../ui/hooks/media-query.ts'
-import { ChangeHandles } from './ChangeHandles.tsx'
-import { DifferenceMarks } from './DifferenceMarks.tsx'
-import { LaneMarks } from './LaneMarks.tsx'
-import { keepOther, keepOwn } from './state/keep.ts'
-import { Tries } from './Tries.tsx'
-import { useChange } from './use-change.ts'
-import { useOutcome } from './use-outcome.ts'
-import { usePair } from './use-pair.ts'
+import { InterventionDragHandles } from './ChangeHandles.tsx'
+import { StageDifferenceMarkers } from './DifferenceMarks.tsx'
+import { TimelineDifferenceMarkers } from './LaneMarks.tsx'
+import { keepOriginalScenario, keepWhatIfScenario } from './state/keep.ts'
+import { InterventionToolbar } from './Tries.tsx'
+import { useScenarioDiff } from './use-change.ts'
+import { useOutcomeDescription } from './use-outcome.ts'
+import { useRunComparison } from './use-pair.ts'
 
 /** One of the two runs: its cluster, its timeline, and what became of it. */
-export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comparisonView'], 'onExplore'>) {
-  const pair = usePair()
+export function ComparisonPane({
+  side,
+  onExplore,
+}: { side: 0 | 1 } & Pick<SlotProps['comparisonView'], 'onExplore'>) {
+  const pair = useRunComparison()
   const isOther = side === 1
   const name = isOther ? 'What if' : 'As it is'
-  const { text, were } = useChange()
+  const { text, originalText } = useScenarioDiff()
   // The breakpoint at which what-if.css stacks the two runs.
   const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
-  const marks = useCallback((layout: StageLayout) => <DifferenceMarks layout={layout} side={side} />, [side])
+  const marks = useCallback(
+    (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
+    [side],
+  )
   const beside = useMemo(
     () => ({
       name: isOther ? 'other' : 'own',
@@ -38,20 +44,20 @@ export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comp
     <section className="what-if-side" aria-label={name}>
       <header className="what-if-head">
         <h2>{name}</h2>
-        <span className="what-if-change">{isOther ? text : were}</span>
-        {isOther && <Tries />}
+        <span className="what-if-change">{isOther ? text : originalText}</span>
+        {isOther && <InterventionToolbar />}
         {onExplore === null ? (
           <Button
             small
             className="what-if-keep"
             aria-label={`Keep “${name}”`}
-            onClick={() => (isOther ? keepOther(pair) : keepOwn())}
+            onClick={() => (isOther ? keepWhatIfScenario(pair) : keepOriginalScenario())}
           >
             Keep this
           </Button>
         ) : (
           isOther && (
-            <Button small className="what-if-keep" onClick={() => onExplore(presentScenario(pair.other))}>
+            <Button small className="what-if-keep" onClick={() => onExplore(presentScenario(pair.variant))}>
               Try it yourself
             </Button>
           )
@@ -65,28 +71,28 @@ export function Side({ side, onExplore }: { side: 0 | 1 } & Pick<SlotProps['comp
         <div className="what-if-time">
           <Area name="The timeline">
             <Timeline label={`Timeline, ${name.toLowerCase()}`}>
-              <LaneMarks />
-              {isOther && <ChangeHandles />}
+              <TimelineDifferenceMarkers />
+              {isOther && <InterventionDragHandles />}
             </Timeline>
           </Area>
         </div>
       )}
-      <Words side={side} />
+      <OutcomeCaption side={side} />
     </section>
   )
 }
 
 /** While nothing is tried, there is nothing to tell. */
-const INVITATION = [
+const PLACEHOLDERS = [
   ['This side stays as it is.', ''],
   ['Try something here.', 'Click a server, a message, or a tool above.'],
 ] as const
 
 /** What the change led to on this side. */
-function Words({ side }: { side: 0 | 1 }) {
-  const outcome = useOutcome(side)
-  const { text } = useChange()
-  const [first, rest] = text === '' ? INVITATION[side] : outcome
+function OutcomeCaption({ side }: { side: 0 | 1 }) {
+  const outcome = useOutcomeDescription(side)
+  const { text } = useScenarioDiff()
+  const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
   return (
     <p className="what-if-words">
       <b>{first}</b> {rest}

@@ -3,7 +3,7 @@ import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
 /** What can be tried here beside what is done to single servers and messages. */
-export function Tries() {
+export function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (
     <span className="what-if-tries" role="toolbar" aria-label="Try">

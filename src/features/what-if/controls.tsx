@@ -44,7 +44,7 @@ export function WhatIfPlaybackButton() {
 }
 
 /** Starts a comparison in which `message` is dropped. Hidden during a comparison. */
-export function WhatIfLostButton({ message, compact }: SlotProps['messageActions']) {
+export function WhatIfMessageLostButton({ message, compact }: SlotProps['messageActions']) {
   const run = useRun()
   if (usePage(activeComparison) !== null) return null
   const label = 'What if it is lost?'

@@ -1,16 +1,21 @@
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { WhatIfButton, WhatIfLostButton, WhatIfPlaybackButton, whatIfServerActions } from './controls.tsx'
-import { recallWhatIf } from './state/remember.ts'
-import { WhatIf } from './WhatIf.tsx'
+import {
+  WhatIfButton,
+  WhatIfMessageLostButton,
+  WhatIfPlaybackButton,
+  whatIfServerActions,
+} from './controls.tsx'
+import { restoreComparison } from './state/remember.ts'
+import { WhatIfView } from './WhatIf.tsx'
 
 /** Runs a variation of the scenario beside the original, on the same clock. */
 export const whatIfFeature: Feature = {
   slots: {
-    comparisonView: WhatIf,
+    comparisonView: WhatIfView,
     tourToolbar: WhatIfButton,
     playbackToolbar: WhatIfPlaybackButton,
-    messageActions: WhatIfLostButton,
+    messageActions: WhatIfMessageLostButton,
   },
   serverActions: whatIfServerActions,
-  restoreSession: recallWhatIf,
+  restoreSession: restoreComparison,
 }

@@ -1,6 +1,6 @@
 import { Marked, type Tokens } from 'marked'
 import type { Plugin } from 'vite'
-import type { GuidePart, GuideSection } from '../../features/trace/Guide.tsx'
+import type { MarkdownBlock, MarkdownSection } from '../../features/trace/Guide.tsx'
 
 /** Lets the page show files of `docs`: `import { sections } from '…/docs/trace.md'`. */
 export const markdown = (): Plugin => ({
@@ -22,8 +22,8 @@ const marked = new Marked({
 })
 
 /** Code stays apart from the rest, so that the page can copy it. */
-export function sectionsOf(text: string): GuideSection[] {
-  const sections: { title: string; parts: GuidePart[] }[] = []
+export function sectionsOf(text: string): MarkdownSection[] {
+  const sections: { title: string; parts: MarkdownBlock[] }[] = []
   for (const token of marked.lexer(text)) {
     if (token.type === 'heading') sections.push({ title: token['text'], parts: [] })
     else if (token.type === 'code') sections.at(-1)?.parts.push({ code: token['text'] })

@@ -1,8 +1,8 @@
 import { logIndex, type ServerId, type Term, term } from '../../../core/base/ids.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import type { Finding } from './problem.ts'
-import { hasPlace, idOf } from './recorded-cluster.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { TraceMessage } from '../recorded.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 
 interface Promised {
   readonly index: number
@@ -16,28 +16,28 @@ interface Promised {
  * The last entry that each server has told a leader that it stores. Leaders count on it, so neither a crash nor a late
  * message may take it. Other entries can be lost in a crash whose lines are missing.
  */
-export class Acknowledged {
+export class AcknowledgedEntryTracker {
   private readonly last: (Promised | null)[] = []
 
   /** How much of a log the server must keep, unless a leader has other entries there. */
-  upTo(node: number, log: State['log']): Promised | null {
+  upTo(node: number, log: TraceServerState['log']): Promised | null {
     const last = this.last[node] ?? null
-    return last !== null && hasPlace(log, last.index, last.term) ? last : null
+    return last !== null && logMatchesAt(log, last.index, last.term) ? last : null
   }
 
-  add({ node, peer, after }: TraceEvent, request: Said & { kind: 'AppendEntries' }): void {
+  add({ node, peer, after }: TraceEvent, request: TraceMessage & { kind: 'AppendEntries' }): void {
     const { prev, entries } = request
     if (prev === null) return
     const index = prev.index + entries.length
     const entryTerm = (entries.at(-1) ?? prev).term
-    if (index === 0 || !hasPlace(after.log, index, entryTerm)) return
+    if (index === 0 || !logMatchesAt(after.log, index, entryTerm)) return
     const known = this.upTo(node, after.log)
     if (known !== null && known.index > index) return
-    this.last[node] = { index, term: entryTerm, to: idOf(peer), in: term(request.term) }
+    this.last[node] = { index, term: entryTerm, to: nodeIndexToServerId(peer), in: term(request.term) }
   }
 
   /** Figure 2, "Persistent state": a server starts with everything that it had to write to its disk. */
-  start({ kind, node, after }: TraceEvent): Finding | null {
+  start({ kind, node, after }: TraceEvent): TraceRuleViolation | null {
     const last = this.last[node] ?? null
     const { log } = after
     const end = log.buffer[log.length - 1 - log.base]?.term ?? log.baseTerm
@@ -45,7 +45,7 @@ export class Acknowledged {
     // If the line of the restart is missing, this one may have brought entries that are not written yet.
     this.last[node] = kind === 'start' ? disk : this.upTo(node, log)
     // In a later term, another leader may have replaced it.
-    if (last?.to == null || last.in !== after.term || hasPlace(log, last.index, last.term)) return null
+    if (last?.to == null || last.in !== after.term || logMatchesAt(log, last.index, last.term)) return null
     return { kind: 'EntryForgotten', index: logIndex(last.index), term: term(last.term), leader: last.to }
   }
 }

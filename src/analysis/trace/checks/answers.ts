@@ -1,53 +1,55 @@
-import type { State, TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import type { Said } from '../recorded.ts'
-import { Acknowledged } from './acknowledged.ts'
-import { judgeAccepted, judgeErasing } from './appends.ts'
-import { judgeFollowerCommit } from './commits.ts'
-import type { Moment } from './moment.ts'
-import type { Finding, Problem } from './problem.ts'
-import { hasPlace, idOf } from './recorded-cluster.ts'
-import { endOf, type JudgeAnswer, Requests } from './requests.ts'
-import { judgeSnapshot } from './snapshots.ts'
-import { UnseenVotes } from './unseen-votes.ts'
-import { judgeKept, judgeVote } from './votes.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import type { TraceMessage } from '../recorded.ts'
+import { AcknowledgedEntryTracker } from './acknowledged.ts'
+import { checkAcceptedAppend, checkLogTruncation } from './appends.ts'
+import { checkFollowerCommit } from './commits.ts'
+import type { TraceCheckContext } from './moment.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
+import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
+import { lastAppendedIndex, PendingRequestTracker, type RpcReplyCheck } from './requests.ts'
+import { checkInstallSnapshot } from './snapshots.ts'
+import { UnloggedVoteChecker } from './unseen-votes.ts'
+import { checkGrantedVote, checkVoteRecorded } from './votes.ts'
 
 /** Judges what servers do with requests: the answers that they give, and what becomes of their state. */
-export class AnswerJudge {
+export class RpcReplyChecker {
   private readonly names: readonly string[]
   private readonly hasGaps: boolean
-  private readonly requests = new Requests()
-  private readonly acknowledged = new Acknowledged()
-  private readonly unseenVotes = new UnseenVotes()
+  private readonly requests = new PendingRequestTracker()
+  private readonly acknowledged = new AcknowledgedEntryTracker()
+  private readonly unseenVotes = new UnloggedVoteChecker()
   /** By server and leader, the request that the last answer in a line of its own seems to accept. */
-  private readonly accepted = new Map<string, Said>()
+  private readonly accepted = new Map<string, TraceMessage>()
 
-  constructor({ names, hasGaps }: Recording) {
+  constructor({ names, hasGaps }: ParsedTrace) {
     this.names = names
     this.hasGaps = hasGaps
   }
 
   /** `isUnsent`: no line shows where the message was sent. */
-  judge(moment: Moment, isUnsent: boolean): Problem[] {
+  judge(moment: TraceCheckContext, isUnsent: boolean): TraceProblem[] {
     const { kind, peer, message, line, node, starts, before, after } = moment.event
     const forgotten = starts ? this.acknowledged.start(moment.event) : null
-    if (forgotten !== null) return [{ line, server: idOf(node), what: forgotten }]
+    if (forgotten !== null) return [{ line, server: nodeIndexToServerId(node), what: forgotten }]
     // A term goes back only in a restart. If its line is missing, nobody knows in which state the server answered.
     if (message === null || peer < 0 || after.term < before.term) return []
     if (isUnsent && kind === 'recv' && !this.hasGaps) this.unseenVotes.arrive(moment.event, message)
     // If lines are missing, nobody knows what an answer in a line of its own belongs to.
     const isJudged = kind === 'send' && !this.hasGaps
-    const findings = isJudged ? [this.judgeSent(moment, message), judgeKept(moment, message)] : []
+    const findings = isJudged ? [this.judgeSent(moment, message), checkVoteRecorded(moment, message)] : []
     if (kind === 'recv') findings.push(...this.judgeReceived(moment, message))
-    return findings.flatMap((what) => (what === null ? [] : [{ line, server: idOf(node), what }]))
+    return findings.flatMap((what) =>
+      what === null ? [] : [{ line, server: nodeIndexToServerId(node), what }],
+    )
   }
 
   /** What can be said only once all lines are known. */
-  end(): Problem[] {
+  end(): TraceProblem[] {
     return this.unseenVotes.judge()
   }
 
-  private judgeSent(moment: Moment, answer: Said): Finding | null {
+  private judgeSent(moment: TraceCheckContext, answer: TraceMessage): TraceRuleViolation | null {
     if (answer.kind !== 'AppendEntriesReply' || answer.success)
       return this.requests.judgeAnswer(moment, answer, this.judgeAnswer)
     this.requests.refuse(moment, answer, judgeAnswer)
@@ -55,7 +57,7 @@ export class AnswerJudge {
     return null
   }
 
-  private judgeReceived(moment: Moment, message: Said): (Finding | null)[] {
+  private judgeReceived(moment: TraceCheckContext, message: TraceMessage): (TraceRuleViolation | null)[] {
     const { event } = moment
     const { reply, before, after, early } = event
     const answer = reply ?? (early ? null : this.answerIn(event, message))
@@ -65,24 +67,24 @@ export class AnswerJudge {
       states.push({ ...before, vote: { to: null, isSure: true } })
     const erasing =
       message.kind === 'AppendEntries' && !early
-        ? judgeErasing(moment, message, this.acknowledged, this.hasGaps)
+        ? checkLogTruncation(moment, message, this.acknowledged, this.hasGaps)
         : null
     const finding = answer === null ? null : judgeAnswer(moment, message, answer, states)
     if (reply === null && finding === null) this.requests.add(event, message)
     if (reply === null) this.unseenVotes.ask(moment, message)
     if (reply !== null && finding === null) this.noteAccepted(moment, message, reply)
     if (message.kind === 'InstallSnapshot')
-      return [finding, judgeSnapshot(moment, message, this.acknowledged)]
-    if (message.kind !== 'AppendEntries') return [finding, judgeKept(moment, reply)]
+      return [finding, checkInstallSnapshot(moment, message, this.acknowledged)]
+    if (message.kind !== 'AppendEntries') return [finding, checkVoteRecorded(moment, reply)]
     const allowed = this.requests.allowedCommit(event, message)
     if (early) return [finding]
     // What a server has heard in missing lines, nobody knows.
     return this.hasGaps
       ? [finding, erasing]
-      : [finding, erasing, judgeFollowerCommit(moment, message, allowed)]
+      : [finding, erasing, checkFollowerCommit(moment, message, allowed)]
   }
 
-  private readonly judgeAnswer: JudgeAnswer = (moment, request, answer, states) => {
+  private readonly judgeAnswer: RpcReplyCheck = (moment, request, answer, states) => {
     const finding = judgeAnswer(moment, request, answer, states)
     if (finding !== null) return finding
     // If the line of a request is missing, this answer is to the one before. The next answer makes sure.
@@ -91,18 +93,18 @@ export class AnswerJudge {
     const before = this.accepted.get(`${node} ${peer}`)
     if (before !== undefined && before.term === request.term) this.noteAccepted(moment, before, answer)
     const least = this.requests.least(moment.event, request)
-    if (endOf(least) <= after.log.length) this.accepted.set(`${node} ${peer}`, least)
+    if (lastAppendedIndex(least) <= after.log.length) this.accepted.set(`${node} ${peer}`, least)
     else this.accepted.delete(`${node} ${peer}`)
     return null
   }
 
-  private noteAccepted({ event }: Moment, request: Said, answer: Said): void {
+  private noteAccepted({ event }: TraceCheckContext, request: TraceMessage, answer: TraceMessage): void {
     if (request.kind === 'AppendEntries' && answer.kind === 'AppendEntriesReply' && answer.success)
       this.acknowledged.add(event, request)
   }
 
   /** The answer may have a line of its own, but the state can show already that it is a vote, or new entries. */
-  private answerIn({ before, after, peer }: TraceEvent, request: Said): Said | null {
+  private answerIn({ before, after, peer }: TraceEvent, request: TraceMessage): TraceMessage | null {
     const { term } = after
     if (request.term !== term || before === after) return null
     const { to, isSure } = after.vote
@@ -116,21 +118,26 @@ export class AnswerJudge {
 }
 
 /** What is free is no problem: refusing anything, and what an answer says beside yes or no. */
-function judgeAnswer(moment: Moment, request: Said, answer: Said, states: readonly State[]): Finding | null {
+function judgeAnswer(
+  moment: TraceCheckContext,
+  request: TraceMessage,
+  answer: TraceMessage,
+  states: readonly TraceServerState[],
+): TraceRuleViolation | null {
   if (request.kind === 'RequestVote' && answer.kind === 'RequestVoteReply' && answer.granted)
-    return judgeVote(moment, request, states)
+    return checkGrantedVote(moment, request, states)
   if (request.kind === 'AppendEntries' && answer.kind === 'AppendEntriesReply' && answer.success)
-    return judgeAccepted(moment, request, states)
+    return checkAcceptedAppend(moment, request, states)
   return null
 }
 
 function hasNewEntries(
-  { prev, entries }: Said & { kind: 'AppendEntries' },
-  before: State,
-  after: State,
+  { prev, entries }: TraceMessage & { kind: 'AppendEntries' },
+  before: TraceServerState,
+  after: TraceServerState,
 ): boolean {
   const last = entries.at(-1)
   const index = (prev?.index ?? 0) + entries.length
   if (last === undefined || before.log === after.log) return false
-  return hasPlace(after.log, index, last.term) && !hasPlace(before.log, index, last.term)
+  return logMatchesAt(after.log, index, last.term) && !logMatchesAt(before.log, index, last.term)
 }

@@ -1,29 +1,33 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
 import type { Entry, Log } from '../../../core/raft/log.ts'
-import type { State } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import type { Acknowledged } from './acknowledged.ts'
-import { factOf, type Reaction, reactionOf } from './as-the-core.ts'
-import { envelope, type Moment, serverWith } from './moment.ts'
-import type { Finding } from './problem.ts'
-import { hasPlace, idOf } from './recorded-cluster.ts'
+import type { TraceServerState } from '../event.ts'
+import type { TraceMessage } from '../recorded.ts'
+import type { AcknowledgedEntryTracker } from './acknowledged.ts'
+import { findReferenceFact, type ReferenceStepResult, stepReferenceRaft } from './as-the-core.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 
-type Append = Said & { kind: 'AppendEntries' }
+type Append = TraceMessage & { kind: 'AppendEntries' }
 
 /**
  * §5.3: a server answered that its log now agrees with the leader's. Raft leaves a refusal free. If the log has the
  * entry before the new ones afterwards, it had it in time, whatever the lines before say.
  */
-export function judgeAccepted(moment: Moment, request: Append, states: readonly State[]): Finding | null {
+export function checkAcceptedAppend(
+  moment: TraceCheckContext,
+  request: Append,
+  states: readonly TraceServerState[],
+): TraceRuleViolation | null {
   const { prev } = request
   const { log } = moment.event.after
   if (prev === null) return null
-  const agrees = hasPlace(log, prev.index, prev.term)
-  let finding: Finding | null = null
+  const agrees = logMatchesAt(log, prev.index, prev.term)
+  let finding: TraceRuleViolation | null = null
   for (const state of states) {
     if (agrees && state.term <= request.term) return missingEntry(moment, request, log)
     const reaction = reactionTo(moment, request, state)
-    const fact = reaction === null ? undefined : factOf(reaction, 'AppendRefused')
+    const fact = reaction === null ? undefined : findReferenceFact(reaction, 'AppendRefused')
     if (fact === undefined) return missingEntry(moment, request, log)
     finding = { kind: 'AcceptedAgainstRule', fact }
   }
@@ -31,20 +35,20 @@ export function judgeAccepted(moment: Moment, request: Append, states: readonly 
 }
 
 /** Figure 2, AppendEntries 3: a conflict erases the entry and all that follow it; nothing else erases any. */
-export function judgeErasing(
-  moment: Moment,
+export function checkLogTruncation(
+  moment: TraceCheckContext,
   request: Append,
-  acknowledged: Acknowledged,
+  acknowledged: AcknowledgedEntryTracker,
   hasGaps: boolean,
-): Finding | null {
+): TraceRuleViolation | null {
   const { before, after, peer } = moment.event
   if (before.log === after.log || request.prev === null) return null
   // Logs that share their entries differ only in length.
   if (after.log.buffer === before.log.buffer && after.log.length >= before.log.length) return null
   const reaction = reactionTo(moment, request, before)
-  if (reaction === null || factOf(reaction, 'AppendRefused') !== undefined) return null
+  if (reaction === null || findReferenceFact(reaction, 'AppendRefused') !== undefined) return null
   const vouched = request.prev.index + request.entries.length
-  const fact = factOf(reaction, 'EntriesErased')
+  const fact = findReferenceFact(reaction, 'EntriesErased')
   const next = entryAt(after.log, vouched + 1)
   if (fact !== undefined && next !== undefined && next === entryAt(before.log, vouched + 1))
     return { kind: 'ConflictKept', fact }
@@ -55,17 +59,21 @@ export function judgeErasing(
   // Others may have been lost in a crash, or replaced, in lines that are missing.
   if (kept === null || kept.index <= length || (hasGaps && kept.in !== request.term)) return null
   const [first, last] = [logIndex(length + 1), logIndex(expected)]
-  return { kind: 'ErasedWithoutConflict', leader: idOf(peer), first, last }
+  return { kind: 'ErasedWithoutConflict', leader: nodeIndexToServerId(peer), first, last }
 }
 
 /** The core's own reaction to the request. */
-function reactionTo(moment: Moment, request: Append, before: State): Reaction | null {
-  const leaderId = idOf(moment.event.peer)
+function reactionTo(
+  moment: TraceCheckContext,
+  request: Append,
+  before: TraceServerState,
+): ReferenceStepResult | null {
+  const leaderId = nodeIndexToServerId(moment.event.peer)
   const prev = request.prev ?? { index: 0, term: 0 }
-  return reactionOf(serverWith(moment, before), {
+  return stepReferenceRaft(createServerFromTraceState(moment, before), {
     kind: 'Message',
     message: {
-      ...envelope(moment, moment.event.peer, request.term),
+      ...createMessageEnvelope(moment, moment.event.peer, request.term),
       kind: 'AppendEntries',
       leaderId,
       prevLogIndex: logIndex(prev.index),
@@ -77,11 +85,15 @@ function reactionTo(moment: Moment, request: Append, before: State): Reaction | 
   })
 }
 
-function missingEntry({ event }: Moment, { prev, entries }: Append, log: Log): Finding | null {
+function missingEntry(
+  { event }: TraceCheckContext,
+  { prev, entries }: Append,
+  log: Log,
+): TraceRuleViolation | null {
   const first = (prev?.index ?? 0) + 1
-  const missing = entries.findIndex((entry, i) => !hasPlace(log, first + i, entry.term))
+  const missing = entries.findIndex((entry, i) => !logMatchesAt(log, first + i, entry.term))
   if (missing < 0) return null
-  const leader = idOf(event.peer)
+  const leader = nodeIndexToServerId(event.peer)
   const index = logIndex(first + missing)
   return { kind: 'EntryMissing', leader, index, term: term(entries[missing]?.term ?? 0) }
 }

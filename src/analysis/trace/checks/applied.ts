@@ -1,9 +1,9 @@
 import { logIndex } from '../../../core/base/ids.ts'
 import type { TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import type { Pairs } from './pairs.ts'
-import type { Finding, Problem } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import type { SendReceivePairing } from './pairs.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 interface Applied {
   readonly node: number
@@ -12,13 +12,13 @@ interface Applied {
 
 /** An entry that was applied late or twice. */
 interface Suspicion {
-  readonly problem: Problem
+  readonly problem: TraceProblem
   /** Whether there was no time to start again since the entry before. */
   readonly isSure: boolean
 }
 
 /** §5.3; Figure 2: servers apply committed entries, in the order of the log, and all of them the same ones. */
-export class AppliedJudge {
+export class AppliedEntryChecker {
   /** The last entry that each server has applied since it started. */
   private readonly last: number[] = []
   private readonly commands = new Map<number, Applied>()
@@ -27,18 +27,18 @@ export class AppliedJudge {
   private readonly hasGaps: boolean
   private readonly tellsRestarts: boolean
   /** Servers that may have applied an entry twice, or have started again, once. */
-  private readonly doubtful = new Map<number, Problem>()
+  private readonly doubtful = new Map<number, TraceProblem>()
   /** The kind of each server's last line. */
   private readonly kinds: TraceEvent['kind'][] = []
 
-  constructor({ knowsCommit, hasGaps, events }: Recording, { lostLines }: Pairs) {
+  constructor({ knowsCommit, hasGaps, events }: ParsedTrace, { lostLines }: SendReceivePairing) {
     this.knowsCommit = knowsCommit
     this.hasGaps = hasGaps || lostLines > 0
     this.tellsRestarts = events.some(({ kind }) => kind === 'crash')
   }
 
   /** What this line shows to be a problem: in itself, and in an earlier line of the server. */
-  judge(event: TraceEvent, restarts: boolean): Problem[] {
+  judge(event: TraceEvent, restarts: boolean): TraceProblem[] {
     const { kind, node, index, line } = event
     const isAtOnce = this.kinds[node] === 'apply'
     this.kinds[node] = kind
@@ -47,7 +47,7 @@ export class AppliedJudge {
     const earlier = this.judgeOrder(event, index, isAtOnce)
     const what = this.judgeEntry(event, index)
     const problems = earlier === null ? [] : [earlier]
-    return what === null ? problems : [...problems, { line, server: idOf(node), what }]
+    return what === null ? problems : [...problems, { line, server: nodeIndexToServerId(node), what }]
   }
 
   /** Whether a server applies an entry that it has applied before. */
@@ -59,7 +59,7 @@ export class AppliedJudge {
    * An entry that comes late or twice is a problem if the next one goes on as before. If not, the server has started
    * again, and that line is missing.
    */
-  private judgeOrder({ node, line, after }: TraceEvent, at: number, isAtOnce: boolean): Problem | null {
+  private judgeOrder({ node, line, after }: TraceEvent, at: number, isAtOnce: boolean): TraceProblem | null {
     const last = this.last[node] ?? 0
     const suspected = this.suspected[node] ?? null
     this.suspected[node] = null
@@ -71,15 +71,19 @@ export class AppliedJudge {
     const isFirst = at === after.log.base + 1
     if (suspected !== null || isFirst || this.hasGaps) this.restart(node, at)
     else {
-      const what: Finding = { kind: 'AppliedOutOfOrder', index: logIndex(at), before: logIndex(last) }
-      const problem = { line, server: idOf(node), what }
+      const what: TraceRuleViolation = {
+        kind: 'AppliedOutOfOrder',
+        index: logIndex(at),
+        before: logIndex(last),
+      }
+      const problem = { line, server: nodeIndexToServerId(node), what }
       this.suspected[node] = { problem, isSure: this.tellsRestarts || isAtOnce }
     }
     return null
   }
 
   /** In a trace that tells of no restart, one may hide where a line is missing. A mistake shows again. */
-  private confirm(node: number, { problem, isSure }: Suspicion): Problem | null {
+  private confirm(node: number, { problem, isSure }: Suspicion): TraceProblem | null {
     if (isSure) return problem
     const first = this.doubtful.get(node)
     this.doubtful.set(node, problem)
@@ -91,7 +95,7 @@ export class AppliedJudge {
     this.suspected[node] = null
   }
 
-  private judgeEntry({ node, command, after }: TraceEvent, at: number): Finding | null {
+  private judgeEntry({ node, command, after }: TraceEvent, at: number): TraceRuleViolation | null {
     const index = logIndex(at)
     if (this.knowsCommit && at > after.commit)
       return { kind: 'AppliedEarly', index, commitIndex: after.commit }
@@ -103,7 +107,7 @@ export class AppliedJudge {
       kind: 'AppliedDifferently',
       index,
       mine: command,
-      other: idOf(first.node),
+      other: nodeIndexToServerId(first.node),
       theirs: first.command,
     }
   }

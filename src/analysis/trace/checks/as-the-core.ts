@@ -9,7 +9,7 @@ import { section5Settings } from '../../../core/raft/settings.ts'
 import { type Input, step } from '../../../core/raft/step.ts'
 
 /** What the core does in a server's place. */
-export interface Reaction {
+export interface ReferenceStepResult {
   readonly server: Server
   readonly facts: readonly RaftFact[]
   readonly sent: readonly Message[]
@@ -19,7 +19,7 @@ export interface Reaction {
  * Gives the core the recorded state and the recorded input. `null` where the core would not go on: then the state is one
  * that Raft rules out already, and there is nothing to compare.
  */
-export function reactionOf(state: Server, input: Input): Reaction | null {
+export function stepReferenceRaft(state: Server, input: Input): ReferenceStepResult | null {
   const server = copyServer(state)
   const facts: RaftFact[] = []
   const sent: Message[] = []
@@ -42,8 +42,8 @@ export function reactionOf(state: Server, input: Input): Reaction | null {
   return { server, facts, sent }
 }
 
-export function factOf<Kind extends RaftFact['kind']>(
-  { facts }: Reaction,
+export function findReferenceFact<Kind extends RaftFact['kind']>(
+  { facts }: ReferenceStepResult,
   kind: Kind,
 ): Extract<RaftFact, { kind: Kind }> | undefined {
   return facts.find((fact): fact is Extract<RaftFact, { kind: Kind }> => fact.kind === kind)

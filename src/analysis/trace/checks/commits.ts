@@ -1,39 +1,39 @@
 import { type LogIndex, logIndex } from '../../../core/base/ids.ts'
-import type { Said } from '../recorded.ts'
-import { factOf, reactionOf } from './as-the-core.ts'
-import { type Moment, serverWith } from './moment.ts'
-import type { Finding } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
+import type { TraceMessage } from '../recorded.ts'
+import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
+import { createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 /**
  * §5.4.2: a leader's commitIndex rose to an entry of an earlier term. The core is asked whether it would commit that
  * entry if every server had it.
  */
-export function judgeLeaderCommit(moment: Moment): Finding | null {
+export function checkLeaderCommit(moment: TraceCheckContext): TraceRuleViolation | null {
   const { before, after } = moment.event
   if (before.role !== 'leader' || after.role !== 'leader' || before.term !== after.term) return null
   if (after.commit <= before.commit || after.commit > after.log.length) return null
   if (isCommittedElsewhere(moment, after.commit)) return null
-  const server = serverWith(moment, { ...after, commit: before.commit })
+  const server = createServerFromTraceState(moment, { ...after, commit: before.commit })
   server.role = 'leader'
   server.durableIndex = after.commit
   server.peers = server.peers.map((peer) => ({ ...peer, matchIndex: after.commit, nextIndex: after.commit }))
-  const reaction = reactionOf(server, {
+  const reaction = stepReferenceRaft(server, {
     kind: 'Written',
     term: after.term,
     upTo: after.commit,
     logVersion: 0,
   })
-  const fact = reaction === null ? undefined : factOf(reaction, 'CommitHeld')
+  const fact = reaction === null ? undefined : findReferenceFact(reaction, 'CommitHeld')
   return fact === undefined ? null : { kind: 'CommittedByCounting', fact }
 }
 
 /** Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". */
-export function judgeFollowerCommit(
-  moment: Moment,
-  request: Said & { kind: 'AppendEntries' },
+export function checkFollowerCommit(
+  moment: TraceCheckContext,
+  request: TraceMessage & { kind: 'AppendEntries' },
   allowed: LogIndex,
-): Finding | null {
+): TraceRuleViolation | null {
   const { event } = moment
   const { before, after, peer } = event
   // It learnt this elsewhere, in lines that the trace may not have.
@@ -44,11 +44,11 @@ export function judgeFollowerCommit(
     return null
   const { commit: commitIndex } = after
   const leaderCommit = logIndex(request.leaderCommit)
-  return { kind: 'CommittedTooMuch', leader: idOf(peer), commitIndex, allowed, leaderCommit }
+  return { kind: 'CommittedTooMuch', leader: nodeIndexToServerId(peer), commitIndex, allowed, leaderCommit }
 }
 
 /** A server may know by other means what is committed. It is right if another one has committed the same entry. */
-function isCommittedElsewhere({ cluster, event }: Moment, index: LogIndex): boolean {
+function isCommittedElsewhere({ cluster, event }: TraceCheckContext, index: LogIndex): boolean {
   const { log } = event.after
   if (index <= log.base) return true // a snapshot holds only what is committed
   const term = log.buffer[index - 1 - log.base]?.term ?? -1

@@ -1,20 +1,23 @@
 import type { TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import type { Said } from '../recorded.ts'
-import { unaskedAnswers } from './lost-lines.ts'
-import type { Pairs } from './pairs.ts'
-import type { Finding, Problem } from './problem.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import type { TraceMessage } from '../recorded.ts'
+import { countRepliesWithoutRequest } from './lost-lines.ts'
+import type { SendReceivePairing } from './pairs.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 
 /**
  * Where lines hold only what has changed, a lost line takes its change with it, and the server's state is wrong from there
  * on. Tells which problems may come only from that. The loss may show long after them.
  */
-export function doubtsIn(recording: Recording, pairs: Pairs): (problem: Problem) => boolean {
+export function createInconclusivePredicate(
+  recording: ParsedTrace,
+  pairs: SendReceivePairing,
+): (problem: TraceProblem) => boolean {
   const { events, tellsChanges, firstDamaged } = recording
   if (!tellsChanges) return () => false
   const ungiven = ungivenAnswers(events, pairs)
   // A single message without its line can also be a line that is there, but wrong.
-  const isChangeLost = events.some(isAheadOfState) || unaskedAnswers(events) + ungiven > 1
+  const isChangeLost = events.some(isAheadOfState) || countRepliesWithoutRequest(events) + ungiven > 1
   // What two servers apply is written in the lines themselves.
   if (isChangeLost) return ({ what }) => what.kind !== 'AppliedDifferently'
   const from = pairs.lostLines + ungiven > 0 || events.some(skipsEntries) ? 0 : firstDamaged
@@ -22,10 +25,10 @@ export function doubtsIn(recording: Recording, pairs: Pairs): (problem: Problem)
 }
 
 /** Whether a later term or vote, a longer log or a higher commitIndex would make it right. */
-const needsLaterState = (what: Finding): boolean =>
+const needsLaterState = (what: TraceRuleViolation): boolean =>
   what.kind === 'PromiseBroken' ? what.violation.kind === 'IndexOrder' : BEHIND.has(what.kind)
 
-const BEHIND: ReadonlySet<Finding['kind']> = new Set([
+const BEHIND: ReadonlySet<TraceRuleViolation['kind']> = new Set([
   'AcceptedAgainstRule',
   'AnnouncedTooMuch',
   'AppliedEarly',
@@ -44,7 +47,7 @@ function isAheadOfState({ kind, message, reply, after }: TraceEvent): boolean {
   return said !== null && IN_OWN_TERM.has(said.kind) && (said.term ?? 0) > after.term
 }
 
-const IN_OWN_TERM: ReadonlySet<Said['kind']> = new Set([
+const IN_OWN_TERM: ReadonlySet<TraceMessage['kind']> = new Set([
   'RequestVote',
   'RequestVoteReply',
   'AppendEntries',
@@ -56,7 +59,7 @@ const skipsEntries = ({ before, after, starts }: TraceEvent): boolean =>
   !starts && after.log.base > before.log.length && after.log.baseTerm === 0
 
 /** Answers that arrive without a line that gave them, in a trace that writes them into the line of their request. */
-function ungivenAnswers(events: readonly TraceEvent[], { senders }: Pairs): number {
+function ungivenAnswers(events: readonly TraceEvent[], { senders }: SendReceivePairing): number {
   const given = new Set(events.map(({ node, reply }) => `${node} ${reply?.kind}`))
   return events.filter(
     ({ kind, peer, message }, place) =>

@@ -1,17 +1,17 @@
-import type { Finding, Problem } from './problem.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 
 /** A mistake in a program: where it shows first, and what else comes from it. */
-export interface Group {
-  readonly first: Problem
+export interface TraceProblemGroup {
+  readonly first: TraceProblem
   /** The same mistake in later lines. */
-  readonly again: readonly Problem[]
+  readonly again: readonly TraceProblem[]
   /** Promises that were broken after it. */
-  readonly led: readonly Problem[]
+  readonly led: readonly TraceProblem[]
 }
 
 /** Groups problems that are in the order in which they happened. The first one is the one to look at first. */
-export function groupProblems(problems: readonly Problem[]): Group[] {
-  const groups: { first: Problem; again: Problem[]; led: Problem[] }[] = []
+export function groupTraceProblems(problems: readonly TraceProblem[]): TraceProblemGroup[] {
+  const groups: { first: TraceProblem; again: TraceProblem[]; led: TraceProblem[] }[] = []
   for (const problem of problems) {
     const same = groups.find(({ first }) => mistakeIn(first.what) === mistakeIn(problem.what))
     const last = groups.at(-1)
@@ -23,11 +23,11 @@ export function groupProblems(problems: readonly Problem[]): Group[] {
 }
 
 /** The same mistake is made in the same place of a program, by whichever server. */
-function mistakeIn(what: Finding): string {
+function mistakeIn(what: TraceRuleViolation): string {
   if (what.kind === 'PromiseBroken') return what.violation.kind
   return 'fact' in what && 'why' in what.fact ? `${what.kind} ${what.fact.why.kind}` : what.kind
 }
 
 /** What a server did right can still break a promise, if another one was wrong before. */
-const isConsequence = ({ kind }: Finding): boolean =>
+const isConsequence = ({ kind }: TraceRuleViolation): boolean =>
   kind === 'PromiseBroken' || kind === 'CommittedErased' || kind === 'AppliedDifferently'

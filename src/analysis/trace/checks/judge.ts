@@ -1,29 +1,29 @@
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import { SafetyChecker } from '../../../core/check/watch.ts'
 import type { TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import type { Said } from '../recorded.ts'
-import { AnswerJudge } from './answers.ts'
-import { AppliedJudge } from './applied.ts'
-import { ClaimJudge } from './claims.ts'
-import { judgeLeaderCommit } from './commits.ts'
-import { judgeCommitted } from './committed-entries.ts'
-import { doubtsIn } from './doubts.ts'
-import { lostLinesIn } from './lost-lines.ts'
-import { MajorityJudge } from './majorities.ts'
-import type { Moment } from './moment.ts'
-import { OfficeJudge } from './offices.ts'
-import { orderOf } from './order.ts'
-import { type Pairs, pairMessages } from './pairs.ts'
-import type { Finding, Problem } from './problem.ts'
-import { idOf, RecordedCluster } from './recorded-cluster.ts'
-import { runsIn } from './runs.ts'
-import { judgeCompaction } from './snapshots.ts'
-import { TermJudge } from './terms.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import type { TraceMessage } from '../recorded.ts'
+import { RpcReplyChecker } from './answers.ts'
+import { AppliedEntryChecker } from './applied.ts'
+import { RpcArgumentChecker } from './claims.ts'
+import { checkLeaderCommit } from './commits.ts'
+import { checkCommittedEntriesRetained } from './committed-entries.ts'
+import { createInconclusivePredicate } from './doubts.ts'
+import { countMissingTraceLines } from './lost-lines.ts'
+import { MajorityChecker } from './majorities.ts'
+import type { TraceCheckContext } from './moment.ts'
+import { RoleTransitionChecker } from './offices.ts'
+import { computeCausalOrder } from './order.ts'
+import { pairSendsWithReceives, type SendReceivePairing } from './pairs.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
+import { nodeIndexToServerId, RecordedCluster } from './recorded-cluster.ts'
+import { splitTraceIntoRuns } from './runs.ts'
+import { checkLogCompaction } from './snapshots.ts'
+import { TermAdoptionChecker } from './terms.ts'
 
 /** All that Raft forbids in a trace, in the order in which it happened. */
-export function judge(recording: Recording): Problem[] {
-  const judging = judgeInParts(recording)
+export function findTraceProblems(recording: ParsedTrace): TraceProblem[] {
+  const judging = findTraceProblemsIncrementally(recording)
   for (;;) {
     const { done, value } = judging.next()
     if (done) return value
@@ -31,33 +31,33 @@ export function judge(recording: Recording): Problem[] {
 }
 
 /** The same, with a rest after so many events: a long trace takes seconds, and its reader wants to see it meanwhile. */
-export function* judgeInParts(recording: Recording): Generator<void, Problem[]> {
-  const problems: Problem[] = []
-  for (const events of runsIn(recording.events))
-    problems.push(...(yield* new Judge({ ...recording, events }).run()))
+export function* findTraceProblemsIncrementally(recording: ParsedTrace): Generator<void, TraceProblem[]> {
+  const problems: TraceProblem[] = []
+  for (const events of splitTraceIntoRuns(recording.events))
+    problems.push(...(yield* new TraceChecker({ ...recording, events }).run()))
   return problems
 }
 
 const PART = 1000
 
-class Judge {
-  private readonly recording: Recording
+class TraceChecker {
+  private readonly recording: ParsedTrace
   private readonly cluster: RecordedCluster
-  private readonly pairs: Pairs
-  private readonly answers: AnswerJudge
+  private readonly pairs: SendReceivePairing
+  private readonly answers: RpcReplyChecker
   /** For each event, the place of the next one of the same server. */
   private readonly following: Int32Array
-  private readonly terms = new TermJudge()
-  private readonly offices: OfficeJudge
-  private readonly claims = new ClaimJudge()
-  private readonly applied: AppliedJudge
+  private readonly terms = new TermAdoptionChecker()
+  private readonly offices: RoleTransitionChecker
+  private readonly claims = new RpcArgumentChecker()
+  private readonly applied: AppliedEntryChecker
   /** `null` if votes or entries may be missing in the trace. */
-  private readonly majorities: MajorityJudge | null
-  private readonly problems: Problem[] = []
+  private readonly majorities: MajorityChecker | null
+  private readonly problems: TraceProblem[] = []
   /** `null` once a promise is broken, after which the others mean nothing. */
   private watch: SafetyChecker | null
 
-  constructor(read: Recording) {
+  constructor(read: ParsedTrace) {
     const pairs = pairsIn(read.events)
     // If only one is missing, its line can be there, but wrong.
     const recording = { ...read, hasGaps: read.hasGaps || pairs.lostLines > 1 }
@@ -65,16 +65,16 @@ class Judge {
     this.cluster = new RecordedCluster(recording)
     this.pairs = pairs
     this.following = followingIn(recording.events)
-    this.offices = new OfficeJudge(this.pairs)
-    this.answers = new AnswerJudge(recording)
-    this.applied = new AppliedJudge(recording, pairs)
-    this.majorities = isWhole(recording) ? new MajorityJudge(recording, this.pairs) : null
+    this.offices = new RoleTransitionChecker(this.pairs)
+    this.answers = new RpcReplyChecker(recording)
+    this.applied = new AppliedEntryChecker(recording, pairs)
+    this.majorities = isWhole(recording) ? new MajorityChecker(recording, this.pairs) : null
     this.watch = new SafetyChecker(this.cluster)
   }
 
-  *run(): Generator<void, Problem[]> {
+  *run(): Generator<void, TraceProblem[]> {
     const { events } = this.recording
-    const order = orderOf(events, this.pairs)
+    const order = computeCausalOrder(events, this.pairs)
     for (const [i, place] of order.entries()) {
       this.see(events[place] as TraceEvent, place)
       if (i % PART === PART - 1) yield
@@ -86,9 +86,9 @@ class Judge {
       const { line } = events[place] as TraceEvent
       if (when.has(line)) when.set(line, i)
     })
-    const isDoubtful = doubtsIn(this.recording, this.pairs)
+    const isDoubtful = createInconclusivePredicate(this.recording, this.pairs)
     return this.problems
-      .map((problem) => (isDoubtful(problem) ? { ...problem, isDoubtful: true } : problem))
+      .map((problem) => (isDoubtful(problem) ? { ...problem, isInconclusive: true } : problem))
       .sort((a, b) => (when.get(a.line) ?? 0) - (when.get(b.line) ?? 0))
   }
 
@@ -99,7 +99,7 @@ class Judge {
     // Nobody knows in which state a server was after a restart that has no line.
     const isUnseen = restarts && !recorded.starts
     const event = isUnseen ? { ...recorded, before: recorded.after, starts: true } : recorded
-    const moment: Moment = { cluster, event, logs: this.recording.logs }
+    const moment: TraceCheckContext = { cluster, event, logs: this.recording.logs }
     const ignored = this.terms.judge(moment, () => this.requestOf(place))
     const claim = this.claims.judge(event)
     for (const found of [ignored, claim]) if (found !== null) this.problems.push(found)
@@ -110,9 +110,9 @@ class Judge {
     if (event.kind === 'crash') return
     if (restarts) this.restart(event)
     else if (event.before !== event.after) {
-      this.report(event, judgeLeaderCommit(moment))
-      this.report(event, judgeCommitted(event))
-      if (this.recording.knowsCommit) this.report(event, judgeCompaction(event))
+      this.report(event, checkLeaderCommit(moment))
+      this.report(event, checkCommittedEntriesRetained(event))
+      if (this.recording.knowsCommit) this.report(event, checkLogCompaction(event))
     }
     cluster.show(event)
     this.notePromises(event, this.pairs.senders[place] === -1)
@@ -120,7 +120,7 @@ class Judge {
   }
 
   /** What a message answers, if the line that sent the answer shows it. */
-  private requestOf(place: number): Said | null {
+  private requestOf(place: number): TraceMessage | null {
     const sender = this.recording.events[this.pairs.senders[place] ?? -1]
     return sender?.kind === 'recv' ? sender.message : null
   }
@@ -176,15 +176,15 @@ class Judge {
     if (reply !== null) promise(cluster, node, peer, reply)
   }
 
-  private report({ line, node }: TraceEvent, what: Finding | null): void {
-    if (what !== null) this.problems.push({ line, server: idOf(node), what })
+  private report({ line, node }: TraceEvent, what: TraceRuleViolation | null): void {
+    if (what !== null) this.problems.push({ line, server: nodeIndexToServerId(node), what })
   }
 }
 
 /** Which message belongs to which, and what else the trace shows to be missing. */
-function pairsIn(events: readonly TraceEvent[]): Pairs {
-  const pairs = pairMessages(events)
-  const lost = lostLinesIn(events)
+function pairsIn(events: readonly TraceEvent[]): SendReceivePairing {
+  const pairs = pairSendsWithReceives(events)
+  const lost = countMissingTraceLines(events)
   return { ...pairs, lostLines: pairs.lostLines + lost, isComplete: pairs.isComplete && lost === 0 }
 }
 
@@ -198,12 +198,13 @@ function followingIn(events: readonly TraceEvent[]): Int32Array {
   return following
 }
 
-const isWhole = ({ hasGaps, events }: Recording): boolean => !hasGaps && !events.some(({ early }) => early)
+const isWhole = ({ hasGaps, events }: ParsedTrace): boolean => !hasGaps && !events.some(({ early }) => early)
 
-function promise(cluster: RecordedCluster, from: number, to: number, said: Said): void {
+function promise(cluster: RecordedCluster, from: number, to: number, said: TraceMessage): void {
   const { kind, term } = said
-  if (kind === 'RequestVote') cluster.promise(from, term, idOf(from))
-  else if (kind === 'RequestVoteReply') cluster.promise(from, term, said.granted ? idOf(to) : null)
+  if (kind === 'RequestVote') cluster.promise(from, term, nodeIndexToServerId(from))
+  else if (kind === 'RequestVoteReply')
+    cluster.promise(from, term, said.granted ? nodeIndexToServerId(to) : null)
   else if (kind === 'AppendEntriesReply') cluster.promise(from, term, null)
 }
 

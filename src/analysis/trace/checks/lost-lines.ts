@@ -1,22 +1,22 @@
 import type { TraceEvent } from '../event.ts'
-import { isAnswer } from '../recorded.ts'
+import { isReplyMessage } from '../recorded.ts'
 
 /** How many lines are missing for sure, as far as the other lines of the same server show it. */
-export const lostLinesIn = (events: readonly TraceEvent[]): number =>
-  unaskedAnswers(events) + skippedEntries(events)
+export const countMissingTraceLines = (events: readonly TraceEvent[]): number =>
+  countRepliesWithoutRequest(events) + skippedEntries(events)
 
 /** A request that a server answers had reached it. */
-export function unaskedAnswers(events: readonly TraceEvent[]): number {
+export function countRepliesWithoutRequest(events: readonly TraceEvent[]): number {
   /** How many requests each server has not answered yet, by server, asker and kind of answer. */
   const asked = new Map<string, number>()
   let lost = 0
   for (const { kind, node, peer, message, reply } of events) {
     if (message === null || reply !== null) continue
-    if (kind === 'recv' && !isAnswer(message)) {
+    if (kind === 'recv' && !isReplyMessage(message)) {
       const key = `${node} ${peer} ${message.kind}Reply`
       asked.set(key, (asked.get(key) ?? 0) + 1)
     }
-    if (kind !== 'send' || !isAnswer(message)) continue
+    if (kind !== 'send' || !isReplyMessage(message)) continue
     const key = `${node} ${peer} ${message.kind}`
     const open = asked.get(key)
     // Some traces have no requests.

@@ -1,16 +1,16 @@
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { Entry } from '../../../core/raft/log.ts'
 import type { TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import { type Members, membersIn } from './members.ts'
-import type { Moment } from './moment.ts'
-import type { Pairs } from './pairs.ts'
-import type { Finding } from './problem.ts'
-import { hasPlace, idOf, type RecordedCluster } from './recorded-cluster.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import { type InferredMembership, inferMembership } from './members.ts'
+import type { TraceCheckContext } from './moment.ts'
+import type { SendReceivePairing } from './pairs.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { logMatchesAt, nodeIndexToServerId, type RecordedCluster } from './recorded-cluster.ts'
 
 /** §5.2, §5.3: elections and commits need a majority. */
-export class MajorityJudge {
-  private readonly members: Members
+export class MajorityChecker {
+  private readonly members: InferredMembership
   /** Who has voted for whom, by term and candidate. */
   private readonly votes = new Map<string, Set<ServerId>>()
   /** The events of each server. */
@@ -25,8 +25,8 @@ export class MajorityJudge {
   private readonly servers: number
   private readonly canJudgeCommits: boolean
 
-  constructor(recording: Recording, { isUndisputed, isComplete }: Pairs) {
-    this.members = membersIn(recording)
+  constructor(recording: ParsedTrace, { isUndisputed, isComplete }: SendReceivePairing) {
+    this.members = inferMembership(recording)
     this.names = recording.names
     this.servers = recording.names.length
     this.isUndisputed = isUndisputed
@@ -39,7 +39,7 @@ export class MajorityJudge {
   }
 
   /** To be called for every event. */
-  judge(moment: Moment): Finding | null {
+  judge(moment: TraceCheckContext): TraceRuleViolation | null {
     const { before, after, node, line, kind, peer, message } = moment.event
     this.noteVotes(moment)
     if (kind === 'recv' && message?.kind === 'AppendEntriesReply' && message.success)
@@ -54,7 +54,7 @@ export class MajorityJudge {
   }
 
   /** A vote shows where it was given and where it arrives. One of the two lines may be missing. */
-  private noteVotes({ cluster, event }: Moment): void {
+  private noteVotes({ cluster, event }: TraceCheckContext): void {
     const { node, peer, kind, message, after } = event
     // A vote for the same candidate as in the term before looks like no new one.
     const mayRepeat =
@@ -62,20 +62,26 @@ export class MajorityJudge {
       message?.kind === 'RequestVote' &&
       event.reply === null &&
       after.vote.to === this.names[peer]
-    const candidate = mayRepeat ? idOf(peer) : after.vote.isSure ? cluster.voteOf(node, after) : null
-    if (candidate !== null) this.votersFor(after.term, candidate).add(idOf(node))
+    const candidate = mayRepeat
+      ? nodeIndexToServerId(peer)
+      : after.vote.isSure
+        ? cluster.voteOf(node, after)
+        : null
+    if (candidate !== null) this.votersFor(after.term, candidate).add(nodeIndexToServerId(node))
     if (kind === 'recv' && message?.kind === 'RequestVoteReply' && message.granted)
-      this.votersFor(message.term, idOf(node)).add(idOf(peer))
+      this.votersFor(message.term, nodeIndexToServerId(node)).add(nodeIndexToServerId(peer))
   }
 
-  private judgeElection({ cluster, event }: Moment): Finding | null {
+  private judgeElection({ cluster, event }: TraceCheckContext): TraceRuleViolation | null {
     const { term } = event.after
     const electorate = this.members.electorate(term, event.node)
     if (electorate === null || !this.isUndisputed) return null
-    const known = this.votersFor(term, idOf(event.node)).add(idOf(event.node))
+    const known = this.votersFor(term, nodeIndexToServerId(event.node)).add(nodeIndexToServerId(event.node))
     const isVoter = (id: ServerId) => known.has(id) || !this.hasNotVoted(id - 1, event, cluster)
     // The line in which a voter was asked may be missing.
-    const servers = [...new Set([...known, ...[...electorate].map(idOf)])].sort((a, b) => a - b)
+    const servers = [...new Set([...known, ...[...electorate].map(nodeIndexToServerId)])].sort(
+      (a, b) => a - b,
+    )
     const voters = servers.filter(isVoter)
     if (voters.length >= neededOf(servers.length, this.members)) return null
     return { kind: 'ElectedByMinority', term, voters, servers: servers.length }
@@ -92,7 +98,9 @@ export class MajorityJudge {
     if (next === undefined || next.after.term > after.term) return false
     if (next.after.term < after.term) return true
     const votesNow = next.message?.kind === 'RequestVote' && next.before.term < after.term
-    return votesNow || (next.after.vote.isSure && cluster.voteOf(node, next.after) !== idOf(leader))
+    return (
+      votesNow || (next.after.vote.isSure && cluster.voteOf(node, next.after) !== nodeIndexToServerId(leader))
+    )
   }
 
   private votersFor(term: number, candidate: ServerId): Set<ServerId> {
@@ -102,7 +110,7 @@ export class MajorityJudge {
     return voters
   }
 
-  private judgeCommit({ cluster, event }: Moment): Finding | null {
+  private judgeCommit({ cluster, event }: TraceCheckContext): TraceRuleViolation | null {
     const { commit: index, log } = event.after
     const entry = index > log.base ? log.buffer[index - 1 - log.base] : undefined
     if (entry === undefined || index > log.length) return null
@@ -110,12 +118,12 @@ export class MajorityJudge {
     const electorate = this.members.electorate(event.after.term, event.node)
     if (electorate?.size !== cluster.ids.length) return null
     const has = (node: number) =>
-      node === event.node || hasPlace(cluster.hostOf(node).server.log, index, entry.term)
+      node === event.node || logMatchesAt(cluster.hostOf(node).server.log, index, entry.term)
     const nodes = cluster.hosts.map((_, node) => node)
     if (2 * nodes.filter(has).length > nodes.length) return null
     const holders = nodes.filter((node) => has(node) || !this.lacks(node, event, entry))
     if (2 * holders.length > nodes.length) return null
-    const ids = holders.map(idOf)
+    const ids = holders.map(nodeIndexToServerId)
     return { kind: 'CommittedByMinority', index, holders: ids, servers: cluster.ids.length }
   }
 
@@ -125,7 +133,7 @@ export class MajorityJudge {
     if (!this.members.isTold(event, node)) return false
     if (next === undefined) return this.isComplete
     const { message, after } = next
-    if (!hasPlace(after.log, index, term)) return true
+    if (!logMatchesAt(after.log, index, term)) return true
     if (message?.kind !== 'AppendEntries') return false
     const prev = message.prev?.index ?? 0
     const isNew = prev < index && prev + message.entries.length >= index
@@ -156,5 +164,5 @@ function firstAfter(line: number, events: readonly TraceEvent[]): TraceEvent | u
  * While members change, majorities of two sets may decide (§6). So many votes can be enough, if they are in both sets: a
  * set of 2n − 1 has a majority of n, and two such sets that share n servers have 3n − 2.
  */
-const neededOf = (servers: number, { areFixed }: Members): number =>
+const neededOf = (servers: number, { areFixed }: InferredMembership): number =>
   areFixed ? Math.floor(servers / 2) + 1 : Math.ceil((servers + 2) / 3)

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
 
 /** A trace does not say who the members are, but its messages show it. */
-export interface Members {
+export interface InferredMembership {
   /** Whether the members never change, as far as anybody can see. */
   readonly areFixed: boolean
   /** Whether a server seems to be added or removed. */
@@ -16,7 +16,7 @@ export interface Members {
   isTold(event: TraceEvent, peer: number): boolean
 }
 
-export function membersIn({ names, events }: Recording): Members {
+export function inferMembership({ names, events }: ParsedTrace): InferredMembership {
   const asked = askedIn(events)
   const told = toldIn(events)
   const servers = names.length

@@ -1,17 +1,20 @@
 import type { Server } from '../../../core/raft/server.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { LogBuilder } from '../reading/log-builder.ts'
-import { idOf, type RecordedCluster } from './recorded-cluster.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { TraceLogBuilder } from '../reading/log-builder.ts'
+import { nodeIndexToServerId, type RecordedCluster } from './recorded-cluster.ts'
 
 /** An event to be judged, and what is known about the cluster at that time. */
-export interface Moment {
+export interface TraceCheckContext {
   readonly cluster: RecordedCluster
   readonly event: TraceEvent
-  readonly logs: LogBuilder
+  readonly logs: TraceLogBuilder
 }
 
 /** The core's server with a recorded state, ready to take a request. */
-export function serverWith({ cluster, event }: Moment, state: State): Server {
+export function createServerFromTraceState(
+  { cluster, event }: TraceCheckContext,
+  state: TraceServerState,
+): Server {
   return {
     ...cluster.hostOf(event.node).server,
     currentTerm: state.term,
@@ -25,9 +28,9 @@ export function serverWith({ cluster, event }: Moment, state: State): Server {
 }
 
 /** What every message between two servers has. */
-export const envelope = ({ event }: Moment, from: number, term: number) => ({
-  from: idOf(from),
-  to: idOf(event.node),
+export const createMessageEnvelope = ({ event }: TraceCheckContext, from: number, term: number) => ({
+  from: nodeIndexToServerId(from),
+  to: nodeIndexToServerId(event.node),
   leader: null,
-  term: term as State['term'],
+  term: term as TraceServerState['term'],
 })

@@ -1,39 +1,39 @@
 import type { TraceEvent } from '../event.ts'
-import { isAnswer } from '../recorded.ts'
-import type { Moment } from './moment.ts'
-import type { Pairs } from './pairs.ts'
-import type { Finding, Problem } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
+import { isReplyMessage } from '../recorded.ts'
+import type { TraceCheckContext } from './moment.ts'
+import type { SendReceivePairing } from './pairs.ts'
+import type { TraceProblem, TraceRuleViolation } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 /** §5.1, §5.2: each election needs a new term, and each leader a new election. Leaders add entries of their term. */
-export class OfficeJudge {
+export class RoleTransitionChecker {
   /** For each server, where it became a candidate without a new term. Asking for votes then is a problem. */
-  private readonly suspected: (Problem | null)[] = []
+  private readonly suspected: (TraceProblem | null)[] = []
   private readonly isComplete: boolean
 
-  constructor({ isComplete }: Pairs) {
+  constructor({ isComplete }: SendReceivePairing) {
     this.isComplete = isComplete
   }
 
-  judge({ cluster, event }: Moment): Problem[] {
+  judge({ cluster, event }: TraceCheckContext): TraceProblem[] {
     const { before, after, node, line, starts } = event
     if (before !== after) {
       const isIdle = before.role === 'follower' || before.role === 'pre-candidate'
       const isSame = before.term === after.term && isIdle && after.role === 'candidate'
-      const what: Finding = { kind: 'TermNotRaised', term: after.term }
+      const what: TraceRuleViolation = { kind: 'TermNotRaised', term: after.term }
       if (isSame && !starts && !cluster.mayForgetTerm(node, after.term))
-        this.suspected[node] = { line, server: idOf(node), what }
+        this.suspected[node] = { line, server: nodeIndexToServerId(node), what }
       else if (before.term !== after.term) this.suspected[node] = null
     }
     const what = judgeLeader(event, this.isComplete)
     const asked = this.judgeAsking(event)
     return [
       ...(asked === null ? [] : [asked]),
-      ...(what === null ? [] : [{ line, server: idOf(node), what }]),
+      ...(what === null ? [] : [{ line, server: nodeIndexToServerId(node), what }]),
     ]
   }
 
-  private judgeAsking({ kind, node, peer, message }: TraceEvent): Problem | null {
+  private judgeAsking({ kind, node, peer, message }: TraceEvent): TraceProblem | null {
     if (message?.kind !== 'RequestVote') return null
     const candidate = kind === 'send' ? node : peer
     const suspected = this.suspected[candidate] ?? null
@@ -43,7 +43,7 @@ export class OfficeJudge {
   }
 }
 
-function judgeLeader(event: TraceEvent, isComplete: boolean): Finding | null {
+function judgeLeader(event: TraceEvent, isComplete: boolean): TraceRuleViolation | null {
   const { before, after, starts, kind, message } = event
   if (before === after || starts || after.role !== 'leader') return null
   if (before.role === 'leader' && before.term < after.term) {
@@ -51,7 +51,7 @@ function judgeLeader(event: TraceEvent, isComplete: boolean): Finding | null {
     // A vote for itself shows another election, in lines that are missing.
     if (after.vote.to === before.vote.to) return null
     // If lines are missing, it may have won another election since, but no request tells it so.
-    if (!isComplete && isAnswer(message)) return null
+    if (!isComplete && isReplyMessage(message)) return null
     return { kind: 'KeptLeading', was: before.term, term: after.term }
   }
   if (before.role === 'follower' || before.term !== after.term || before.log === after.log) return null

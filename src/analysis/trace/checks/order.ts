@@ -1,11 +1,14 @@
 import type { TraceEvent } from '../event.ts'
-import type { Pairs } from './pairs.ts'
+import type { SendReceivePairing } from './pairs.ts'
 
 /**
  * The order in which the events happened, as their places in `events`. A trace may hold one server after the other, and
  * their clocks may differ, but no message arrives before it was sent.
  */
-export function orderOf(events: readonly TraceEvent[], { senders, isInOrder }: Pairs): Int32Array {
+export function computeCausalOrder(
+  events: readonly TraceEvent[],
+  { senders, isInOrder }: SendReceivePairing,
+): Int32Array {
   const order = Int32Array.from(events, (_, place) => place)
   return isInOrder ? order : merge(events, senders, order)
 }

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
+import type { TraceMessage } from '../recorded.ts'
 
 /** Which event sent the message of which. */
-export interface Pairs {
+export interface SendReceivePairing {
   /** For each event, the place of the event that sent its message; −1 if the trace does not show it. */
   readonly senders: Int32Array
   /** Whether the file has the events in the order in which they happened. */
@@ -15,17 +15,17 @@ export interface Pairs {
   readonly isComplete: boolean
   /** How many messages arrive whose line of sending is missing, though the trace has such lines. */
   readonly lostLines: number
-  readonly equals: readonly Equals[]
+  readonly equals: readonly IdenticalMessageGroup[]
 }
 
 /** The events that sent and received equal messages from one server to another, in their order. */
-export interface Equals {
+export interface IdenticalMessageGroup {
   readonly sent: number[]
   readonly received: number[]
 }
 
 /** Messages pair by their `id`, or by sender, receiver and content. One that arrives twice has one sender. */
-export function pairMessages(events: readonly TraceEvent[]): Pairs {
+export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceivePairing {
   const equals = equalMessages(events)
   const isInOrder = isByTime(events) && isCausal(equals)
   const { known, early } = arrivalsIn(equals)
@@ -79,12 +79,12 @@ function followedUp(events: readonly TraceEvent[]): number {
   return count
 }
 
-function equalMessages(events: readonly TraceEvent[]): readonly Equals[] {
-  const byKey = new Map<string, Equals>()
-  const at = (key: string): Equals => {
+function equalMessages(events: readonly TraceEvent[]): readonly IdenticalMessageGroup[] {
+  const byKey = new Map<string, IdenticalMessageGroup>()
+  const at = (key: string): IdenticalMessageGroup => {
     const known = byKey.get(key)
     if (known !== undefined) return known
-    const fresh: Equals = { sent: [], received: [] }
+    const fresh: IdenticalMessageGroup = { sent: [], received: [] }
     byKey.set(key, fresh)
     return fresh
   }
@@ -107,14 +107,17 @@ function isByTime(events: readonly TraceEvent[]): boolean {
 }
 
 /** Whether messages arrive after they were sent. Only those count that have no equal, and few may be mispaired. */
-function isCausal(equals: readonly Equals[]): boolean {
+function isCausal(equals: readonly IdenticalMessageGroup[]): boolean {
   const unique = equals.filter(({ sent, received }) => sent.length === 1 && received.length === 1)
   const { known, early } = arrivalsIn(unique)
   return early <= known / 20
 }
 
 /** How many messages are seen to be sent and to arrive, and how many of them in the wrong order. Of equal ones, the first counts. */
-function arrivalsIn(equals: readonly Equals[]): { readonly known: number; readonly early: number } {
+function arrivalsIn(equals: readonly IdenticalMessageGroup[]): {
+  readonly known: number
+  readonly early: number
+} {
   let known = 0
   let early = 0
   for (const { sent, received } of equals) {
@@ -127,11 +130,11 @@ function arrivalsIn(equals: readonly Equals[]): { readonly known: number; readon
   return { known, early }
 }
 
-const keyOf = (from: number, to: number, message: Said, id: string | null): string =>
+const keyOf = (from: number, to: number, message: TraceMessage, id: string | null): string =>
   id === null ? `${from}>${to} ${contentOf(message)}` : `${from}>${to} #${id}`
 
 /** Enough of a message to tell it from others. */
-function contentOf(said: Said): string {
+function contentOf(said: TraceMessage): string {
   const { kind, term } = said
   switch (kind) {
     case 'RequestVote':

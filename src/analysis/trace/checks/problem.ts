@@ -3,13 +3,13 @@ import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { RaftFact } from '../../../core/raft/facts.ts'
 
 /** Something in a trace that Raft forbids. */
-export interface Problem {
+export interface TraceProblem {
   /** The line that shows it. */
   readonly line: number
   readonly server: ServerId
-  readonly what: Finding
+  readonly what: TraceRuleViolation
   /** A line that is missing may explain it: then it is not held against the server. */
-  readonly isDoubtful?: boolean
+  readonly isInconclusive?: boolean
 }
 
 /** The last entry of a log. */
@@ -21,7 +21,7 @@ interface Last {
 type Of<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>
 
 /** Where a server did something else than the core, `fact` says what the core did instead, and why. */
-export type Finding =
+export type TraceRuleViolation =
   | { readonly kind: 'VotedAgainstRule'; readonly fact: Of<'VoteRefused'> }
   | { readonly kind: 'AcceptedAgainstRule'; readonly fact: Of<'AppendRefused'> }
   /** It answered that it has the leader's entries, but lacks this one. */

@@ -2,8 +2,8 @@ import { type Micros, type ServerId, serverId, type Term } from '../../../core/b
 import type { CheckableWorld } from '../../../core/check/watch.ts'
 import { emptyPersistent, firstConfiguration } from '../../../core/raft/server.ts'
 import { createHost, type Host, idleDisk } from '../../../core/simulation/host.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
 
 /** The servers of a trace as they are after each event, in the form that the judges of a simulated run know. */
 export class RecordedCluster implements CheckableWorld {
@@ -18,11 +18,11 @@ export class RecordedCluster implements CheckableWorld {
   /** Whether the trace shows what servers have told others, and when. */
   private readonly showsTelling: boolean
 
-  constructor({ names, events, hasGaps }: Recording) {
+  constructor({ names, events, hasGaps }: ParsedTrace) {
     this.names = names
     this.showsTelling = hasGaps || events.some(({ kind }) => kind === 'send')
     this.setup = { servers: names.length }
-    const ids = names.map((_, node) => idOf(node))
+    const ids = names.map((_, node) => nodeIndexToServerId(node))
     this.ids = ids
     const first = firstConfiguration(ids)
     this.hosts = ids.map((id) => {
@@ -66,13 +66,13 @@ export class RecordedCluster implements CheckableWorld {
   }
 
   /** The server that has this server's vote in its present term; `null` for nobody, or if the trace does not say. */
-  voteOf(node: number, { term, vote: { to, isSure } }: State): ServerId | null {
+  voteOf(node: number, { term, vote: { to, isSure } }: TraceServerState): ServerId | null {
     if (to === null) return null
     const candidate = this.names.indexOf(to)
     if (candidate < 0) return null
     const { disk } = this.hostOf(node)
-    const isTold = disk.currentTerm === term && disk.votedFor === idOf(candidate)
-    return isSure || isTold ? idOf(candidate) : null
+    const isTold = disk.currentTerm === term && disk.votedFor === nodeIndexToServerId(candidate)
+    return isSure || isTold ? nodeIndexToServerId(candidate) : null
   }
 
   /** Whether a server may have lost a term in a crash that the trace lacks: it has told nobody of it. */
@@ -81,7 +81,7 @@ export class RecordedCluster implements CheckableWorld {
   }
 
   /** The same for its vote. */
-  mayForgetVote(node: number, { term }: State): boolean {
+  mayForgetVote(node: number, { term }: TraceServerState): boolean {
     const { disk } = this.hostOf(node)
     return this.showsTelling && (disk.currentTerm < term || disk.votedFor === null)
   }
@@ -97,10 +97,10 @@ export class RecordedCluster implements CheckableWorld {
   }
 }
 
-export const idOf = (node: number): ServerId => serverId(node + 1)
+export const nodeIndexToServerId = (node: number): ServerId => serverId(node + 1)
 
 /** Whether the log has an entry of this term at an index, as far as it is known. */
-export function hasPlace(log: State['log'], index: number, term: number): boolean {
+export function logMatchesAt(log: TraceServerState['log'], index: number, term: number): boolean {
   if (index < log.base || index === 0) return true
   if (index === log.base) return log.baseTerm === term || log.baseTerm === 0
   return index <= log.length && log.buffer[index - 1 - log.base]?.term === term

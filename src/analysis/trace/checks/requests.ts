@@ -1,15 +1,15 @@
 import { type LogIndex, logIndex } from '../../../core/base/ids.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import type { Moment } from './moment.ts'
-import type { Finding } from './problem.ts'
-import { hasPlace } from './recorded-cluster.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { TraceMessage } from '../recorded.ts'
+import type { TraceCheckContext } from './moment.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { logMatchesAt } from './recorded-cluster.ts'
 
-type Append = Said & { kind: 'AppendEntries' }
+type Append = TraceMessage & { kind: 'AppendEntries' }
 
 /** A request whose answer has a line of its own. */
 interface Open {
-  readonly request: Said
+  readonly request: TraceMessage
   /** The event that received it. */
   readonly event: TraceEvent
 }
@@ -22,12 +22,12 @@ interface Told {
   readonly leaderCommit: number
 }
 
-export type JudgeAnswer = (
-  moment: Moment,
-  request: Said,
-  answer: Said,
-  states: readonly State[],
-) => Finding | null
+export type RpcReplyCheck = (
+  moment: TraceCheckContext,
+  request: TraceMessage,
+  answer: TraceMessage,
+  states: readonly TraceServerState[],
+) => TraceRuleViolation | null
 
 /** The requests of one server to another that have no answer yet. */
 interface Queue {
@@ -40,11 +40,11 @@ interface Queue {
 const MOST_OPEN = 32
 
 /** What each server was asked and told, as far as later lines depend on it. */
-export class Requests {
+export class PendingRequestTracker {
   private readonly open = new Map<string, Queue>()
   private readonly told: Told[] = []
 
-  add(event: TraceEvent, request: Said): void {
+  add(event: TraceEvent, request: TraceMessage): void {
     const key = `${event.node} ${event.peer} ${request.kind}Reply`
     const queue = this.open.get(key) ?? { requests: [], isComplete: true }
     this.open.set(key, queue)
@@ -58,12 +58,16 @@ export class Requests {
    * Pairs an answer with a request in the server's favour. A server that says yes is in the term of the request. If it has
    * gone on to a later one since, nobody knows in which state it decided.
    */
-  judgeAnswer(moment: Moment, answer: Said, judge: JudgeAnswer): Finding | null {
+  judgeAnswer(
+    moment: TraceCheckContext,
+    answer: TraceMessage,
+    judge: RpcReplyCheck,
+  ): TraceRuleViolation | null {
     const { node, peer, before } = moment.event
     const queue = this.open.get(`${node} ${peer} ${answer.kind}`)
     if (queue === undefined) return null
     const { requests, isComplete } = queue
-    let finding: Finding | null = null
+    let finding: TraceRuleViolation | null = null
     for (const [i, { request, event }] of requests.entries()) {
       const { term } = request
       if (term === null || term !== answer.term) continue
@@ -80,7 +84,11 @@ export class Requests {
    * Pairs a refusal with a request that had to be refused, if there is one. The others stay open for the answers that say
    * yes. A stale request is refused with the server's own, later term.
    */
-  refuse(moment: Moment, refusal: Said & { kind: 'AppendEntriesReply' }, judge: JudgeAnswer): void {
+  refuse(
+    moment: TraceCheckContext,
+    refusal: TraceMessage & { kind: 'AppendEntriesReply' },
+    judge: RpcReplyCheck,
+  ): void {
     const { node, peer, before } = moment.event
     const { requests = [] } = this.open.get(`${node} ${peer} ${refusal.kind}`) ?? {}
     const yes = { ...refusal, success: true }
@@ -98,20 +106,24 @@ export class Requests {
     const { requests = [] } = this.open.get(`${node} ${peer} ${request.kind}Reply`) ?? {}
     let least = request
     for (const { request: other } of requests)
-      if (other.kind === 'AppendEntries' && other.term === request.term && endOf(other) < endOf(least))
+      if (
+        other.kind === 'AppendEntries' &&
+        other.term === request.term &&
+        lastAppendedIndex(other) < lastAppendedIndex(least)
+      )
         least = other
     return least
   }
 
   /** Figure 2, AppendEntries 5: up to where the server may know that entries are committed. */
-  allowedCommit({ node, after }: TraceEvent, request: Said & { kind: 'AppendEntries' }): LogIndex {
+  allowedCommit({ node, after }: TraceEvent, request: TraceMessage & { kind: 'AppendEntries' }): LogIndex {
     const { term, prev, entries, leaderCommit } = request
     const known = this.told[node]
     const was = known?.term === term ? known : { term, vouched: 0, leaderCommit: 0 }
     if (known !== undefined && term < known.term) return logIndex(0)
     // A heartbeat without a place in the log carries only what the leader knows the server to have.
     const last = prev === null ? leaderCommit : prev.index + entries.length
-    const agrees = prev === null || hasPlace(after.log, last, (entries.at(-1) ?? prev).term)
+    const agrees = prev === null || logMatchesAt(after.log, last, (entries.at(-1) ?? prev).term)
     const now = {
       term,
       vouched: agrees ? Math.max(was.vouched, last) : was.vouched,
@@ -122,10 +134,10 @@ export class Requests {
   }
 }
 
-export const endOf = ({ prev, entries }: Append): number => (prev?.index ?? 0) + entries.length
+export const lastAppendedIndex = ({ prev, entries }: Append): number => (prev?.index ?? 0) + entries.length
 
 /** Whether a log has grown by something else than what a leader sent. */
-function hasOthers({ before, after }: TraceEvent, request: Said): boolean {
+function hasOthers({ before, after }: TraceEvent, request: TraceMessage): boolean {
   const last = after.log.buffer.at(-1)
   if (request.kind !== 'AppendEntries' || last === undefined || after.log.length <= before.log.length)
     return false

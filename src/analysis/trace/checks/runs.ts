@@ -1,10 +1,10 @@
-import type { State, TraceEvent } from '../event.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
 
 /**
  * The tests of a program often write one run after the other into the same file. A new one begins where servers start
  * with nothing, and no other server goes on after that.
  */
-export function runsIn(events: readonly TraceEvent[]): (readonly TraceEvent[])[] {
+export function splitTraceIntoRuns(events: readonly TraceEvent[]): (readonly TraceEvent[])[] {
   const runs: (readonly TraceEvent[])[] = []
   let begin = 0
   for (const start of blankStarts(events)) {
@@ -23,7 +23,7 @@ function blankStarts(events: readonly TraceEvent[]): number[] {
   )
 }
 
-const isBlank = ({ term, log }: State): boolean => term <= 1 && log.length === 0
+const isBlank = ({ term, log }: TraceServerState): boolean => term <= 1 && log.length === 0
 
 /** Whether everything up to the next such place is by servers that have started here. */
 function isNewCluster(events: readonly TraceEvent[], start: number): boolean {

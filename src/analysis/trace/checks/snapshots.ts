@@ -3,23 +3,23 @@ import { configurationOf } from '../../../core/raft/configuration.ts'
 import { termAt } from '../../../core/raft/log.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
 import type { TraceEvent } from '../event.ts'
-import type { RecordedPlace, Said } from '../recorded.ts'
-import type { Acknowledged } from './acknowledged.ts'
-import { factOf, reactionOf } from './as-the-core.ts'
-import { envelope, type Moment, serverWith } from './moment.ts'
-import type { Finding } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
+import type { RecordedEntryId, TraceMessage } from '../recorded.ts'
+import type { AcknowledgedEntryTracker } from './acknowledged.ts'
+import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceRuleViolation } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 /** §7; Figure 13: a snapshot must not take back what is committed, and ends the log where the two disagree. */
-export function judgeSnapshot(
-  moment: Moment,
-  request: Said & { kind: 'InstallSnapshot' },
-  acknowledged: Acknowledged,
-): Finding | null {
+export function checkInstallSnapshot(
+  moment: TraceCheckContext,
+  request: TraceMessage & { kind: 'InstallSnapshot' },
+  acknowledged: AcknowledgedEntryTracker,
+): TraceRuleViolation | null {
   const { last } = request
   const { before, after, peer } = moment.event
   if (last === null || before === after) return null
-  const leader = idOf(peer)
+  const leader = nodeIndexToServerId(peer)
   const index = logIndex(last.index)
   const theirs = term(last.term)
   const isInstalled = after.log.base === index && before.log.base !== index
@@ -45,7 +45,7 @@ export function judgeSnapshot(
 }
 
 /** §7: a server takes a snapshot only of entries that it has applied. */
-export function judgeCompaction({ before, after, message }: TraceEvent): Finding | null {
+export function checkLogCompaction({ before, after, message }: TraceEvent): TraceRuleViolation | null {
   const { log, commit: commitIndex } = after
   if (log.base <= before.log.base || commitIndex >= log.base || message?.kind === 'InstallSnapshot')
     return null
@@ -54,9 +54,9 @@ export function judgeCompaction({ before, after, message }: TraceEvent): Finding
 
 /** What the core says to the snapshot. */
 function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
-  moment: Moment,
+  moment: TraceCheckContext,
   of: number,
-  { index, term: lastTerm }: RecordedPlace,
+  { index, term: lastTerm }: RecordedEntryId,
   kind: Kind,
 ) {
   const snapshot: Snapshot = {
@@ -68,12 +68,12 @@ function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
     bytes: 1,
   }
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
-  const reaction = reactionOf(serverWith(moment, moment.event.before), {
+  const reaction = stepReferenceRaft(createServerFromTraceState(moment, moment.event.before), {
     kind: 'Message',
     message: {
-      ...envelope(moment, moment.event.peer, of),
+      ...createMessageEnvelope(moment, moment.event.peer, of),
       kind: 'InstallSnapshot',
-      leaderId: idOf(moment.event.peer),
+      leaderId: nodeIndexToServerId(moment.event.peer),
       lastIncludedIndex,
       lastIncludedTerm,
       offset: 0,
@@ -83,5 +83,5 @@ function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
       rpcId: 0,
     },
   })
-  return reaction === null ? undefined : factOf(reaction, kind)
+  return reaction === null ? undefined : findReferenceFact(reaction, kind)
 }

@@ -1,13 +1,13 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
 import type { TraceEvent } from '../event.ts'
-import { isAnswer, type Said } from '../recorded.ts'
-import { factOf, reactionOf } from './as-the-core.ts'
-import { envelope, type Moment, serverWith } from './moment.ts'
-import type { Problem } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
+import { isReplyMessage, type TraceMessage } from '../recorded.ts'
+import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceProblem } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 /** Messages whose higher term every server must adopt. A RequestVote may be disregarded (D 4.2.3). */
-const BINDING: ReadonlySet<Said['kind']> = new Set([
+const BINDING: ReadonlySet<TraceMessage['kind']> = new Set([
   'AppendEntries',
   'InstallSnapshot',
   'RequestVoteReply',
@@ -16,12 +16,12 @@ const BINDING: ReadonlySet<Said['kind']> = new Set([
 ])
 
 /** §5.1: a server that hears of a higher term adopts it. */
-export class TermJudge {
+export class TermAdoptionChecker {
   /** For each server, what is a problem unless its next line has the higher term. */
-  private readonly suspected: (Problem | null)[] = []
+  private readonly suspected: (TraceProblem | null)[] = []
 
   /** `requestOf` finds what the message answers; `null` if it answers nothing, or nobody knows what. */
-  judge(moment: Moment, requestOf: () => Said | null): Problem | null {
+  judge(moment: TraceCheckContext, requestOf: () => TraceMessage | null): TraceProblem | null {
     const { event } = moment
     const { node, kind, before, after } = event
     const suspected = this.suspected[node] ?? null
@@ -34,26 +34,28 @@ export class TermJudge {
     return after.term < what.fact.term || (isElection && after.term === what.fact.term) ? suspected : null
   }
 
-  private suspect(moment: Moment, requestOf: () => Said | null): Problem | null {
+  private suspect(moment: TraceCheckContext, requestOf: () => TraceMessage | null): TraceProblem | null {
     const { message, after, line, node } = moment.event
     if (message === null || !BINDING.has(message.kind) || (message.term ?? 0) <= after.term) return null
     // A server may drop what answers a request of an earlier term.
-    if (isAnswer(message) && requestOf()?.term !== after.term) return null
+    if (isReplyMessage(message) && requestOf()?.term !== after.term) return null
     const fact = adoptionOf(moment, message)
-    return fact === null ? null : { line, server: idOf(node), what: { kind: 'HigherTermIgnored', fact } }
+    return fact === null
+      ? null
+      : { line, server: nodeIndexToServerId(node), what: { kind: 'HigherTermIgnored', fact } }
   }
 }
 
 /** The core adopts the term of any message before it handles it, so any kind will do. */
-function adoptionOf(moment: Moment, message: Said) {
+function adoptionOf(moment: TraceCheckContext, message: TraceMessage) {
   const { peer, after }: TraceEvent = moment.event
   const none = logIndex(0)
-  const server = serverWith(moment, after)
+  const server = createServerFromTraceState(moment, after)
   server.role = after.role
-  const reaction = reactionOf(server, {
+  const reaction = stepReferenceRaft(server, {
     kind: 'Message',
     message: {
-      ...envelope(moment, peer, message.term ?? 0),
+      ...createMessageEnvelope(moment, peer, message.term ?? 0),
       kind: 'AppendEntriesReply',
       success: false,
       rpcId: 0,
@@ -63,7 +65,7 @@ function adoptionOf(moment: Moment, message: Said) {
       conflict: null,
     },
   })
-  const fact = reaction === null ? undefined : factOf(reaction, 'TermAdopted')
+  const fact = reaction === null ? undefined : findReferenceFact(reaction, 'TermAdopted')
   if (fact === undefined || message.kind === 'Other') return null
   return { ...fact, message: message.kind }
 }

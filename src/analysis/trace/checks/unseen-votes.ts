@@ -1,35 +1,35 @@
 import type { TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import type { Moment } from './moment.ts'
-import type { Problem } from './problem.ts'
-import { idOf } from './recorded-cluster.ts'
-import { judgeVote } from './votes.ts'
+import type { TraceMessage } from '../recorded.ts'
+import type { TraceCheckContext } from './moment.ts'
+import type { TraceProblem } from './problem.ts'
+import { nodeIndexToServerId } from './recorded-cluster.ts'
+import { checkGrantedVote } from './votes.ts'
 
 /**
  * Some traces show a vote only where it arrives. It was given where the voter was asked, perhaps in a later line if the clocks
  * differ: so all of this is judged in the end.
  */
-export class UnseenVotes {
+export class UnloggedVoteChecker {
   /** What each voter would have done wrong with a vote, by term, voter and candidate; `null` where it was right. */
-  private readonly asked = new Map<string, (Problem | null)[]>()
+  private readonly asked = new Map<string, (TraceProblem | null)[]>()
   private readonly arrived = new Set<string>()
 
-  ask(moment: Moment, request: Said): void {
+  ask(moment: TraceCheckContext, request: TraceMessage): void {
     const { node, peer, line, before, after } = moment.event
     if (request.kind !== 'RequestVote' || before.term > request.term) return
-    const what = judgeVote(moment, request, [before, after])
+    const what = checkGrantedVote(moment, request, [before, after])
     const key = `${request.term} ${node} ${peer}`
     const known = this.asked.get(key) ?? []
     this.asked.set(key, known)
-    known.push(what === null ? null : { line, server: idOf(node), what })
+    known.push(what === null ? null : { line, server: nodeIndexToServerId(node), what })
   }
 
-  arrive({ node, peer }: TraceEvent, answer: Said): void {
+  arrive({ node, peer }: TraceEvent, answer: TraceMessage): void {
     if (answer.kind === 'RequestVoteReply' && answer.granted)
       this.arrived.add(`${answer.term} ${peer} ${node}`)
   }
 
-  judge(): Problem[] {
+  judge(): TraceProblem[] {
     return [...this.arrived].flatMap((key) => {
       const known = this.asked.get(key) ?? []
       const last = known.at(-1) ?? null

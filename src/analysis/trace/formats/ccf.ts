@@ -1,20 +1,20 @@
-import type { LineRead, RecordedPlace, RecordedState, Said } from '../recorded.ts'
-import { Fields } from './fields.ts'
-import { FollowedLogs } from './followed-logs.ts'
-import type { Format, LineReader } from './format.ts'
-import { roleOf } from './own.ts'
+import type { LineParseResult, RecordedEntryId, RecordedServerState, TraceMessage } from '../recorded.ts'
+import { JsonFieldReader } from './fields.ts'
+import { LogReconstructor } from './followed-logs.ts'
+import type { TraceFormat, TraceLineReader } from './format.ts'
+import { parseRaftRole } from './own.ts'
 
 /** The `raft_trace` lines of CCF, the Confidential Consortium Framework. It calls a term a view. */
-export const ccf: Format = {
+export const CCF_TRACE_FORMAT: TraceFormat = {
   name: 'CCF',
   create: () => new CcfReader(),
 }
 
-class CcfReader implements LineReader {
-  private readonly logs = new FollowedLogs()
+class CcfReader implements TraceLineReader {
+  private readonly logs = new LogReconstructor()
 
-  readonly json = (object: object): LineRead => {
-    const line = new Fields(object)
+  readonly json = (object: object): LineParseResult => {
+    const line = new JsonFieldReader(object)
     const tag = line.text('tag')
     if (tag !== 'raft_trace') return tag === undefined ? { why: 'It is no line of a raft_trace.' } : null
     const about = line.inside('msg')
@@ -24,15 +24,20 @@ class CcfReader implements LineReader {
     return this.read(node, about, state, line.number('hts') ?? null)
   }
 
-  private read(node: string, about: Fields, state: Fields, at: number | null): LineRead {
+  private read(
+    node: string,
+    about: JsonFieldReader,
+    state: JsonFieldReader,
+    at: number | null,
+  ): LineParseResult {
     const name = about.text('function') ?? ''
     const packet = about.inside('packet')
     const term = state.number('currentview') ?? 0
     const last = state.number('lastidx') ?? 0
-    const role = roleOf(state.text('leadershipstate')) ?? 'follower'
+    const role = parseRaftRole(state.text('leadershipstate')) ?? 'follower'
     const commit = state.number('commitidx')
     const message = packet === undefined ? null : this.saidOf(packet, isAllCommittable(about, last))
-    const told: RecordedState = {
+    const told: RecordedServerState = {
       term,
       role,
       ...(commit === undefined ? {} : { commit }),
@@ -56,7 +61,7 @@ class CcfReader implements LineReader {
     }
   }
 
-  private saidOf(packet: Fields, isComparable: boolean): Said {
+  private saidOf(packet: JsonFieldReader, isComparable: boolean): TraceMessage {
     const term = packet.number('term') ?? 0
     const name = packet.text('msg') ?? ''
     switch (name) {
@@ -90,9 +95,10 @@ class CcfReader implements LineReader {
 }
 
 /** Elections compare only entries up to the last signature, so a log with more after it cannot be compared here. */
-const isAllCommittable = (about: Fields, last: number): boolean => about.number('committableindices') === last
+const isAllCommittable = (about: JsonFieldReader, last: number): boolean =>
+  about.number('committableindices') === last
 
-const placeIn = (packet: Fields, index: string, term: string): RecordedPlace => ({
+const placeIn = (packet: JsonFieldReader, index: string, term: string): RecordedEntryId => ({
   index: packet.number(index) ?? 0,
   term: packet.number(term) ?? 0,
 })

@@ -1,11 +1,17 @@
-import type { EventKind, LineRead, Recorded, RecordedState, Said } from '../recorded.ts'
-import { type EtcdMessage, saidBy } from './etcd-messages.ts'
-import { numberOf, textOf } from './fields.ts'
-import type { Format, LineReader } from './format.ts'
-import { roleOf } from './own.ts'
+import type {
+  LineParseResult,
+  ParsedTraceLine,
+  RecordedServerState,
+  TraceEventKind,
+  TraceMessage,
+} from '../recorded.ts'
+import { convertEtcdMessage, type EtcdMessage } from './etcd-messages.ts'
+import { coerceToNumber, coerceToString } from './fields.ts'
+import type { TraceFormat, TraceLineReader } from './format.ts'
+import { parseRaftRole } from './own.ts'
 
 /** What etcd/raft logs in plain text: `1->2 MsgApp Term:1 Log:1/3`, `INFO 1 became leader at term 1`. */
-export const etcdLog: Format = {
+export const ETCD_LOG_FORMAT: TraceFormat = {
   name: 'etcd/raft log',
   create: () => new EtcdLogReader(),
 }
@@ -30,7 +36,7 @@ const STARTED =
 const RESTORED =
   /\b(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
 
-class EtcdLogReader implements LineReader {
+class EtcdLogReader implements TraceLineReader {
   /** Whose lines these are, under a heading. */
   private node: string | null = null
   private isReceiving = false
@@ -42,12 +48,12 @@ class EtcdLogReader implements LineReader {
   private readonly terms = new Map<string, number>()
 
   /** A program may write the same lines as JSON. */
-  readonly json = (object: object): LineRead => {
-    const message = textOf((object as { readonly msg?: unknown }).msg)
+  readonly json = (object: object): LineParseResult => {
+    const message = coerceToString((object as { readonly msg?: unknown }).msg)
     return message === undefined ? null : this.text(message)
   }
 
-  readonly text = (whole: string): LineRead => {
+  readonly text = (whole: string): LineParseResult => {
     const line = whole.trim()
     const heading = HEADING.exec(line)?.groups
     if (heading !== undefined) this.begin(heading)
@@ -69,7 +75,7 @@ class EtcdLogReader implements LineReader {
     this.areNew = false
   }
 
-  private messageIn(groups: Groups): LineRead {
+  private messageIn(groups: Groups): LineParseResult {
     const { from = '', to = '', type = '', rest = '' } = groups
     // Messages to threads of the same server, and those that stand for a finished write.
     if (from === to || /Thread$/.test(from) || /Thread$/.test(to)) return null
@@ -80,7 +86,7 @@ class EtcdLogReader implements LineReader {
       term: Number(groups['term']),
       logTerm: Number(groups['logTerm']),
       index: Number(groups['index']),
-      commit: numberOf(/ Commit:(\d+)/.exec(rest)?.[1]) ?? 0,
+      commit: coerceToNumber(/ Commit:(\d+)/.exec(rest)?.[1]) ?? 0,
       reject: rest.includes(' Rejected'),
     }
     const entries = [...rest.matchAll(/\b(\d+)\/\d+ Entry/g)].map(([, term]) => ({
@@ -88,7 +94,7 @@ class EtcdLogReader implements LineReader {
       command: null,
     }))
     const node = this.isReceiving ? to : from
-    const said = saidBy(message, entries)
+    const said = convertEtcdMessage(message, entries)
     // Without a log of the server there is nothing to compare.
     const isKnown = this.known.has(node)
     const about = said.kind === 'AppendEntries' && !isKnown ? { ...said, prev: null } : said
@@ -98,7 +104,7 @@ class EtcdLogReader implements LineReader {
   }
 
   /** What a message shows about the server that sends it, or has received it. */
-  private stateBy(node: string, { kind, term }: Said, event: EventKind): RecordedState {
+  private stateBy(node: string, { kind, term }: TraceMessage, event: TraceEventKind): RecordedServerState {
     if (kind.startsWith('PreVote') || term === null || (event === 'recv' && kind === 'RequestVote')) return {}
     const leads = event === 'send' && kind === 'AppendEntries' && term >= (this.terms.get(node) ?? 0)
     const follows = event === 'recv' && term > (this.terms.get(node) ?? 0)
@@ -113,7 +119,7 @@ class EtcdLogReader implements LineReader {
     return latest
   }
 
-  private hardStateIn(node: string, groups: Groups): LineRead {
+  private hardStateIn(node: string, groups: Groups): LineParseResult {
     const [term, commit] = [Number(groups['term']), Number(groups['commit'])]
     const vote = groups['vote'] ?? null
     this.terms.set(node, term)
@@ -129,18 +135,18 @@ class EtcdLogReader implements LineReader {
   }
 
   /** Some entries were not logged. */
-  private unknownTo(node: string, index: number): RecordedState {
+  private unknownTo(node: string, index: number): RecordedServerState {
     this.known.set(node, { base: index, last: index })
     return { snapshot: { index, term: 0 }, log: { from: null, entries: [] } }
   }
 
-  private snapshotIn(node: string, { index, logTerm }: Groups): LineRead {
+  private snapshotIn(node: string, { index, logTerm }: Groups): LineParseResult {
     const snapshot = { index: Number(index), term: Number(logTerm) }
     this.known.set(node, { base: snapshot.index, last: snapshot.index })
     return recorded(node, 'state', { snapshot, log: { from: null, entries: [] } })
   }
 
-  private entryIn({ term, index: at, command }: Groups): LineRead {
+  private entryIn({ term, index: at, command }: Groups): LineParseResult {
     const { node, areNew } = this
     const known = node === null ? undefined : this.known.get(node)
     if (node === null || !areNew || known === undefined) return null
@@ -152,10 +158,10 @@ class EtcdLogReader implements LineReader {
     return recorded(node, 'state', state)
   }
 
-  private newsIn(line: string): LineRead {
+  private newsIn(line: string): LineParseResult {
     const became = BECAME.exec(line)?.groups
     if (became !== undefined) {
-      const role = roleOf(became['role'])
+      const role = parseRaftRole(became['role'])
       this.terms.set(became['node'] ?? '', Number(became['term']))
       const state = { term: Number(became['term']), ...(role === undefined ? {} : { role }) }
       return recorded(became['node'] ?? '', role === 'candidate' ? 'timeout' : 'state', state)
@@ -173,7 +179,7 @@ class EtcdLogReader implements LineReader {
   }
 }
 
-const recorded = (node: string, event: EventKind, state: RecordedState): Recorded => ({
+const recorded = (node: string, event: TraceEventKind, state: RecordedServerState): ParsedTraceLine => ({
   node,
   event,
   at: null,

@@ -1,4 +1,4 @@
-import type { RecordedEntry, Said } from '../recorded.ts'
+import type { RecordedLogEntry, TraceMessage } from '../recorded.ts'
 
 /** A message of etcd/raft, as its logs and traces show it. */
 export interface EtcdMessage {
@@ -12,7 +12,7 @@ export interface EtcdMessage {
   readonly reject: boolean
 }
 
-export function saidBy(message: EtcdMessage, entries: readonly RecordedEntry[]): Said {
+export function convertEtcdMessage(message: EtcdMessage, entries: readonly RecordedLogEntry[]): TraceMessage {
   const { type, term, index, logTerm, commit, reject } = message
   const place = { index, term: logTerm }
   switch (type) {

@@ -1,21 +1,21 @@
-import type { EventKind, LineRead, RecordedState } from '../recorded.ts'
-import { type EtcdMessage, saidBy } from './etcd-messages.ts'
-import { Fields } from './fields.ts'
-import { FollowedLogs } from './followed-logs.ts'
-import type { Format, LineReader } from './format.ts'
-import { roleOf } from './own.ts'
+import type { LineParseResult, RecordedServerState, TraceEventKind } from '../recorded.ts'
+import { convertEtcdMessage, type EtcdMessage } from './etcd-messages.ts'
+import { JsonFieldReader } from './fields.ts'
+import { LogReconstructor } from './followed-logs.ts'
+import type { TraceFormat, TraceLineReader } from './format.ts'
+import { parseRaftRole } from './own.ts'
 
 /** The state trace that etcd/raft writes if it is built with the tag `with_tla`. */
-export const etcdState: Format = {
+export const ETCD_STATE_TRACE_FORMAT: TraceFormat = {
   name: 'etcd/raft state trace',
   create: () => new EtcdStateReader(),
 }
 
-class EtcdStateReader implements LineReader {
-  private readonly logs = new FollowedLogs()
+class EtcdStateReader implements TraceLineReader {
+  private readonly logs = new LogReconstructor()
 
-  readonly json = (object: object): LineRead => {
-    const line = new Fields(object)
+  readonly json = (object: object): LineParseResult => {
+    const line = new JsonFieldReader(object)
     const about = line.inside('event')
     const state = about?.inside('state')
     const node = about?.text('nid')
@@ -26,14 +26,19 @@ class EtcdStateReader implements LineReader {
     return this.read(node, about, state, seconds === undefined ? null : Math.round(seconds * 1e6))
   }
 
-  private read(node: string, about: Fields, state: Fields, at: number | null): LineRead {
+  private read(
+    node: string,
+    about: JsonFieldReader,
+    state: JsonFieldReader,
+    at: number | null,
+  ): LineParseResult {
     const name = about.text('name') ?? ''
     const term = state.number('term') ?? 0
-    const role = roleOf(about.text('role')) ?? 'follower'
+    const role = parseRaftRole(about.text('role')) ?? 'follower'
     const vote = state.text('vote')
     const message = about.inside('msg')
     const sent = message === undefined ? null : messageOf(message)
-    const told: RecordedState = {
+    const told: RecordedServerState = {
       term,
       role,
       vote: vote === undefined || vote === '0' ? null : vote,
@@ -41,7 +46,7 @@ class EtcdStateReader implements LineReader {
       ...this.logs.after({ node, last: about.number('log') ?? 0, term, isLeader: role === 'leader' }),
     }
     const entries = this.logs.sent(sent?.term ?? 0, sent?.index ?? 0, message?.number('entries') ?? 0)
-    const said = sent === null ? null : saidBy(sent, entries)
+    const said = sent === null ? null : convertEtcdMessage(sent, entries)
     const event = eventOf(name)
     const isAccepted = event === 'send' && said?.kind === 'AppendEntriesReply' && said.success
     const other = event === 'send' ? sent?.to : sent?.from
@@ -63,14 +68,14 @@ class EtcdStateReader implements LineReader {
   }
 }
 
-function eventOf(name: string): EventKind {
+function eventOf(name: string): TraceEventKind {
   if (name.startsWith('Send')) return 'send'
   if (name.startsWith('Receive')) return 'recv'
   if (name === 'InitState') return 'start'
   return name === 'BecomeCandidate' ? 'timeout' : 'state'
 }
 
-const messageOf = (message: Fields): EtcdMessage => ({
+const messageOf = (message: JsonFieldReader): EtcdMessage => ({
   type: message.text('type') ?? '',
   from: message.text('from') ?? '',
   to: message.text('to') ?? '',

@@ -1,5 +1,5 @@
 /** The fields of a JSON object. Names match regardless of case and underscores. */
-export class Fields {
+export class JsonFieldReader {
   private readonly values = new Map<string, unknown>()
 
   constructor(object: object) {
@@ -22,17 +22,17 @@ export class Fields {
 
   /** Some encoders write large numbers as text. */
   number(...names: readonly string[]): number | undefined {
-    return numberOf(this.get(...names))
+    return coerceToNumber(this.get(...names))
   }
 
   text(...names: readonly string[]): string | undefined {
-    return textOf(this.get(...names))
+    return coerceToString(this.get(...names))
   }
 
   /** The fields of an object inside this one. */
-  inside(...names: readonly string[]): Fields | undefined {
+  inside(...names: readonly string[]): JsonFieldReader | undefined {
     const value = this.get(...names)
-    return isObject(value) ? new Fields(value) : undefined
+    return isNonArrayObject(value) ? new JsonFieldReader(value) : undefined
   }
 }
 
@@ -48,13 +48,13 @@ function plainName(key: string): string {
   return plain
 }
 
-export function numberOf(value: unknown): number | undefined {
+export function coerceToNumber(value: unknown): number | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? value : undefined
   return typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value) ? Number(value) : undefined
 }
 
-export const textOf = (value: unknown): string | undefined =>
+export const coerceToString = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : undefined
 
-export const isObject = (value: unknown): value is object =>
+export const isNonArrayObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

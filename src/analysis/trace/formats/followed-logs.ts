@@ -1,7 +1,7 @@
-import type { RecordedEntry, RecordedLog, RecordedPlace } from '../recorded.ts'
+import type { RecordedEntryId, RecordedLog, RecordedLogEntry } from '../recorded.ts'
 
 /** What a line says about a server's log, if it has no entries. */
-export interface LogEnd {
+export interface LastLogIndexReport {
   readonly node: string
   readonly last: number
   readonly term: number
@@ -12,13 +12,16 @@ export interface LogEnd {
  * Some formats show only the last index of each log. The entries follow from who added them: a leader adds entries of its
  * term, and a follower has those of its leader.
  */
-export class FollowedLogs {
-  private readonly logs = new Map<string, RecordedEntry[]>()
+export class LogReconstructor {
+  private readonly logs = new Map<string, RecordedLogEntry[]>()
   /** What the leader of each term has. */
-  private readonly leaders = new Map<number, RecordedEntry[]>()
+  private readonly leaders = new Map<number, RecordedLogEntry[]>()
 
   /** What to record of a server's log; `{}` if it is unchanged. */
-  after({ node, last, term, isLeader }: LogEnd): { log?: RecordedLog; snapshot?: RecordedPlace } {
+  after({ node, last, term, isLeader }: LastLogIndexReport): {
+    log?: RecordedLog
+    snapshot?: RecordedEntryId
+  } {
     const known = this.logs.get(node)
     const log = known ?? []
     this.logs.set(node, log)
@@ -44,16 +47,16 @@ export class FollowedLogs {
     let first = Math.min(upTo, log.length, leader.length)
     while (first > 0 && log[first - 1]?.term !== leader[first - 1]?.term) first--
     if (first === Math.min(upTo, log.length, leader.length)) return {}
-    for (let i = first; i < Math.min(upTo, leader.length); i++) log[i] = leader[i] as RecordedEntry
+    for (let i = first; i < Math.min(upTo, leader.length); i++) log[i] = leader[i] as RecordedLogEntry
     return { log: { from: first + 1, entries: log.slice(first) } }
   }
 
   /** The entries that the leader of a term sends. */
-  sent(term: number, prev: number, count: number): RecordedEntry[] {
+  sent(term: number, prev: number, count: number): RecordedLogEntry[] {
     const leader = this.leaders.get(term)
     return Array.from({ length: count }, (_, i) => leader?.[prev + i] ?? entryOf(term))
   }
 }
 
-const UNKNOWN: RecordedEntry = { term: 0, command: null }
-const entryOf = (term: number): RecordedEntry => ({ term, command: null })
+const UNKNOWN: RecordedLogEntry = { term: 0, command: null }
+const entryOf = (term: number): RecordedLogEntry => ({ term, command: null })

@@ -1,14 +1,14 @@
-import type { LineRead } from '../recorded.ts'
+import type { LineParseResult } from '../recorded.ts'
 
 /** A way to write traces. To add one, write it in a file of this folder and list it in `formats.ts`. */
-export interface Format {
+export interface TraceFormat {
   readonly name: string
   /** Makes a reader for one file. A reader may remember earlier lines. */
-  create(): LineReader
+  create(): TraceLineReader
 }
 
 /** Reads the lines of a file in order: lines with a JSON object, or any other text. */
-export interface LineReader {
-  readonly json?: (object: object) => LineRead
-  readonly text?: (line: string) => LineRead
+export interface TraceLineReader {
+  readonly json?: (object: object) => LineParseResult
+  readonly text?: (line: string) => LineParseResult
 }

@@ -1,8 +1,13 @@
-import { ccf } from './ccf.ts'
-import { etcdLog } from './etcd-log.ts'
-import { etcdState } from './etcd-state.ts'
-import type { Format } from './format.ts'
-import { own } from './own.ts'
+import { CCF_TRACE_FORMAT } from './ccf.ts'
+import { ETCD_LOG_FORMAT } from './etcd-log.ts'
+import { ETCD_STATE_TRACE_FORMAT } from './etcd-state.ts'
+import type { TraceFormat } from './format.ts'
+import { NATIVE_TRACE_FORMAT } from './own.ts'
 
 /** In the order in which a new file's lines are tried. */
-export const FORMATS: readonly Format[] = [own, etcdState, ccf, etcdLog]
+export const TRACE_FORMATS: readonly TraceFormat[] = [
+  NATIVE_TRACE_FORMAT,
+  ETCD_STATE_TRACE_FORMAT,
+  CCF_TRACE_FORMAT,
+  ETCD_LOG_FORMAT,
+]

@@ -1,22 +1,22 @@
 import type { Role } from '../../../core/raft/server.ts'
 import type {
-  EventKind,
-  LineRead,
-  RecordedEntry,
+  LineParseResult,
+  RecordedEntryId,
   RecordedLog,
-  RecordedPlace,
-  RecordedState,
-  Said,
+  RecordedLogEntry,
+  RecordedServerState,
+  TraceEventKind,
+  TraceMessage,
 } from '../recorded.ts'
-import { Fields, isObject, numberOf, textOf } from './fields.ts'
-import type { Format } from './format.ts'
+import { coerceToNumber, coerceToString, isNonArrayObject, JsonFieldReader } from './fields.ts'
+import type { TraceFormat } from './format.ts'
 
 /** The format of docs/trace.md. */
-export const own: Format = {
+export const NATIVE_TRACE_FORMAT: TraceFormat = {
   name: 'trace',
   create: () => {
     const habits = { indexes: new Indexes(), roles: new Roles() }
-    return { json: (object) => read(new Fields(object), habits) }
+    return { json: (object) => read(new JsonFieldReader(object), habits) }
   },
 }
 
@@ -33,7 +33,7 @@ class Indexes {
   }
 
   /** An encoder may leave out a zero, but not both numbers of a place that matters. */
-  place(index: number | undefined, term: number | undefined): RecordedPlace | null {
+  place(index: number | undefined, term: number | undefined): RecordedEntryId | null {
     if (index === undefined && term === undefined) return null
     return { index: this.from(index ?? 0), term: Math.max(0, term ?? 0) }
   }
@@ -43,8 +43,8 @@ class Indexes {
 class Roles {
   private readonly known = new Map<string, Role>()
 
-  of(name: string | undefined, event: EventKind): Role | undefined {
-    if (name === undefined || !/^\d+$/.test(name)) return roleOf(name)
+  of(name: string | undefined, event: TraceEventKind): Role | undefined {
+    if (name === undefined || !/^\d+$/.test(name)) return parseRaftRole(name)
     if (event === 'start') this.known.set(name, 'follower')
     const isNew = !this.known.has(name)
     if (event === 'timeout' && isNew) this.known.set(name, 'candidate')
@@ -59,7 +59,7 @@ interface Habits {
   readonly roles: Roles
 }
 
-const EVENTS: Readonly<Record<string, EventKind>> = {
+const EVENTS: Readonly<Record<string, TraceEventKind>> = {
   start: 'start',
   restart: 'start',
   crash: 'crash',
@@ -72,7 +72,7 @@ const EVENTS: Readonly<Record<string, EventKind>> = {
   state: 'state',
 }
 
-function read(fields: Fields, { indexes, roles }: Habits): LineRead {
+function read(fields: JsonFieldReader, { indexes, roles }: Habits): LineParseResult {
   const node = fields.text('node')
   const event = fields.text('event')
   if (node === undefined) return { why: 'It has no "node".' }
@@ -98,8 +98,8 @@ function read(fields: Fields, { indexes, roles }: Habits): LineRead {
   }
 }
 
-function stateOf(fields: Fields, indexes: Indexes, role: Role | undefined): RecordedState {
-  const state: { -readonly [K in keyof RecordedState]: RecordedState[K] } = {}
+function stateOf(fields: JsonFieldReader, indexes: Indexes, role: Role | undefined): RecordedServerState {
+  const state: { -readonly [K in keyof RecordedServerState]: RecordedServerState[K] } = {}
   const term = fields.number('term')
   const commit = fields.number('commit')
   const log = logOf(fields)
@@ -116,50 +116,50 @@ function stateOf(fields: Fields, indexes: Indexes, role: Role | undefined): Reco
 const voteOf = (vote: string | undefined): string | null =>
   vote === undefined || vote === '' || vote === '-1' ? null : vote
 
-export function roleOf(name: string | undefined): Role | undefined {
+export function parseRaftRole(name: string | undefined): Role | undefined {
   const plain = (name ?? '').toLowerCase()
   if (plain.includes('leader')) return 'leader'
   if (plain.includes('candidate')) return plain.includes('pre') ? 'pre-candidate' : 'candidate'
   return plain.includes('follower') ? 'follower' : undefined
 }
 
-function logOf(fields: Fields): RecordedLog | undefined {
+function logOf(fields: JsonFieldReader): RecordedLog | undefined {
   const log = fields.get('log')
   if (!Array.isArray(log)) return undefined
   const from = fields.number('logfrom') ?? null
-  const entries = entriesOf(log)
+  const entries = parseLogEntries(log)
   // A dummy entry keeps the indexes of some implementations simple.
   const hasDummy = entries[0]?.term === 0 && (from === null || from === 0)
   return { from: from === 0 ? 1 : from, entries: hasDummy ? entries.slice(1) : entries }
 }
 
 /** Entries are terms, pairs of a term and a command, or objects with both. */
-export function entriesOf(list: readonly unknown[]): RecordedEntry[] {
+export function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
   return list.map((entry) => {
     if (typeof entry === 'number') return justTerm(entry)
-    if (Array.isArray(entry)) return { term: numberOf(entry[0]) ?? 0, command: commandOf(entry[1]) }
-    if (!isObject(entry)) return justTerm(numberOf(entry) ?? 0)
-    const fields = new Fields(entry)
+    if (Array.isArray(entry)) return { term: coerceToNumber(entry[0]) ?? 0, command: commandOf(entry[1]) }
+    if (!isNonArrayObject(entry)) return justTerm(coerceToNumber(entry) ?? 0)
+    const fields = new JsonFieldReader(entry)
     return { term: fields.number('term') ?? 0, command: commandOf(fields.get('command', 'cmd', 'data')) }
   })
 }
 
-const withoutCommand: RecordedEntry[] = []
+const withoutCommand: RecordedLogEntry[] = []
 
 /** Most traces have only terms: entries of one term share one object. */
-function justTerm(term: number): RecordedEntry {
+function justTerm(term: number): RecordedLogEntry {
   if (!(term >= 0 && term < 10_000 && Number.isInteger(term))) return { term, command: null }
   for (let next = withoutCommand.length; next <= term; next++)
     withoutCommand.push({ term: next, command: null })
-  return withoutCommand[term] as RecordedEntry
+  return withoutCommand[term] as RecordedLogEntry
 }
 
 const commandOf = (command: unknown): string | null =>
-  command === undefined || command === null ? null : (textOf(command) ?? JSON.stringify(command))
+  command === undefined || command === null ? null : (coerceToString(command) ?? JSON.stringify(command))
 
-function placeOf(pair: unknown): RecordedPlace | undefined {
+function placeOf(pair: unknown): RecordedEntryId | undefined {
   if (!Array.isArray(pair)) return undefined
-  const [index, term] = pair.map(numberOf)
+  const [index, term] = pair.map(coerceToNumber)
   return index === undefined || index === 0 ? undefined : { index, term: term ?? 0 }
 }
 
@@ -181,8 +181,8 @@ function typeOf(name: string): string {
 }
 
 /** A message of a type with these fields. */
-function saidOf(type: string, fields: Fields | undefined, indexes: Indexes): Said {
-  const given = fields ?? new Fields({})
+function saidOf(type: string, fields: JsonFieldReader | undefined, indexes: Indexes): TraceMessage {
+  const given = fields ?? new JsonFieldReader({})
   const term = given.number('term') ?? 0
   switch (type) {
     case 'requestvote':
@@ -216,7 +216,7 @@ function saidOf(type: string, fields: Fields | undefined, indexes: Indexes): Sai
           given.number('prevlogindex', 'previndex', 'prevlogidx'),
           given.number('prevlogterm', 'prevterm'),
         ),
-        entries: Array.isArray(entries) ? entriesOf(entries) : [],
+        entries: Array.isArray(entries) ? parseLogEntries(entries) : [],
         leaderCommit: leaderCommit === undefined ? 0 : indexes.from(leaderCommit),
       }
     }

@@ -1,16 +1,16 @@
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import type { Course } from './course.ts'
+import type { TraceMessage } from '../recorded.ts'
+import type { TraceTimeline } from './course.ts'
 
 /** A message on its way from one server to another, as far as the trace shows it. */
-export interface Carried {
+export interface ReplayMessage {
   /** Places in `Recording.names`. */
   readonly from: number
   readonly to: number
-  readonly said: Said
+  readonly said: TraceMessage
   /** What it answers, where the trace has both in one line. */
-  readonly request: Said | null
+  readonly request: TraceMessage | null
   /** The steps that sent and received it; −1 where no line shows that. */
   readonly sent: number
   readonly arrived: number
@@ -24,9 +24,9 @@ export interface Carried {
 const SHORT = 2000
 
 /** All messages in the order of sending. */
-export function carriedIn(course: Course): Carried[] {
+export function collectReplayMessages(course: TraceTimeline): ReplayMessage[] {
   const { events, times, senders } = course
-  const whole: Carried[] = []
+  const whole: ReplayMessage[] = []
   const isReceived = new Uint8Array(events.length)
   const unsent: number[] = []
   events.forEach((event, step) => {
@@ -56,7 +56,7 @@ export function carriedIn(course: Course): Carried[] {
   return whole.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
 }
 
-function unsentBy({ events, times }: Course, step: number, half: number): Carried {
+function unsentBy({ events, times }: TraceTimeline, step: number, half: number): ReplayMessage {
   const { peer: from, node: to, message } = events[step] as TraceEvent
   const endsAt = times[step] as number
   const sentAt = Math.max(0, endsAt - half)
@@ -65,23 +65,33 @@ function unsentBy({ events, times }: Course, step: number, half: number): Carrie
       step,
       countWhile(times, (time) => time <= sentAt),
     ) - 1
-  return { from, to, said: message as Said, request: null, sent: -1, arrived: step, sentAt, endsAt, after }
+  return {
+    from,
+    to,
+    said: message as TraceMessage,
+    request: null,
+    sent: -1,
+    arrived: step,
+    sentAt,
+    endsAt,
+    after,
+  }
 }
 
 /** What an event sends: an answer has no line of its own if it stands beside its request. */
-function saidBy({ kind, peer, message, reply }: TraceEvent): Said | null {
+function saidBy({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
   if (peer < 0) return null
   return kind === 'send' ? message : reply
 }
 
-const requestOf = (event: TraceEvent | undefined): Said | null =>
+const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
   event?.kind === 'recv' ? event.message : null
 
 /** Others are in the lines, but not in the language of the page. */
-const isShown = ({ kind }: Said): boolean => kind !== 'Other'
+const isShown = ({ kind }: TraceMessage): boolean => kind !== 'Other'
 
 /** Half of what most messages take. */
-function halfOf(messages: readonly Carried[]): number {
+function halfOf(messages: readonly ReplayMessage[]): number {
   const some = messages.filter((_, i) => i % Math.ceil(messages.length / 1000) === 0)
   const times = some.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
   return Math.max(1, Math.round((times[times.length >> 1] ?? SHORT) / 2))

@@ -1,10 +1,10 @@
-import { orderOf } from '../checks/order.ts'
-import { type Pairs, pairMessages } from '../checks/pairs.ts'
-import { runsIn } from '../checks/runs.ts'
+import { computeCausalOrder } from '../checks/order.ts'
+import { pairSendsWithReceives, type SendReceivePairing } from '../checks/pairs.ts'
+import { splitTraceIntoRuns } from '../checks/runs.ts'
 import type { TraceEvent } from '../event.ts'
 
 /** The events of a trace as they happened. An event's place here is its step. */
-export interface Course {
+export interface TraceTimeline {
   readonly events: readonly TraceEvent[]
   /** In microseconds from the start. They never fall. */
   readonly times: readonly number[]
@@ -22,17 +22,17 @@ const PAUSE = 200_000
 const LEAST_PER_EVENT = 10
 const STEP = 1000
 
-export function courseOf(recorded: readonly TraceEvent[]): Course {
+export function buildTraceTimeline(recorded: readonly TraceEvent[]): TraceTimeline {
   const events: TraceEvent[] = []
   const times: number[] = []
   const senders = new Int32Array(recorded.length)
   const starts: number[] = []
   let end = 0
-  for (const run of runsIn(recorded)) {
+  for (const run of splitTraceIntoRuns(recorded)) {
     const first = events.length
     starts.push(first)
-    const pairs = pairMessages(run)
-    const order = orderOf(run, pairs)
+    const pairs = pairSendsWithReceives(run)
+    const order = computeCausalOrder(run, pairs)
     const steps = new Int32Array(run.length)
     order.forEach((place, i) => {
       steps[place] = first + i
@@ -53,7 +53,7 @@ export function courseOf(recorded: readonly TraceEvent[]): Course {
  * Equal messages, such as heartbeats, are paired from the last one on: if the network has lost the first ones, the others still
  * take no longer than usual.
  */
-function nearestSenders({ senders, equals, isInOrder }: Pairs): Int32Array {
+function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int32Array {
   if (!isInOrder) return senders
   const nearest = senders.slice()
   for (const { sent, received } of equals) {

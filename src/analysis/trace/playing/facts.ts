@@ -3,21 +3,21 @@ import type { RaftFact } from '../../../core/raft/facts.ts'
 import { type Log, termAt } from '../../../core/raft/log.ts'
 import { emptyPersistent, firstConfiguration, startServer } from '../../../core/raft/server.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { reactionOf } from '../checks/as-the-core.ts'
-import { idOf } from '../checks/recorded-cluster.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { Said } from '../recorded.ts'
-import { messageOf } from './message.ts'
-import type { Replay } from './replay.ts'
+import { stepReferenceRaft } from '../checks/as-the-core.ts'
+import { nodeIndexToServerId } from '../checks/recorded-cluster.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { TraceMessage } from '../recorded.ts'
+import { toPeerMessage } from './message.ts'
+import type { TraceReplay } from './replay.ts'
 
 /**
  * What happened in a step, as the page tells it. All of it is in the trace, but for the reasons of refusals: those are the
  * core's, if it refuses too.
  */
-export function factsOf(replay: Replay, step: number): readonly Fact[] {
-  const event = replay.course.events[step]
+export function deriveReplayFacts(replay: TraceReplay, step: number): readonly Fact[] {
+  const event = replay.timeline.events[step]
   if (event === undefined) return NONE
-  const server = idOf(event.node)
+  const server = nodeIndexToServerId(event.node)
   const { before, after, kind, starts } = event
   if (kind === 'crash')
     return [{ kind: 'ServerCrashed', server, lastIndex: logIndex(after.log.length), unwritten: null }]
@@ -34,16 +34,16 @@ export function factsOf(replay: Replay, step: number): readonly Fact[] {
 const NONE: readonly Fact[] = []
 
 class Telling {
-  private readonly replay: Replay
+  private readonly replay: TraceReplay
   private readonly step: number
   private readonly event: TraceEvent
   private readonly server: ServerId
 
-  constructor(replay: Replay, step: number, event: TraceEvent) {
+  constructor(replay: TraceReplay, step: number, event: TraceEvent) {
     this.replay = replay
     this.step = step
     this.event = event
-    this.server = idOf(event.node)
+    this.server = nodeIndexToServerId(event.node)
   }
 
   /** §5.1 */
@@ -52,7 +52,7 @@ class Telling {
     if (after.term <= before.term || kind !== 'recv' || message === null || message.term !== after.term)
       return []
     if (peer < 0 || message.kind === 'Other') return []
-    const from = idOf(peer)
+    const from = nodeIndexToServerId(peer)
     const { role, term: was } = before
     const { term } = after
     return [
@@ -95,11 +95,11 @@ class Telling {
   }
 
   /** What it granted, refused or accepted. */
-  ofAnswer(answer: Said | null): readonly RaftFact[] {
+  ofAnswer(answer: TraceMessage | null): readonly RaftFact[] {
     const { server } = this
     const { peer, after, message, kind } = this.event
     if (answer === null || peer < 0) return []
-    const other = idOf(peer)
+    const other = nodeIndexToServerId(peer)
     const request = kind === 'recv' ? message : null
     if (answer.kind === 'RequestVoteReply' && answer.granted) {
       const asTheCore = this.toldByTheCore(request, GRANTS)
@@ -115,16 +115,17 @@ class Telling {
   }
 
   /** The reasons of a decision, if the core decides the same. */
-  private toldByTheCore(request: Said | null, kinds: ReadonlySet<Fact['kind']>): readonly RaftFact[] {
+  private toldByTheCore(request: TraceMessage | null, kinds: ReadonlySet<Fact['kind']>): readonly RaftFact[] {
     const { replay, server } = this
     const { before, peer } = this.event
     const { logs } = replay.recording
-    const message = request === null ? null : messageOf(request, null, idOf(peer), server, logs)
+    const message =
+      request === null ? null : toPeerMessage(request, null, nodeIndexToServerId(peer), server, logs)
     if (message === null) return []
     const { term: currentTerm, log, commit: commitIndex } = before
     const blank = startServer(server, firstConfiguration(replay.ids), emptyPersistent())
     const state = { ...blank, currentTerm, log, commitIndex, votedFor: replay.votedFor(before) }
-    const reaction = reactionOf(state, { kind: 'Message', message })
+    const reaction = stepReferenceRaft(state, { kind: 'Message', message })
     return (reaction?.facts ?? []).filter(({ kind }) => kinds.has(kind))
   }
 
@@ -137,7 +138,7 @@ class Telling {
     const [first, last] = [logIndex(kept + 1), logIndex(after.log.length)]
     if (after.log.base > before.log.base) return this.ofSnapshot()
     if (after.role === 'leader') return this.added(first, last)
-    const leader = message?.kind === 'AppendEntries' ? idOf(peer) : replay.leaderOf(after.term)
+    const leader = message?.kind === 'AppendEntries' ? nodeIndexToServerId(peer) : replay.leaderOf(after.term)
     if (leader === null || leader === server) return []
     const facts: RaftFact[] = []
     if (kept < before.log.length) {
@@ -169,7 +170,7 @@ class Telling {
     if (message?.kind !== 'InstallSnapshot') return []
     const kept = after.log.length - lastIncludedIndex
     const dropped = Math.max(0, before.log.length - lastIncludedIndex - kept)
-    const leader = idOf(peer)
+    const leader = nodeIndexToServerId(peer)
     const loaded = { server, leader, lastIncludedIndex, lastIncludedTerm, kept, dropped }
     return [{ kind: 'SnapshotInstalled', rule: '§7', ...loaded }]
   }
@@ -198,10 +199,10 @@ const GRANTS: ReadonlySet<Fact['kind']> = new Set(['VoteGranted'])
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 const REFUSALS: ReadonlySet<Fact['kind']> = new Set(['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
 
-const isRefusal = (answer: Said): boolean =>
+const isRefusal = (answer: TraceMessage): boolean =>
   ('granted' in answer && !answer.granted) || ('success' in answer && !answer.success)
 
-const nextTerm = ({ term: now }: State) => term(now + 1)
+const nextTerm = ({ term: now }: TraceServerState) => term(now + 1)
 
 /** The last index up to which two logs are the same. Logs that share an entry share those before it. */
 function lastInCommon(a: Log, b: Log): number {

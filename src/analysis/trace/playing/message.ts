@@ -1,8 +1,8 @@
 import { logIndex, type ServerId, type Term, term } from '../../../core/base/ids.ts'
 import { NO_CONFIGURATION } from '../../../core/raft/configuration.ts'
 import type { PeerMessage } from '../../../core/raft/messages.ts'
-import type { LogBuilder } from '../reading/log-builder.ts'
-import type { Said } from '../recorded.ts'
+import type { TraceLogBuilder } from '../reading/log-builder.ts'
+import type { TraceMessage } from '../recorded.ts'
 
 /** What a trace does not tell of any message. */
 const UNKNOWN = { leader: null, rpcId: 0 } as const
@@ -14,13 +14,13 @@ const EMPTY = {
 } as const
 
 /** A recorded message in the core's form; `null` for one that the core does not know. What the trace leaves out is 0. */
-export function messageOf(
-  said: Said,
+export function toPeerMessage(
+  said: TraceMessage,
   /** What it answers, if that is known. */
-  request: Said | null,
+  request: TraceMessage | null,
   from: ServerId,
   to: ServerId,
-  logs: LogBuilder,
+  logs: TraceLogBuilder,
 ): PeerMessage | null {
   const envelope = { ...UNKNOWN, from, to, term: (said.term ?? 0) as Term }
   const requestTerm = envelope.term

@@ -2,18 +2,18 @@ import { countWhile } from '../../../core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import type { Log } from '../../../core/raft/log.ts'
 import type { Condition } from '../../../core/simulation/columns.ts'
-import { idOf } from '../checks/recorded-cluster.ts'
-import type { State, TraceEvent } from '../event.ts'
-import type { Recording } from '../reading/reading.ts'
-import { type Carried, carriedIn } from './carried.ts'
-import { type Course, courseOf } from './course.ts'
+import { nodeIndexToServerId } from '../checks/recorded-cluster.ts'
+import type { TraceEvent, TraceServerState } from '../event.ts'
+import type { ParsedTrace } from '../reading/reading.ts'
+import { collectReplayMessages, type ReplayMessage } from './carried.ts'
+import { buildTraceTimeline, type TraceTimeline } from './course.ts'
 
 /** A trace as a run that can be looked at behind any of its events. */
-export class Replay {
-  readonly recording: Recording
-  readonly course: Course
+export class TraceReplay {
+  readonly recording: ParsedTrace
+  readonly timeline: TraceTimeline
   /** All messages, in the order of sending. */
-  readonly messages: readonly Carried[]
+  readonly messages: readonly ReplayMessage[]
   /** Each change of what a server is, and at first how all of them were. */
   readonly conditions: readonly Condition[]
   readonly ids: readonly ServerId[]
@@ -24,40 +24,40 @@ export class Replay {
   /** Who led each term. */
   private readonly leaders = new Map<number, ServerId>()
 
-  constructor(recording: Recording) {
+  constructor(recording: ParsedTrace) {
     const { names, events } = recording
     this.recording = recording
-    this.ids = names.map((_, node) => idOf(node))
-    this.course = courseOf(events)
-    this.messages = carriedIn(this.course)
+    this.ids = names.map((_, node) => nodeIndexToServerId(node))
+    this.timeline = buildTraceTimeline(events)
+    this.messages = collectReplayMessages(this.timeline)
     const steps: number[][] = names.map(() => [])
-    this.course.events.forEach(({ node, after }, step) => {
+    this.timeline.events.forEach(({ node, after }, step) => {
       steps[node]?.push(step)
-      if (after.role === 'leader') this.leaders.set(after.term, idOf(node))
+      if (after.role === 'leader') this.leaders.set(after.term, nodeIndexToServerId(node))
     })
     this.steps = steps
     this.byLine = new Int32Array((events.at(-1)?.line ?? 0) + 1)
-    this.course.events.forEach(({ line }, step) => {
+    this.timeline.events.forEach(({ line }, step) => {
       this.byLine[line] = step + 1
     })
     this.conditions = this.conditionsIn()
   }
 
   get length(): number {
-    return this.course.events.length
+    return this.timeline.events.length
   }
 
   /** What a message mostly takes, in µs; 0 if none is known from end to end. */
-  get flight(): number {
+  get medianLatency(): number {
     const whole = this.messages.filter(({ sent, arrived }, i) => i < 5000 && sent >= 0 && arrived >= 0)
     const flights = whole.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
     return flights[flights.length >> 1] ?? 0
   }
 
   /** The server that a vote is for; `null` for nobody. */
-  votedFor({ vote: { to } }: State): ServerId | null {
+  votedFor({ vote: { to } }: TraceServerState): ServerId | null {
     const node = to === null ? -1 : this.recording.names.indexOf(to)
-    return node < 0 ? null : idOf(node)
+    return node < 0 ? null : nodeIndexToServerId(node)
   }
 
   leaderOf(term: number): ServerId | null {
@@ -65,28 +65,28 @@ export class Replay {
   }
 
   timeOf(step: number): Micros {
-    return Math.round(this.course.times[step] ?? 0) as Micros
+    return Math.round(this.timeline.times[step] ?? 0) as Micros
   }
 
   /** How many steps are over behind a line of the file; 0 if it is no event. */
-  stepsBehind(line: number): number {
+  stepsThroughLine(line: number): number {
     return this.byLine[line] ?? 0
   }
 
   /** How many steps are over at a time. */
   stepsBy(at: number): number {
-    return countWhile(this.course.times, (time) => Math.round(time) <= at)
+    return countWhile(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
   /** The last event of a server when so many steps are over; its first one, if that is still to come. */
   lastOf(node: number, over: number): { readonly event: TraceEvent | undefined; readonly isOver: boolean } {
     const steps = this.steps[node] ?? []
     const count = countWhile(steps, (step) => step < over)
-    return { event: this.course.events[steps[Math.max(0, count - 1)] ?? -1], isOver: count > 0 }
+    return { event: this.timeline.events[steps[Math.max(0, count - 1)] ?? -1], isOver: count > 0 }
   }
 
   /** A server as it is when so many steps are over; `null` if only others speak of it. */
-  serverAt(node: number, over: number): { readonly state: State; readonly isUp: boolean } | null {
+  serverAt(node: number, over: number): { readonly state: TraceServerState; readonly isUp: boolean } | null {
     const { event, isOver } = this.lastOf(node, over)
     if (event === undefined) return null
     return isOver ? { state: event.after, isUp: event.kind !== 'crash' } : { state: event.before, isUp: true }
@@ -97,7 +97,7 @@ export class Replay {
     const steps = this.steps[node] ?? []
     for (let i = countWhile(steps, (step) => step < before) - 1; i >= 0; i--) {
       const step = steps[i] as number
-      if (holds(this.course.events[step] as TraceEvent)) return step
+      if (holds(this.timeline.events[step] as TraceEvent)) return step
     }
     return -1
   }
@@ -122,7 +122,7 @@ export class Replay {
 
   /** Whose votes a new leader has received by a step; none if the trace does not show a majority. */
   votersOf(step: number): readonly ServerId[] {
-    const { events } = this.course
+    const { events } = this.timeline
     const { node, after } = events[step] as TraceEvent
     const voters = new Set([node])
     const steps = this.steps[node] ?? []
@@ -152,8 +152,8 @@ export class Replay {
       const { role = 'follower', term = 0 } = this.serverAt(node, 0)?.state ?? {}
       note({ event: -1, at: 0 as Micros, server, role, term, state: 'up' })
     }
-    this.course.events.forEach(({ kind, node, after: { role, term } }, event) => {
-      const server = idOf(node)
+    this.timeline.events.forEach(({ kind, node, after: { role, term } }, event) => {
+      const server = nodeIndexToServerId(node)
       const state = kind === 'crash' ? 'down' : 'up'
       const was = latest[server]
       if (was?.role === role && was.term === term && was.state === state) return

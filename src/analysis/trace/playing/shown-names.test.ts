@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shownNames } from './shown-names.ts'
+import { shortenServerNames } from './shown-names.ts'
 
 test.for([
   [
@@ -19,5 +19,5 @@ test.for([
     ['S1', 'S2'],
   ],
 ] as const)('%s are shown as %s', ([names, shown]) => {
-  expect(shownNames(names)).toEqual(shown)
+  expect(shortenServerNames(names)).toEqual(shown)
 })

@@ -5,7 +5,7 @@ const ROOM = 5
  * What the servers of a trace are called on the page: `S2` for number 2, short names as they are, and of long ones only
  * what tells them apart. Where that is long too, they are numbered.
  */
-export function shownNames(names: readonly string[]): string[] {
+export function shortenServerNames(names: readonly string[]): string[] {
   const short = names.every(fits) ? names : withoutCommon(names)
   return names.map((_, i) => {
     const name = short[i] ?? ''

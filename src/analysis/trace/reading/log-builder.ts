@@ -10,15 +10,15 @@ import {
   termAt,
   truncateFrom,
 } from '../../../core/raft/log.ts'
-import type { RecordedEntry, RecordedState } from '../recorded.ts'
+import type { RecordedLogEntry, RecordedServerState } from '../recorded.ts'
 
 /** Turns the logs of a trace into the core's. Logs share their entries, so a trace with whole logs stays small. */
-export class LogBuilder {
+export class TraceLogBuilder {
   /** All entries seen, by index; few indexes have entries of more than one term. */
   private readonly byIndex: Entry[][] = []
 
   /** The log after a line; the same object if the line does not change it. */
-  after(was: Log, { log: told, snapshot }: RecordedState): Log {
+  after(was: Log, { log: told, snapshot }: RecordedServerState): Log {
     if (told === undefined && snapshot === undefined) return was
     const base = snapshot?.index ?? was.base
     const baseTerm = snapshot?.term ?? was.baseTerm
@@ -44,7 +44,7 @@ export class LogBuilder {
     return logAfter(at, term(baseTerm))
   }
 
-  private extend(was: Log, start: Log, from: number, entries: readonly RecordedEntry[]): Log {
+  private extend(was: Log, start: Log, from: number, entries: readonly RecordedLogEntry[]): Log {
     const last = from - 1 + entries.length
     let same = from
     while (same <= last && same <= start.length && this.isAt(start, same, entries[same - from])) same++
@@ -54,12 +54,12 @@ export class LogBuilder {
     if (first <= log.length) truncateFrom(log, logIndex(first))
     for (let index = same; index <= last; index++) {
       if (index !== log.length + 1) continue // it is in the snapshot
-      append(log, this.entry(index, entries[index - from] as RecordedEntry))
+      append(log, this.entry(index, entries[index - from] as RecordedLogEntry))
     }
     return log
   }
 
-  private isAt(log: Log, index: number, entry: RecordedEntry | undefined): boolean {
+  private isAt(log: Log, index: number, entry: RecordedLogEntry | undefined): boolean {
     if (index <= log.base) return true
     const own = log.buffer[index - 1 - log.base] as Entry
     if (own.term !== entry?.term) return false
@@ -67,7 +67,7 @@ export class LogBuilder {
   }
 
   /** Whether some server had these commands from an index on. */
-  knows(from: number, entries: readonly RecordedEntry[]): boolean {
+  knows(from: number, entries: readonly RecordedLogEntry[]): boolean {
     return entries.every(({ term, command }, i) =>
       this.byIndex[from + i]?.some(
         (entry) => entry.term === term && entry.command.kind === 'Recorded' && entry.command.text === command,
@@ -76,7 +76,7 @@ export class LogBuilder {
   }
 
   /** The one object for this entry. If a line has only its term, it is the entry that others have in that place. */
-  entry(index: number, { term: of, command }: RecordedEntry): Entry {
+  entry(index: number, { term: of, command }: RecordedLogEntry): Entry {
     let known = this.byIndex[index]
     if (known === undefined) {
       known = []

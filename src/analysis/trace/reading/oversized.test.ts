@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { Reading } from './reading.ts'
+import { TraceParser } from './reading.ts'
 
 function read(lines: readonly string[]) {
-  const reading = new Reading()
+  const reading = new TraceParser()
   reading.write(`${lines.join('\n')}\n`)
   return reading.end()
 }

@@ -1,19 +1,19 @@
 import type { TraceEvent } from '../event.ts'
-import { isObject } from '../formats/fields.ts'
-import type { LineReader } from '../formats/format.ts'
-import { FORMATS } from '../formats/formats.ts'
-import type { LineRead, Recorded } from '../recorded.ts'
-import { LogBuilder } from './log-builder.ts'
-import { type Habits, ServerStates } from './server-states.ts'
+import { isNonArrayObject } from '../formats/fields.ts'
+import type { TraceLineReader } from '../formats/format.ts'
+import { TRACE_FORMATS } from '../formats/formats.ts'
+import type { LineParseResult, ParsedTraceLine } from '../recorded.ts'
+import { TraceLogBuilder } from './log-builder.ts'
+import { ServerStateTracker, type TraceLoggingConventions } from './server-states.ts'
 
 /** All that was read of one file. */
-export interface Recording {
+export interface ParsedTrace {
   /** The servers, as the trace names them: numbers in their order, then names by the alphabet. */
   readonly names: readonly string[]
   /** In the order of the file. */
   readonly events: readonly TraceEvent[]
   readonly unreadable: readonly UnreadableLine[]
-  readonly logs: LogBuilder
+  readonly logs: TraceLogBuilder
   /** Whether the trace has commit indexes. */
   readonly knowsCommit: boolean
   /** Whether it shows states that no line led to, so some lines are missing. */
@@ -29,25 +29,25 @@ export interface UnreadableLine {
   readonly why: string
 }
 
-const NOT_JSON: LineRead = { why: 'It is neither a JSON object nor a known log line.' }
+const NOT_JSON: LineParseResult = { why: 'It is neither a JSON object nor a known log line.' }
 
 /** Checking takes more than quadratic time in the number of servers. Real clusters are far smaller. */
 const MAX_TRACE_SERVERS = 100
 
 /** Reads a trace piece by piece, so that a long file never has to be in memory as text. */
-export class Reading {
+export class TraceParser {
   private readonly names = new Names()
-  private readonly logs = new LogBuilder()
-  private readonly habits: Habits = { tellsVotes: false, repeatsSnapshots: false }
-  private readonly servers: ServerStates[] = []
+  private readonly logs = new TraceLogBuilder()
+  private readonly habits: TraceLoggingConventions = { tellsVotes: false, repeatsSnapshots: false }
+  private readonly servers: ServerStateTracker[] = []
   /** The servers that have crashed and not started yet. */
   private readonly down = new Set<number>()
   /** What each server's last line says. */
-  private readonly last: Recorded[] = []
+  private readonly last: ParsedTraceLine[] = []
   private readonly events: TraceEvent[] = []
   private readonly unreadable: UnreadableLine[] = []
   /** One for each format, until a line shows which one the file has. */
-  private readers: readonly LineReader[] = FORMATS.map((format) => format.create())
+  private readers: readonly TraceLineReader[] = TRACE_FORMATS.map((format) => format.create())
   private line = 0
   private knowsCommit = false
   private hasGaps = false
@@ -72,7 +72,7 @@ export class Reading {
   }
 
   /** The file is over. Its last line may have been cut off. */
-  end(): Recording {
+  end(): ParsedTrace {
     const known = this.unreadable.length
     this.take(this.rest)
     this.rest = ''
@@ -99,8 +99,8 @@ export class Reading {
     }
   }
 
-  private readLine(content: string | object): LineRead {
-    let best: LineRead = NOT_JSON
+  private readLine(content: string | object): LineParseResult {
+    let best: LineParseResult = NOT_JSON
     for (const reader of this.readers) {
       const read = readWith(reader, content)
       if (read === undefined) continue
@@ -116,15 +116,15 @@ export class Reading {
   }
 
   /** From now on the file has the format of this reader. Log files have other lines, too. */
-  private choose(reader: LineReader): void {
+  private choose(reader: TraceLineReader): void {
     if (this.readers.length > 1 && reader.text !== undefined) this.unreadable.length = 0
     this.readers = [reader]
   }
 
-  private eventOf(read: Recorded): TraceEvent {
+  private eventOf(read: ParsedTraceLine): TraceEvent {
     const node = this.names.placeOf(read.node)
     const isFirst = this.servers[node] === undefined
-    const server = this.servers[node] ?? new ServerStates(read.node, this.logs, this.habits)
+    const server = this.servers[node] ?? new ServerStateTracker(read.node, this.logs, this.habits)
     this.servers[node] = server
     const { state } = server
     if (read.at !== null) this.at = read.at
@@ -159,7 +159,7 @@ export class Reading {
   }
 }
 
-function readWith(reader: LineReader, content: string | object): LineRead | undefined {
+function readWith(reader: TraceLineReader, content: string | object): LineParseResult | undefined {
   try {
     return typeof content === 'string' ? reader.text?.(content) : reader.json?.(content)
   } catch (error) {
@@ -188,16 +188,16 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] }
  * Neither sending nor applying changes what a line shows. Some formats show a state only then, though, and a program that
  * writes a request down before it handles it shows in the answer what became of it.
  */
-const changesNothing = (read: Recorded, last: Recorded | undefined): boolean =>
+const changesNothing = (read: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
   (read.event === 'send' || read.event === 'apply') && !read.early && !answers(read, last)
 
-const answers = ({ peer, message }: Recorded, last: Recorded | undefined): boolean =>
+const answers = ({ peer, message }: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
   last?.event === 'recv' && last.peer === peer && message?.kind === `${last.message?.kind}Reply`
 
 /** No log is longer. A damaged line must not make the judges count to the end of one. */
 const HIGHEST = 100_000_000
 
-function hasSaneNumbers({ state, message }: Recorded): boolean {
+function hasSaneNumbers({ state, message }: ParsedTraceLine): boolean {
   const { term = 0, commit = 0, log, snapshot } = state
   const numbers = [
     term,
@@ -215,7 +215,7 @@ function parse(text: string): object | null {
   if (!text.startsWith('{')) return null
   try {
     const value: unknown = JSON.parse(text)
-    return isObject(value) ? value : null
+    return isNonArrayObject(value) ? value : null
   } catch {
     return null
   }
@@ -226,7 +226,7 @@ class Names {
   readonly all: string[] = []
   private readonly places = new Map<string, number>()
 
-  hasRoomFor({ node, peer }: Recorded): boolean {
+  hasRoomFor({ node, peer }: ParsedTraceLine): boolean {
     const isPeerNew = peer !== null && peer !== node && !this.places.has(peer)
     return this.all.length + Number(!this.places.has(node)) + Number(isPeerNew) <= MAX_TRACE_SERVERS
   }

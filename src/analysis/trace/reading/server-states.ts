@@ -1,11 +1,11 @@
 import { type LogIndex, logIndex, term } from '../../../core/base/ids.ts'
 import { emptyLog } from '../../../core/raft/log.ts'
-import type { State, Vote } from '../event.ts'
-import type { Recorded } from '../recorded.ts'
-import type { LogBuilder } from './log-builder.ts'
+import type { TraceServerState, TraceVote } from '../event.ts'
+import type { ParsedTraceLine } from '../recorded.ts'
+import type { TraceLogBuilder } from './log-builder.ts'
 
 /** What the lines of a trace have shown about the program that writes it. */
-export interface Habits {
+export interface TraceLoggingConventions {
   /** It writes down when a vote changes. */
   tellsVotes: boolean
   /** It writes the snapshot beside each log. So a log without one begins with entry 1. */
@@ -13,25 +13,25 @@ export interface Habits {
 }
 
 /** Follows one server through its lines: an absent field is unchanged. */
-export class ServerStates {
+export class ServerStateTracker {
   private readonly name: string
-  private readonly logs: LogBuilder
-  private readonly habits: Habits
+  private readonly logs: TraceLogBuilder
+  private readonly habits: TraceLoggingConventions
   /** As of the line before. */
-  state: State = NOTHING_YET
+  state: TraceServerState = NOTHING_YET
 
-  constructor(name: string, logs: LogBuilder, habits: Habits) {
+  constructor(name: string, logs: TraceLogBuilder, habits: TraceLoggingConventions) {
     this.name = name
     this.logs = logs
     this.habits = habits
   }
 
   /** The state after the next line. */
-  after(line: Recorded): State {
+  after(line: ParsedTraceLine): TraceServerState {
     const { state: told } = line
     const was = this.state
     const log = this.logs.after(this.startsAnew(line) ? emptyLog() : was.log, told)
-    const next: State = {
+    const next: TraceServerState = {
       term: told.term === undefined ? was.term : term(told.term),
       vote: this.voteAfter(line),
       role: told.role ?? (line.event === 'start' ? 'follower' : was.role),
@@ -43,7 +43,7 @@ export class ServerStates {
   }
 
   /** Whether a log begins with entry 1. `start` gives the whole state. */
-  private startsAnew({ event, state: { log, snapshot } }: Recorded): boolean {
+  private startsAnew({ event, state: { log, snapshot } }: ParsedTraceLine): boolean {
     const { base, baseTerm } = this.state.log
     if (snapshot !== undefined && snapshot.index === base && snapshot.term === baseTerm)
       this.habits.repeatsSnapshots = true
@@ -56,7 +56,7 @@ export class ServerStates {
     return this.logs.knows(1, log.entries) && !this.logs.knows(base + 1, log.entries)
   }
 
-  private voteAfter(line: Recorded): Vote {
+  private voteAfter(line: ParsedTraceLine): TraceVote {
     const { term: wasTerm, vote: was } = this.state
     const { term: now = wasTerm, vote: told, role } = line.state
     const given = voteIn(line, this.name, role ?? this.state.role)
@@ -74,7 +74,7 @@ export class ServerStates {
   }
 }
 
-const NOTHING_YET: State = {
+const NOTHING_YET: TraceServerState = {
   term: term(0),
   vote: { to: null, isSure: false },
   role: 'follower',
@@ -84,9 +84,9 @@ const NOTHING_YET: State = {
 
 /** The vote that a line itself shows: an answer that grants one, or a candidacy. */
 function voteIn(
-  { event, peer, message, reply, state }: Recorded,
+  { event, peer, message, reply, state }: ParsedTraceLine,
   name: string,
-  role: State['role'],
+  role: TraceServerState['role'],
 ): { readonly to: string; readonly term: number } | null {
   if (peer !== null && message?.kind === 'RequestVote' && reply?.kind === 'RequestVoteReply' && reply.granted)
     return { to: peer, term: message.term }
@@ -98,12 +98,12 @@ function voteIn(
 }
 
 /** A restarted server may have forgotten its commitIndex (Figure 2), or know it from its snapshot. */
-function commitAfter({ event, state }: Recorded, was: State): LogIndex {
+function commitAfter({ event, state }: ParsedTraceLine, was: TraceServerState): LogIndex {
   if (state.commit !== undefined) return logIndex(state.commit)
   return event === 'start' ? logIndex(state.snapshot?.index ?? 0) : was.commit
 }
 
-const isSame = (a: State, b: State): boolean =>
+const isSame = (a: TraceServerState, b: TraceServerState): boolean =>
   a.term === b.term &&
   a.role === b.role &&
   a.commit === b.commit &&

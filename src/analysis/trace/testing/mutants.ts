@@ -1,5 +1,5 @@
 /** One line of the core, written wrongly. */
-export interface Mutant {
+export interface RaftMutant {
   readonly name: string
   /** The file in `src/core/raft`. */
   readonly file: string
@@ -222,6 +222,6 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   ],
 }
 
-export const MUTANTS: readonly Mutant[] = Object.entries(IN).flatMap(([file, mutants]) =>
+export const RAFT_MUTANTS: readonly RaftMutant[] = Object.entries(IN).flatMap(([file, mutants]) =>
   mutants.map(([name, from, to]) => ({ name, file, from, to })),
 )

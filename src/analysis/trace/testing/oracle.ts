@@ -7,10 +7,10 @@ import { type Input, step } from '../../../core/raft/step.ts'
 import { toLocal } from '../../../core/simulation/clock.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import { Lines } from './test-kit.ts'
+import { InMemoryTraceWriter } from './test-kit.ts'
 
 /** The lines of the first event in which a server did something that Raft forbids. */
-export interface FirstMistake {
+export interface FirstRuleViolation {
   readonly from: number
   readonly to: number
   readonly what: string
@@ -28,8 +28,8 @@ interface Right {
  * Writes the trace of a cluster with a mistake, and knows from the inside where it first shows: beside each step of a
  * server, the correct core takes the same one.
  */
-export class Oracle extends Lines {
-  first: FirstMistake | null = null
+export class MutationTestOracle extends InMemoryTraceWriter {
+  first: FirstRuleViolation | null = null
   private what: string | null = null
   private readonly right: Right[] = []
   private outgoing: Message[] = []

@@ -1,11 +1,11 @@
 /** The same trace as other programs would write it. Each takes lines that all have the whole state. */
 
-import type { WrittenLine } from '../writing/run-writer.ts'
+import type { TraceOutputLine } from '../writing/run-writer.ts'
 
-type Lines = readonly WrittenLine[]
+type Lines = readonly TraceOutputLine[]
 
 /** So many lines in a hundred are missing. The seed decides which. */
-export function without(lines: Lines, percent: number, seed: number): Lines {
+export function dropRandomLines(lines: Lines, percent: number, seed: number): Lines {
   let draw = seed
   return lines.filter(() => {
     draw = (Math.imul(draw, 1103515245) + 12345) >>> 0
@@ -14,7 +14,7 @@ export function without(lines: Lines, percent: number, seed: number): Lines {
 }
 
 /** Nothing says that a server crashed and started again. */
-export function withoutRestarts(lines: Lines): Lines {
+export function dropRestartLines(lines: Lines): Lines {
   const started = new Set<number>()
   return lines.filter(({ node, event }) => {
     const isFirst = !started.has(node)
@@ -26,7 +26,7 @@ export function withoutRestarts(lines: Lines): Lines {
 const HANDLED = ['start', 'timeout', 'recv', 'propose']
 
 /** As a Go program for a course writes it: servers from 0, a dummy entry, and only what a handler sees. */
-export const asInLabs = (lines: Lines): Lines =>
+export const toCourseLabFormat = (lines: Lines): Lines =>
   lines
     .filter(({ event }) => HANDLED.includes(event))
     .map((line) => {
@@ -43,7 +43,7 @@ export const asInLabs = (lines: Lines): Lines =>
     })
 
 /** One server after the other, each with a clock of its own. */
-export const byServer = (lines: Lines): Lines =>
+export const groupLinesByServer = (lines: Lines): Lines =>
   [...new Set(lines.map(({ node }) => node))].flatMap((server) =>
     lines
       .filter(({ node }) => node === server)
@@ -51,4 +51,5 @@ export const byServer = (lines: Lines): Lines =>
   )
 
 /** Sorted by such clocks. */
-export const byClock = (lines: Lines): Lines => [...byServer(lines)].sort((a, b) => a.t - b.t)
+export const sortBySkewedClocks = (lines: Lines): Lines =>
+  [...groupLinesByServer(lines)].sort((a, b) => a.t - b.t)

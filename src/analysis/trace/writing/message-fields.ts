@@ -3,7 +3,7 @@ import type { Entry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 
 /** The fields of a message, with the paper's names. */
-export function fieldsOf(message: Message): object {
+export function serializeMessageFields(message: Message): object {
   if (message.kind === 'ClientRequest' || message.kind === 'ClientReply') return {}
   const { term: Term } = message
   switch (message.kind) {
@@ -18,7 +18,14 @@ export function fieldsOf(message: Message): object {
     case 'AppendEntries': {
       const { prevLogIndex: PrevLogIndex, prevLogTerm: PrevLogTerm, leaderCommit: LeaderCommit } = message
       const { leaderId: LeaderId, entries } = message
-      return { Term, LeaderId, PrevLogIndex, PrevLogTerm, Entries: entries.map(pairOf), LeaderCommit }
+      return {
+        Term,
+        LeaderId,
+        PrevLogIndex,
+        PrevLogTerm,
+        Entries: entries.map(serializeLogEntry),
+        LeaderCommit,
+      }
     }
     case 'AppendEntriesReply':
       return { Term, Success: message.success }
@@ -33,4 +40,7 @@ export function fieldsOf(message: Message): object {
 }
 
 /** An entry in a trace: its term and its command. */
-export const pairOf = ({ term, command }: Entry): readonly [number, string] => [term, commandText(command)]
+export const serializeLogEntry = ({ term, command }: Entry): readonly [number, string] => [
+  term,
+  commandText(command),
+]

@@ -7,7 +7,7 @@ import type { Flight } from '../../../core/simulation/flight.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { Happening, Trace } from '../../../core/simulation/trace.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import { fieldsOf, pairOf } from './message-fields.ts'
+import { serializeLogEntry, serializeMessageFields } from './message-fields.ts'
 
 /** The state of a server that its lines have shown so far. */
 interface Written {
@@ -18,7 +18,7 @@ interface Written {
 }
 
 /** To be written as JSON. */
-export interface WrittenLine {
+export interface TraceOutputLine {
   readonly t: number
   readonly node: number
   readonly event: string
@@ -26,9 +26,9 @@ export interface WrittenLine {
 }
 
 /** Writes a simulated run as a trace (docs/trace.md), one line after the other. */
-export class RunWriter implements Trace {
+export class TraceWriter implements Trace {
   private readonly world: World
-  private readonly write: (line: WrittenLine) => void
+  private readonly write: (line: TraceOutputLine) => void
   /** Whether each line has the whole state, as a simple program writes it. */
   private readonly whole: boolean
   private readonly written: Written[] = []
@@ -36,7 +36,7 @@ export class RunWriter implements Trace {
   private received: Message | null = null
   private sends: Message[] = []
 
-  constructor(world: World, write: (line: WrittenLine) => void, whole = false) {
+  constructor(world: World, write: (line: TraceOutputLine) => void, whole = false) {
     this.world = world
     this.write = write
     this.whole = whole
@@ -87,7 +87,7 @@ export class RunWriter implements Trace {
     }
     const answer = sends.findIndex((sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`)
     const [reply] = answer < 0 ? [] : sends.splice(answer, 1)
-    const replied = reply === undefined ? {} : { reply: fieldsOf(reply) }
+    const replied = reply === undefined ? {} : { reply: serializeMessageFields(reply) }
     this.line(to, 'recv', { peer: message.from, ...saying(message), ...replied })
   }
 
@@ -134,7 +134,7 @@ export class RunWriter implements Trace {
   }
 }
 
-const saying = (message: Message) => ({ type: message.kind, msg: fieldsOf(message) })
+const saying = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
 
 const stateOf = ({ currentTerm, votedFor, role, commitIndex }: Host['server']): Record<string, unknown> => ({
   term: currentTerm,
@@ -148,7 +148,7 @@ const isSameLog = (a: Log, b: Log): boolean =>
 
 function logOf(log: Log): object {
   const snap = log.base === 0 ? {} : { snap: [log.base, log.baseTerm] }
-  return { ...snap, log: log.buffer.slice(0, log.length - log.base).map(pairOf) }
+  return { ...snap, log: log.buffer.slice(0, log.length - log.base).map(serializeLogEntry) }
 }
 
 /** Only the new entries, if there is nothing else that changed. */
@@ -157,6 +157,6 @@ function logSince(log: Log, was: Log): object {
   if (log.buffer !== was.buffer || log.base !== was.base || log.length < was.length) return logOf(log)
   return {
     logFrom: was.length + 1,
-    log: log.buffer.slice(was.length - was.base, log.length - log.base).map(pairOf),
+    log: log.buffer.slice(was.length - was.base, log.length - log.base).map(serializeLogEntry),
   }
 }

@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { asInLabs } from '../../../analysis/trace/testing/rewrite-kit.ts'
-import { Lines } from '../../../analysis/trace/testing/test-kit.ts'
-import type { WrittenLine } from '../../../analysis/trace/writing/run-writer.ts'
+import { toCourseLabFormat } from '../../../analysis/trace/testing/rewrite-kit.ts'
+import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts'
+import type { TraceOutputLine } from '../../../analysis/trace/writing/run-writer.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
-function someTrace(): readonly WrittenLine[] {
+function someTrace(): readonly TraceOutputLine[] {
   const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]
   const script = [...firstLeader, at(100, put('1')), at(120, put('2')), ...restart]
   const world = new World(setupOf({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
-  const writer = new Lines(world, true)
+  const writer = new InMemoryTraceWriter(world, true)
   world.trace = writer
   while (world.nextAt() <= 2_000_000 && world.advance());
   writer.end()
@@ -41,7 +41,7 @@ const damage = fc.record({
 
 test('parses and checks a corrupted trace without throwing', () => {
   const whole = someTrace()
-  const traces = [whole, asInLabs(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
+  const traces = [whole, toCourseLabFormat(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
   const check = (which: number, damages: readonly { line: number; place: number; by: string }[]) => {
     const lines = [...(traces[which] ?? [])]
     for (const { line, place, by } of damages) {

@@ -1,10 +1,10 @@
-import type { Finding } from '../../../analysis/trace/checks/problem.ts'
+import type { TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 
 type HintKey =
-  | Exclude<Finding['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>
+  | Exclude<TraceRuleViolation['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>
   | VoteRefusal['kind']
   | AppendRefusal['kind']
   | SafetyPropertyId

@@ -1,10 +1,10 @@
-import type { Finding } from '../../../analysis/trace/checks/problem.ts'
+import type { TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 
 /**
  * For each kind of problem, the trace field (docs/trace.md) to highlight; `null` if no single field is at
  * fault.
  */
-export const OFFENDING_TRACE_FIELDS: Readonly<Record<Finding['kind'], string | null>> = {
+export const OFFENDING_TRACE_FIELDS: Readonly<Record<TraceRuleViolation['kind'], string | null>> = {
   VotedAgainstRule: 'VoteGranted',
   AcceptedAgainstRule: 'Success',
   EntryMissing: 'Success',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { lostLinesIn } from '../../../analysis/trace/checks/lost-lines.ts'
-import { Reading } from '../../../analysis/trace/reading/reading.ts'
+import { countMissingTraceLines } from '../../../analysis/trace/checks/lost-lines.ts'
+import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import {
   appendEntriesArgs,
   clusterStartLines,
@@ -147,9 +147,9 @@ test('a reply may belong to an unlogged request if the log grew without explanat
 
 describe('detects a missing line', () => {
   const lost = (...lines: TestTraceLine[]) => {
-    const reading = new Reading()
+    const reading = new TraceParser()
     for (const [t, line] of [one, two, three, ...lines].entries()) reading.take({ t, ...line })
-    return lostLinesIn(reading.end().events)
+    return countMissingTraceLines(reading.end().events)
   }
   const asked = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), null)
   const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }

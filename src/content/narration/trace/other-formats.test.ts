@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { Reading } from '../../../analysis/trace/reading/reading.ts'
+import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
 const found = (lines: readonly string[]) =>
@@ -160,7 +160,7 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
   const trace = readFileSync(new URL('testing/etcd-partition.txt', import.meta.url), 'utf8').split('\n')
 
   test('is parsed without errors', () => {
-    const reading = new Reading()
+    const reading = new TraceParser()
     for (const line of trace) reading.take(line)
     const { names, events, unreadable } = reading.end()
     expect({ names, unreadable }).toEqual({ names: ['1', '2', '3'], unreadable: [] })

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../analysis/trace/checks/judge.ts'
-import { orderOf } from '../../../analysis/trace/checks/order.ts'
-import { pairMessages } from '../../../analysis/trace/checks/pairs.ts'
-import { Reading, type Recording } from '../../../analysis/trace/reading/reading.ts'
+import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
+import { computeCausalOrder } from '../../../analysis/trace/checks/order.ts'
+import { pairSendsWithReceives } from '../../../analysis/trace/checks/pairs.ts'
+import { type ParsedTrace, TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import { checkAndDescribeTrace } from './testing/lab-kit.ts'
 
-function read(text: string, size = text.length): Recording {
-  const reading = new Reading()
+function read(text: string, size = text.length): ParsedTrace {
+  const reading = new TraceParser()
   for (let at = 0; at < text.length; at += size) reading.write(text.slice(at, at + size))
   return reading.end()
 }
@@ -131,7 +131,7 @@ describe('event order', () => {
     JSON.stringify({ t, node, event, peer, type: 'RequestVote', msg: { Term }, term: Term })
   const orderIn = (...lines: readonly string[]) => {
     const { events } = read(lines.join('\n'))
-    return [...orderOf(events, pairMessages(events))].map((place) => events[place]?.line)
+    return [...computeCausalOrder(events, pairSendsWithReceives(events))].map((place) => events[place]?.line)
   }
 
   test('follows the file if the servers share a clock', () => {
@@ -168,7 +168,7 @@ test('roles can be numbers, as produced by Go’s iota', () => {
 test('state lines alone can reveal two leaders', () => {
   const leader = (node: string) => `{"node":"${node}","event":"state","term":3,"role":"Leader"}`
   const recording = read([leader('a'), leader('b')].join('\n'))
-  expect(judge(recording)).toMatchObject([
+  expect(findTraceProblems(recording)).toMatchObject([
     { line: 2, what: { violation: { kind: 'ElectionSafety', term: 3 } } },
   ])
 })

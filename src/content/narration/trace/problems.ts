@@ -1,4 +1,4 @@
-import type { Finding, Problem } from '../../../analysis/trace/checks/problem.ts'
+import type { TraceProblem, TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
@@ -33,7 +33,7 @@ export interface TraceProblemDescription {
  * Explains a problem found by the trace checker. `names` holds the trace's server names, in server ID order.
  */
 export function describeTraceProblem(
-  { server, what }: Problem,
+  { server, what }: TraceProblem,
   names: readonly string[],
 ): TraceProblemDescription {
   const [sentence, detail, section] = describeFinding(nameOf(server), server, what)
@@ -50,14 +50,16 @@ export function describeTraceProblem(
 }
 
 /** Illegal votes and appends have a separate hint for each check that the server skipped. */
-function hintKeyFor(what: Exclude<Finding, { kind: 'PromiseBroken' }>): keyof typeof DEBUGGING_HINTS {
+function hintKeyFor(
+  what: Exclude<TraceRuleViolation, { kind: 'PromiseBroken' }>,
+): keyof typeof DEBUGGING_HINTS {
   const { kind } = what
   return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? what.fact.why.kind : kind
 }
 
 type FindingText = readonly [sentence: string, detail: string, section: string]
 
-function describeFinding(who: string, server: ServerId, what: Finding): FindingText {
+function describeFinding(who: string, server: ServerId, what: TraceRuleViolation): FindingText {
   switch (what.kind) {
     case 'VotedAgainstRule': {
       const { candidate, term, why, rule } = what.fact
@@ -334,6 +336,6 @@ function describeIllegalAppend(who: string, leader: string, why: AppendRefusal):
 const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
 
 /** Describes a suspected problem that could also be explained by lines missing from the trace. */
-export const describeInconclusiveProblem = (problem: Problem, names: readonly string[]): string =>
+export const describeInconclusiveProblem = (problem: TraceProblem, names: readonly string[]): string =>
   `Line ${problem.line.toLocaleString('en')} looks wrong: ${describeTraceProblem(problem, names).sentence} ` +
   'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'

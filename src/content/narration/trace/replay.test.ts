@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { factsOf } from '../../../analysis/trace/playing/facts.ts'
-import { Replay } from '../../../analysis/trace/playing/replay.ts'
-import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { RunWriter } from '../../../analysis/trace/writing/run-writer.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
+import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { TraceWriter } from '../../../analysis/trace/writing/run-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
@@ -23,16 +23,16 @@ const setup = setupOf({
   ],
 })
 
-function replayOf(lines: readonly string[]): Replay {
-  const parser = new Reading()
+function replayOf(lines: readonly string[]): TraceReplay {
+  const parser = new TraceParser()
   parser.write(lines.join('\n'))
-  return new Replay(parser.end())
+  return new TraceReplay(parser.end())
 }
 
 function traceOf(until: number): string[] {
   const world = new World(setup)
   const lines: string[] = []
-  const writer = new RunWriter(world, (line) => lines.push(JSON.stringify(line)))
+  const writer = new TraceWriter(world, (line) => lines.push(JSON.stringify(line)))
   world.trace = writer
   runTo(world, millis(until), null)
   writer.end()
@@ -85,8 +85,8 @@ test('keeps messages whose send line is missing', () => {
 
 test('describes trace events like simulated ones', () => {
   const replay = replayOf(traceOf(420))
-  const sentences = replay.course.events.flatMap((_, step) =>
-    factsOf(replay, step).map((fact) => toPlainText(describeFact(fact))),
+  const sentences = replay.timeline.events.flatMap((_, step) =>
+    deriveReplayFacts(replay, step).map((fact) => toPlainText(describeFact(fact))),
   )
   const notable = sentences.filter((text) => !/heartbeat/.test(text))
   expect(notable).toMatchInlineSnapshot(`
@@ -113,13 +113,13 @@ test('describes trace events like simulated ones', () => {
 test('spaces events 1 ms apart without a clock, and keeps sends before receives under clock skew', () => {
   const lines = traceOf(300)
   const counted = lines.map((line, i) => line.replace(/"t":\d+/, `"t":${i}`))
-  expect(replayOf(counted).course).toMatchObject({ hasClock: false })
+  expect(replayOf(counted).timeline).toMatchObject({ hasClock: false })
   expect(replayOf(counted).timeOf(7)).toBe(7000)
   const behind = lines.map((line) =>
     line.includes('"node":2') ? line.replace(/"t":(\d+)/, (_, t) => `"t":${Number(t) + 5_000_000}`) : line,
   )
-  const { course, messages } = replayOf(behind)
-  expect(course.hasClock).toBe(true)
-  expect(course.times).toEqual([...course.times].sort((a, b) => a - b))
+  const { timeline, messages } = replayOf(behind)
+  expect(timeline.hasClock).toBe(true)
+  expect(timeline.times).toEqual([...timeline.times].sort((a, b) => a - b))
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
 })

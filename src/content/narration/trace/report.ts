@@ -1,7 +1,7 @@
-import { groupProblems } from '../../../analysis/trace/checks/groups.ts'
-import { judge } from '../../../analysis/trace/checks/judge.ts'
-import type { Problem } from '../../../analysis/trace/checks/problem.ts'
-import type { Recording, UnreadableLine } from '../../../analysis/trace/reading/reading.ts'
+import { groupTraceProblems } from '../../../analysis/trace/checks/groups.ts'
+import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
+import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
+import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/reading/reading.ts'
 import {
   describeInconclusiveProblem,
   describeTraceProblem,
@@ -37,15 +37,15 @@ export interface TraceProblemSummary extends Pick<TraceProblemDescription, 'sent
  * Builds the report for a parsed trace, grouping related problems. Runs the checker unless `found` is given.
  */
 export function buildTraceReport(
-  recording: Recording,
-  found: readonly Problem[] = judge(recording),
+  recording: ParsedTrace,
+  found: readonly TraceProblem[] = findTraceProblems(recording),
 ): TraceReport {
   const { names, events, unreadable } = recording
-  const describe = (problem: Problem) => {
+  const describe = (problem: TraceProblem) => {
     const node = names[problem.server - 1] ?? ''
     return { line: problem.line, node, ...describeTraceProblem(problem, names) }
   }
-  const problems = groupProblems(found.filter(({ isDoubtful }) => !isDoubtful)).map(
+  const problems = groupTraceProblems(found.filter(({ isInconclusive }) => !isInconclusive)).map(
     ({ first, again, led }): ReportedTraceProblem => {
       const then = led
         .map(describe)
@@ -54,7 +54,7 @@ export function buildTraceReport(
     },
   )
   const report = { servers: names.length, events: events.length, problems, unreadable }
-  const inconclusive = found.find(({ isDoubtful }) => isDoubtful)
+  const inconclusive = found.find(({ isInconclusive }) => isInconclusive)
   return inconclusive === undefined
     ? report
     : { ...report, undecided: describeInconclusiveProblem(inconclusive, names) }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../../core/base/ids.ts'
 import { firstLeader, setupOf } from '../../../core/simulation/testing/test-kit.ts'
-import { FuturesSession } from './futures-session.ts'
+import { LikelihoodWorkerSession } from './futures-session.ts'
 
 test('a worker answers each job once, and two workers agree', () => {
   const setup = setupOf({ settings: { noOp: true }, script: firstLeader })
-  const heard = [new FuturesSession(), new FuturesSession()].map((session) => [
+  const heard = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
     session.do({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
     session.do({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
   ])
@@ -18,5 +18,5 @@ test('a worker answers each job once, and two workers agree', () => {
 
 test('futures cannot be tried of nothing', () => {
   const job = { kind: 'try', batch: { events: 0, first: 0, count: 1 } } as const
-  expect(() => new FuturesSession().do(job)).toThrow('there is a scenario to try futures of')
+  expect(() => new LikelihoodWorkerSession().do(job)).toThrow('there is a scenario to try futures of')
 })

@@ -6,7 +6,7 @@ import type { Micros } from '../../../core/base/ids.ts'
 import type { Setup } from '../../../core/simulation/script.ts'
 
 /** What the page tells a worker that tries futures. */
-export type FuturesJob =
+export type LikelihoodWorkerRequest =
   /** Begin with this scenario, whose history is looked at up to a time. */
   | {
       readonly kind: 'begin'
@@ -17,15 +17,15 @@ export type FuturesJob =
   | { readonly kind: 'try'; readonly batch: SampleBatch }
 
 /** What the worker says to each of these. */
-export type FuturesReport =
+export type LikelihoodWorkerResponse =
   | { readonly kind: 'course'; readonly course: SamplingPlan }
   | { readonly kind: 'tally'; readonly tally: SampleBatchResult }
 
 /** What a worker that tries futures knows. */
-export class FuturesSession {
+export class LikelihoodWorkerSession {
   private futures: OutcomeSampler | null = null
 
-  do(job: FuturesJob): FuturesReport {
+  do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     switch (job.kind) {
       case 'begin': {
         const { setup, outcome, until } = job

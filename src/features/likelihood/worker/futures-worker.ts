@@ -1,5 +1,5 @@
-import { type FuturesJob, FuturesSession } from './futures-session.ts'
+import { type LikelihoodWorkerRequest, LikelihoodWorkerSession } from './futures-session.ts'
 
-const session = new FuturesSession()
+const session = new LikelihoodWorkerSession()
 
-self.onmessage = ({ data }: MessageEvent<FuturesJob>) => self.postMessage(session.do(data))
+self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.do(data))

@@ -9,14 +9,14 @@ import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
 
 /** How many puzzles there are, and in which places the logs are impossible: now and then, and not in a row. */
-const PUZZLES = 20
-const IMPOSSIBLE = [3, 7, 10, 14, 17, 20]
-const SEEDS = 8000
+const PUZZLE_COUNT = 20
+const UNREACHABLE_PUZZLE_NUMBERS = [3, 7, 10, 14, 17, 20]
+const SEED_COUNT = 8000
 const [EASIEST, HARDEST] = [8, 23]
 
-interface Hardness {
+interface Difficulty {
   /** Whether a correct cluster can come to the logs. */
-  readonly can: boolean
+  readonly isReachable: boolean
   readonly points: number
 }
 
@@ -24,46 +24,46 @@ interface Hardness {
  * Makes the puzzles of the log board, the easiest first. Clusters wander at random, some logs get another entry by chance,
  * and `hardnessOf` says how much there is to see.
  */
-export function makePuzzles(): string[] {
-  const found = new Map<string, Hardness>()
-  for (let seed = 1; seed <= SEEDS; seed++) {
+export function generateLogPuzzles(): string[] {
+  const found = new Map<string, Difficulty>()
+  for (let seed = 1; seed <= SEED_COUNT; seed++) {
     const board = boardFor(seed)
-    const hardness = hardnessOf(board)
-    if (hardness !== null) found.set(encodeBoardForUrl(board), hardness)
+    const difficulty = ratePuzzleDifficulty(board)
+    if (difficulty !== null) found.set(encodeBoardForUrl(board), difficulty)
   }
   const puzzles: string[] = []
-  for (let i = 0, least = 0; i < PUZZLES; i++) {
-    const wanted = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLES - 1)
-    const can = !IMPOSSIBLE.includes(i + 1)
+  for (let i = 0, minPoints = 0; i < PUZZLE_COUNT; i++) {
+    const wanted = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLE_COUNT - 1)
+    const can = !UNREACHABLE_PUZZLE_NUMBERS.includes(i + 1)
     const [next] = [...found]
-      .filter(([, one]) => one.can === can && one.points >= least)
+      .filter(([, one]) => one.isReachable === can && one.points >= minPoints)
       .sort(([, a], [, b]) => Math.abs(a.points - wanted) - Math.abs(b.points - wanted))
     if (next === undefined) break
     puzzles.push(next[0])
     found.delete(next[0])
-    least = next[1].points
+    minPoints = next[1].points
   }
   return puzzles
 }
 
 function boardFor(seed: number): LogBoardState {
-  const pick = (what: number, most: number) => drawBetween(seed, Purpose.Search, 2, what, 0, most)
+  const pick = (what: number, max: number) => drawBetween(seed, Purpose.Search, 2, what, 0, max)
   const { board } = randomWalk(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
   const latest = Math.max(0, ...board.flatMap(({ log }) => log))
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
-  const isSpoiled = pick(5, 1) === 0
+  const isMutated = pick(5, 1) === 0
   return board.map(({ log }, s) => {
     // Some servers seem to have led a term of their own, or have an entry of somebody else's.
     const others = [
       [...log, latest + 1 + s],
       [...log.slice(0, -1), board[pick(6, board.length - 1)]?.log.at(-1) ?? term(1)],
     ]
-    const other = isSpoiled && log.length > 0 ? others[pick(10 + s, 4)] : undefined
+    const other = isMutated && log.length > 0 ? others[pick(10 + s, 4)] : undefined
     return { log: (other ?? log).map((one) => term(one)), currentTerm: null, votedFor: null, up: s !== down }
   })
 }
 
-const REASONS: Readonly<Record<UnreachableBoardReason['kind'], number>> = {
+const POINTS_BY_REASON: Readonly<Record<UnreachableBoardReason['kind'], number>> = {
   TermsFall: 0,
   TermAhead: 0,
   EntriesBefore: 7,
@@ -74,7 +74,7 @@ const REASONS: Readonly<Record<UnreachableBoardReason['kind'], number>> = {
 }
 
 /** How much there is to see in some logs; `null` if they ask nothing. */
-export function hardnessOf(board: LogBoardState): Hardness | null {
+export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
   const logs = new Set(board.map(({ log }) => `${log}`))
   if (logs.size < 3 || board.some(({ log }) => log.length === 0)) return null
   const size =
@@ -83,7 +83,7 @@ export function hardnessOf(board: LogBoardState): Hardness | null {
     new Set(board.flatMap(({ log }) => log)).size
   if (findBoardHistory(board) === null) {
     const why = findUnreachableReason(board)
-    return why === null ? null : { can: false, points: size + REASONS[why.kind] }
+    return why === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[why.kind] }
   }
   const candidates = predictBoardElections(board)
   const winners = candidates.filter(({ wins }) => wins).length
@@ -98,5 +98,8 @@ export function hardnessOf(board: LogBoardState): Hardness | null {
     .flat()
     .filter((fate) => fate === 'maybe')
   const isDown = board.some(({ up }) => !up)
-  return { can: true, points: size + 2 * short.length + Math.min(4, unsafe.length) + (isDown ? 2 : 0) }
+  return {
+    isReachable: true,
+    points: size + 2 * short.length + Math.min(4, unsafe.length) + (isDown ? 2 : 0),
+  }
 }

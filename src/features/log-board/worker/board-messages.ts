@@ -4,7 +4,7 @@ import type { EntryLossPlan } from '../../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** What the log board asks its worker. */
-export type BoardJob =
+export type BoardWorkerRequest =
   | { readonly kind: 'answer'; readonly board: LogBoardState }
   /** A run in which an entry is lost, from a cluster that begins with the logs. */
   | {
@@ -16,10 +16,10 @@ export type BoardJob =
     }
 
 /** What the worker says to each of these. */
-export type BoardReport =
-  ({ readonly kind: 'answer' } & Answers) | { readonly kind: 'lost'; readonly run: Scenario }
+export type BoardWorkerResponse =
+  ({ readonly kind: 'answer' } & BoardAnalysisResult) | { readonly kind: 'lost'; readonly run: Scenario }
 
-export interface Answers {
+export interface BoardAnalysisResult {
   readonly answer: LogBoardAnalysis
   /** For each entry of each log the nearest way to lose it; `null` if there is none now. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]

@@ -4,15 +4,15 @@ import { findEntryLossPlan } from '../../../analysis/log-board/lose.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
-import type { BoardJob, BoardReport } from './board-messages.ts'
+import type { BoardWorkerRequest, BoardWorkerResponse } from './board-messages.ts'
 
-self.onmessage = ({ data }: MessageEvent<BoardJob>) => self.postMessage(reportOn(data))
+self.onmessage = ({ data }: MessageEvent<BoardWorkerRequest>) => self.postMessage(handleRequest(data))
 
-function reportOn(job: BoardJob): BoardReport {
+function handleRequest(job: BoardWorkerRequest): BoardWorkerResponse {
   const { board } = job
   switch (job.kind) {
     case 'answer':
-      return { kind: 'answer', answer: analyzeLogBoard(board), losses: lossesOn(board) }
+      return { kind: 'answer', answer: analyzeLogBoard(board), losses: findAllLosses(board) }
     case 'lose':
       return { kind: 'lost', run: buildEntryLossScenario(board, job.start, job.loss, job.cell) }
     default:
@@ -20,7 +20,7 @@ function reportOn(job: BoardJob): BoardReport {
   }
 }
 
-const lossesOn = (board: LogBoardState) =>
+const findAllLosses = (board: LogBoardState) =>
   board.map(({ log }, s) =>
     log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )

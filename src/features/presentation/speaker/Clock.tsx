@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react'
 
-const SECOND = 1000
+const SECOND_MS = 1000
 
 /** The time of day, and how long the lecture has lasted. */
-export function Clock() {
-  const [began, setBegan] = useState(() => Date.now())
+export function SpeakerClock() {
+  const [startedAt, setStartedAt] = useState(() => Date.now())
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), SECOND)
+    const timer = setInterval(() => setNow(Date.now()), SECOND_MS)
     return () => clearInterval(timer)
   }, [])
-  const seconds = Math.max(0, Math.floor((now - began) / SECOND))
-  const lasted = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
+  const seconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
+  const elapsed = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
   const time = new Date(now).toLocaleTimeString('en', {
     hour: '2-digit',
     minute: '2-digit',
@@ -19,8 +19,8 @@ export function Clock() {
   })
   return (
     <div className="speaker-clock">
-      <button type="button" title="Start again from 0:00" onClick={() => setBegan(Date.now())}>
-        {lasted}
+      <button type="button" title="Start again from 0:00" onClick={() => setStartedAt(Date.now())}>
+        {elapsed}
       </button>
       <span>{time}</span>
     </div>

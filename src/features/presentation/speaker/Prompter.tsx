@@ -1,8 +1,12 @@
 import { Marked } from '../../../ui/tour/Marked.tsx'
-import type { Shown } from './channel.ts'
+import type { PresentationStatus } from './channel.ts'
 
 /** What the speaker wants to know at this stop, the most private first. */
-export const Prompter = ({ shown: { title, notes, words, question, next, isAway } }: { shown: Shown }) => (
+export const SpeakerNotes = ({
+  status: { title, notes, words, question, next, isAway },
+}: {
+  status: PresentationStatus
+}) => (
   <div className="prompter">
     <h1>{title}</h1>
     {notes !== '' && <p className="prompter-notes">{notes}</p>}

@@ -5,42 +5,42 @@ import { ClusterStage } from '../../../ui/cluster/stage/Stage.tsx'
 import { Notice } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
 import { Dialogs } from '../../../ui/workspace/Dialogs.tsx'
-import { Clock } from './Clock.tsx'
-import type { Line, Shown, Wish } from './channel.ts'
-import { followHall } from './follow.ts'
-import { Prompter } from './Prompter.tsx'
-import { SpeakerWays } from './SpeakerWays.tsx'
+import { SpeakerClock } from './Clock.tsx'
+import type { PresentationStatus, PresenterCommand, SpeakerChannel } from './channel.ts'
+import { mirrorPresentation } from './follow.ts'
+import { SpeakerNotes } from './Prompter.tsx'
+import { SpeakerControls } from './SpeakerWays.tsx'
 import './speaker.css'
 
 /** A hall that says nothing for so long is closed. */
-const SILENT_MS = 4000
+const DISCONNECT_TIMEOUT_MS = 4000
 
 /** The speaker's own window: what the hall sees, what comes next, and everything to steer it with. */
-export function SpeakerPage({ hall }: { hall: string }) {
+export function SpeakerPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
-  const [line, setLine] = useState<Line<Wish> | null>(null)
-  const [shown, setShown] = useState<Shown | null>(null)
+  const [channel, setChannel] = useState<SpeakerChannel<PresenterCommand> | null>(null)
+  const [status, setStatus] = useState<PresentationStatus | null>(null)
   useEffect(() => {
-    const made = new Run()
-    pause(made)
-    made.player.start()
-    made.start()
-    let silence = 0
-    const opened = followHall(made, hall, (next) => {
-      clearTimeout(silence)
-      silence = window.setTimeout(() => setShown(null), SILENT_MS)
-      setShown(next)
+    const mirror = new Run()
+    pause(mirror)
+    mirror.player.start()
+    mirror.start()
+    let timeout = 0
+    const opened = mirrorPresentation(mirror, presentationId, (next) => {
+      clearTimeout(timeout)
+      timeout = window.setTimeout(() => setStatus(null), DISCONNECT_TIMEOUT_MS)
+      setStatus(next)
     })
-    setRun(made)
-    setLine(opened)
+    setRun(mirror)
+    setChannel(opened)
     return () => {
-      clearTimeout(silence)
+      clearTimeout(timeout)
       opened.close()
-      made.close()
+      mirror.close()
     }
-  }, [hall])
-  if (run === null || line === null) return null
-  if (shown === null) return <NoHall />
+  }, [presentationId])
+  if (run === null || channel === null) return null
+  if (status === null) return <Disconnected />
   return (
     <RunContext value={run}>
       <div className="speaker">
@@ -48,10 +48,10 @@ export function SpeakerPage({ hall }: { hall: string }) {
           <ClusterStage />
         </main>
         <aside className="speaker-side" aria-label="Notes">
-          <Clock />
-          <Prompter shown={shown} />
+          <SpeakerClock />
+          <SpeakerNotes status={status} />
         </aside>
-        <SpeakerWays shown={shown} tell={line.tell} />
+        <SpeakerControls status={status} send={channel.send} />
         <Notice />
         <Dialogs />
       </div>
@@ -59,7 +59,7 @@ export function SpeakerPage({ hall }: { hall: string }) {
   )
 }
 
-const NoHall = () => (
+const Disconnected = () => (
   <main className="speaker-missing">
     <h1>The lecture is not open</h1>
     <p>This window shows notes and the next stop while the lecture runs in another window of this browser.</p>

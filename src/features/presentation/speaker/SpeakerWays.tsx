@@ -2,12 +2,18 @@ import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
 import type { CommandId } from '../../../services/commands/command.ts'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
 import { useCommands } from '../../../ui/keyboard/use-commands.ts'
-import type { Shown, Wish } from './channel.ts'
+import type { PresentationStatus, PresenterCommand } from './channel.ts'
 
 /** The hall's controls, and the way to any stop. */
-export function SpeakerWays({ shown, tell }: { shown: Shown; tell: (wish: Wish) => void }) {
+export function SpeakerControls({
+  status,
+  send,
+}: {
+  status: PresentationStatus
+  send: (command: PresenterCommand) => void
+}) {
   // These run in the audience's window. All other commands act on the cluster in this one.
-  const remote = (id: CommandId) => ({ id, run: () => tell({ kind: 'command', id }) })
+  const remote = (id: CommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
@@ -15,7 +21,7 @@ export function SpeakerWays({ shown, tell }: { shown: Shown; tell: (wish: Wish) 
       remote('presentation.blank'),
     ],
   })
-  const { stop, stops, isBlank, isAway, isAnswered, question } = shown
+  const { stop, stops, isBlank, isAway, isAnswered, question } = status
   return (
     <footer className="speaker-ways">
       <CommandButton command="presentation.back">
@@ -31,7 +37,7 @@ export function SpeakerWays({ shown, tell }: { shown: Shown; tell: (wish: Wish) 
         Stop{' '}
         <select
           value={stop}
-          onChange={({ currentTarget }) => tell({ kind: 'stop', stop: Number(currentTarget.value) })}
+          onChange={({ currentTarget }) => send({ kind: 'stop', stop: Number(currentTarget.value) })}
         >
           {Array.from({ length: stops }, (_, i) => (
             <option key={i} value={i + 1}>

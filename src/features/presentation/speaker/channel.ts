@@ -4,7 +4,7 @@ import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 
 /** What the speaker's window needs to know of the hall's. */
-export interface Shown {
+export interface PresentationStatus {
   /** `null` if it is still the same as was told before. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
@@ -26,10 +26,10 @@ export interface Shown {
 }
 
 /** What a hall says that was opened anew: a speaker's window that is there answers. */
-export type Call = 'who is there?'
+export type Ping = 'who is there?'
 
 /** What the speaker wants the hall to do. */
-export type Wish =
+export type PresenterCommand =
   | { readonly kind: 'hello' }
   | { readonly kind: 'command'; readonly id: CommandId }
   | { readonly kind: 'stop'; readonly stop: number }
@@ -37,24 +37,37 @@ export type Wish =
   | { readonly kind: 'edit'; readonly step: Step }
 
 type Side = 'hall' | 'speaker'
-type Said =
-  { readonly to: 'hall'; readonly said: Wish } | { readonly to: 'speaker'; readonly said: Shown | Call }
+type Envelope =
+  | { readonly to: 'hall'; readonly said: PresenterCommand }
+  | { readonly to: 'speaker'; readonly said: PresentationStatus | Ping }
 
-export interface Line<Out> {
-  tell(said: Out): void
+export interface SpeakerChannel<Out> {
+  send(said: Out): void
   close(): void
 }
 
 /** A line between a hall and its speaker, which are two windows of one browser. */
-export function lineTo(side: 'speaker', id: string, hear: (wish: Wish) => void): Line<Shown | Call>
-export function lineTo(side: 'hall', id: string, hear: (shown: Shown | Call) => void): Line<Wish>
-export function lineTo(side: Side, id: string, hear: (said: never) => void): Line<Shown | Call | Wish> {
+export function openSpeakerChannel(
+  side: 'speaker',
+  id: string,
+  onMessage: (command: PresenterCommand) => void,
+): SpeakerChannel<PresentationStatus | Ping>
+export function openSpeakerChannel(
+  side: 'hall',
+  id: string,
+  onMessage: (status: PresentationStatus | Ping) => void,
+): SpeakerChannel<PresenterCommand>
+export function openSpeakerChannel(
+  side: Side,
+  id: string,
+  onMessage: (said: never) => void,
+): SpeakerChannel<PresentationStatus | Ping | PresenterCommand> {
   const channel = new BroadcastChannel(`whitewater-speaker-${id}`)
-  channel.onmessage = ({ data }: MessageEvent<Said>) => {
-    if (data.to !== side) hear(data.said as never)
+  channel.onmessage = ({ data }: MessageEvent<Envelope>) => {
+    if (data.to !== side) onMessage(data.said as never)
   }
   return {
-    tell: (said) => channel.postMessage({ to: side, said }),
+    send: (said) => channel.postMessage({ to: side, said }),
     close: () => channel.close(),
   }
 }

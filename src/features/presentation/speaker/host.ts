@@ -6,60 +6,66 @@ import { lastingStore } from '../../../services/storage/safe-storage.ts'
 import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
 import { activeComparison, isScreenBlank } from '../../../services/ui-state/page.ts'
 import { executeCommand } from '../../../ui/extensions/command-table.ts'
-import { lineTo, type Shown } from './channel.ts'
+import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
 
 /** Outlives a reload of the hall, so that the speaker's window finds it again. */
 const tab = lastingStore(() => sessionStorage)
-const HALL = 'whitewater.hall'
+const PRESENTATION_ID_KEY = 'whitewater.hall'
 
-function hallId(): string {
-  const id = tab.get(HALL) ?? newId()
-  tab.set(HALL, id)
+function getPresentationId(): string {
+  const id = tab.get(PRESENTATION_ID_KEY) ?? newId()
+  tab.set(PRESENTATION_ID_KEY, id)
   return id
 }
 
 /** Opens the speaker's window beside this one. False if the browser does not let it. */
-export const openSpeaker = (): boolean =>
-  window.open(speakerAddress(hallId()), 'whitewater-speaker', 'popup,width=1180,height=760') !== null
+export const openSpeakerWindow = (): boolean =>
+  window.open(speakerAddress(getPresentationId()), 'whitewater-speaker', 'popup,width=1180,height=760') !==
+  null
 
 /** How often it is told what the hall shows, in ms, and how often at least, so that it knows that the hall is there. */
-const OFTEN_MS = 100
-const AT_LEAST_MS = 1000
+const POLL_INTERVAL_MS = 100
+const HEARTBEAT_INTERVAL_MS = 1000
 
 /** Keeps the speaker's window up with a hall, and does there what the speaker wants. Returns how to end that. */
-export function hostSpeaker(run: Run, onSpeaker: () => void): () => void {
-  let isThere = false
-  let told: { key: string; at: number; scenario: Shown['scenario'] } = { key: '', at: 0, scenario: null }
-  const tell = () => {
-    const { frame, scenario } = run.state.getState()
-    if (!isThere || frame === null) return
-    const shown = shownBy(run, run.player.here(frame))
-    const key = JSON.stringify(shown)
-    const now = performance.now()
-    if (key === told.key && scenario === told.scenario && now - told.at < AT_LEAST_MS) return
-    line.tell({ ...shown, scenario: scenario === told.scenario ? null : scenario })
-    told = { key, at: now, scenario }
+export function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
+  let isConnected = false
+  let lastSent: { key: string; at: number; scenario: PresentationStatus['scenario'] } = {
+    key: '',
+    at: 0,
+    scenario: null,
   }
-  const line = lineTo('speaker', hallId(), (wish) => {
-    isThere = true
-    if (wish.kind === 'hello') {
-      told = { key: '', at: 0, scenario: null }
-      onSpeaker()
-    } else if (wish.kind === 'command') executeCommand(run, wish.id)
-    else if (wish.kind === 'stop') void jumpTo(run, wish.stop - 1)
-    else takeStep(run, wish.step)
-    tell()
+  const publish = () => {
+    const { frame, scenario } = run.state.getState()
+    if (!isConnected || frame === null) return
+    const status = getStatus(run, run.player.here(frame))
+    const key = JSON.stringify(status)
+    const now = performance.now()
+    if (key === lastSent.key && scenario === lastSent.scenario && now - lastSent.at < HEARTBEAT_INTERVAL_MS)
+      return
+    channel.send({ ...status, scenario: scenario === lastSent.scenario ? null : scenario })
+    lastSent = { key, at: now, scenario }
+  }
+  const channel = openSpeakerChannel('speaker', getPresentationId(), (command) => {
+    isConnected = true
+    if (command.kind === 'hello') {
+      lastSent = { key: '', at: 0, scenario: null }
+      onConnect()
+    } else if (command.kind === 'command') executeCommand(run, command.id)
+    else if (command.kind === 'stop') void jumpTo(run, command.stop - 1)
+    else takeStep(run, command.step)
+    publish()
   })
   // A speaker's window that was there before a reload of this one says hello again.
-  line.tell('who is there?')
-  const timer = setInterval(tell, OFTEN_MS)
+  channel.send('who is there?')
+  const timer = setInterval(publish, POLL_INTERVAL_MS)
   return () => {
     clearInterval(timer)
-    line.close()
+    channel.close()
   }
 }
 
-function shownBy(run: Run, position: Shown['position']): Omit<Shown, 'scenario'> {
+function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
   const tour = tourOf(run).getState()
   const { legs, index, isAnswered } = tour
   const { text = '', question = null, notes = '' } = legs[index]?.stop ?? {}

@@ -4,47 +4,49 @@ import type { Micros } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../../ui/components/format.ts'
-import type { JudgedTrace, ShownProblem } from '../worker/trace-messages.ts'
+import type { LocatedTraceProblem, TraceCheckResult } from '../worker/trace-messages.ts'
 
 /** All that a report tells. */
-export interface Found {
+export interface ReportData {
   readonly name: string
-  readonly judged: JudgedTrace
-  readonly problem: ShownProblem
+  readonly result: TraceCheckResult
+  readonly problem: LocatedTraceProblem
   /** How it came about. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly ReportStep[]
   /** As they were right after it. */
   readonly servers: readonly ServerFrame[]
   readonly messages: readonly MessageRecord[]
 }
 
-export interface Step {
+export interface ReportStep {
   readonly event: number
   readonly at: Micros
   readonly sentences: readonly EventSentence[]
   readonly line: TraceLine | null
 }
 
-const WIDTH = 900
-const LEFT = 60
-const LANE = 64
-const TOP = 30
+const DIAGRAM_WIDTH_PX = 900
+const LABEL_WIDTH_PX = 60
+const LANE_HEIGHT_PX = 64
+const MARGIN_PX = 30
 /** More would be a tangle: then only those that are no heartbeats are drawn. */
-const MOST = 40
+const MAX_ARROWS = 40
 
 /** The steps on the lanes of the servers, and the messages between them, from left to right in time. */
-export function Diagram({ found: { steps, servers, messages, problem } }: { found: Found }) {
+export function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
   const from = steps[0]?.at ?? problem.at
   const to = Math.max(problem.at, from + 1)
   const margin = (to - from) / 20
-  const xOf = (time: number) => LEFT + ((time - from + margin) / (to - from + 2 * margin)) * (WIDTH - LEFT)
-  const yOf = (server: number) => TOP + LANE * (server - 1)
+  const xOf = (time: number) =>
+    LABEL_WIDTH_PX + ((time - from + margin) / (to - from + 2 * margin)) * (DIAGRAM_WIDTH_PX - LABEL_WIDTH_PX)
+  const yOf = (server: number) => MARGIN_PX + LANE_HEIGHT_PX * (server - 1)
   const between = messages.filter(({ sentAt, endsAt }) => sentAt >= from && endsAt <= to)
-  const shown = between.length > MOST ? between.filter(({ routine }) => !routine).slice(-MOST) : between
-  const height = yOf(servers.length) + TOP
+  const shown =
+    between.length > MAX_ARROWS ? between.filter(({ routine }) => !routine).slice(-MAX_ARROWS) : between
+  const height = yOf(servers.length) + MARGIN_PX
   return (
     <svg
-      viewBox={`0 0 ${WIDTH} ${height}`}
+      viewBox={`0 0 ${DIAGRAM_WIDTH_PX} ${height}`}
       role="img"
       aria-label="The steps below, on a line for each server"
     >
@@ -53,7 +55,7 @@ export function Diagram({ found: { steps, servers, messages, problem } }: { foun
           <text x={0} y={yOf(id) + 5}>
             {serverName(id)}
           </text>
-          <line className="lane" x1={LEFT} x2={WIDTH} y1={yOf(id)} y2={yOf(id)} />
+          <line className="lane" x1={LABEL_WIDTH_PX} x2={DIAGRAM_WIDTH_PX} y1={yOf(id)} y2={yOf(id)} />
         </g>
       ))}
       {shown.map((message) => (

@@ -1,5 +1,5 @@
 import { grouped } from '../../../ui/components/format.ts'
-import { linesAround, partsAt } from './lines.ts'
+import { getContextLines, splitAroundJsonField } from './lines.ts'
 
 interface Props {
   readonly line: number
@@ -9,11 +9,11 @@ interface Props {
 }
 
 /** A line of the trace with those around it. */
-export function Excerpt({ line, texts, field = null }: Props) {
+export function TraceExcerpt({ line, texts, field = null }: Props) {
   return (
     <ol className="trace-excerpt" aria-label="Lines of the trace">
-      {linesAround(line, texts).map((one) => {
-        const [before, marked, after] = partsAt(one.text, one.line === line ? field : null)
+      {getContextLines(line, texts).map((one) => {
+        const [before, marked, after] = splitAroundJsonField(one.text, one.line === line ? field : null)
         return (
           <li key={one.line} aria-current={one.line === line || undefined}>
             <span className="trace-number">{grouped(one.line)}</span>

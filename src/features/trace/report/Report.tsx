@@ -2,29 +2,29 @@ import { toPlainText } from '../../../content/narration/sentence.ts'
 import { commandText } from '../../../core/raft/format-command.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
-import { Diagram, type Found } from './Diagram.tsx'
-import { Excerpt } from './Excerpt.tsx'
+import { type ReportData, SequenceDiagram } from './Diagram.tsx'
+import { TraceExcerpt } from './Excerpt.tsx'
 
 /** A page about one problem, for somebody who has neither the trace nor this program. */
-export function Report({ found }: { found: Found }) {
-  const { name, judged, problem, steps, servers } = found
-  const { line, sentence, detail, hint, section, field, led } = problem
+export function Report({ data }: { data: ReportData }) {
+  const { name, result, problem, steps, servers } = data
+  const { line, sentence, detail, hint, section, field, consequences } = problem
   return (
     <main>
       <p className="about">
-        <b>{name}</b> · {count(judged.servers, 'server')} · {count(judged.events, 'event')}
+        <b>{name}</b> · {count(result.servers, 'server')} · {count(result.events, 'event')}
       </p>
       <h1>
         Line {grouped(line)}: {sentence} <small>Raft {section}</small>
       </h1>
       <p>{detail}</p>
-      <Excerpt line={line} texts={judged.texts} field={field} />
+      <TraceExcerpt line={line} texts={result.texts} field={field} />
       <p>
         <b>{hint}</b>
       </p>
 
       <h2>How it came about</h2>
-      <Diagram found={found} />
+      <SequenceDiagram data={data} />
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
@@ -49,16 +49,16 @@ export function Report({ found }: { found: Found }) {
         </thead>
         <tbody>
           {servers.map((server) => (
-            <Row key={server.id} server={server} />
+            <ServerRow key={server.id} server={server} />
           ))}
         </tbody>
       </table>
 
-      {led.length > 0 && (
+      {consequences.length > 0 && (
         <>
           <h2>What it led to</h2>
           <ul>
-            {led.slice(0, 10).map((other) => (
+            {consequences.slice(0, 10).map((other) => (
               <li key={`${other.line} ${other.sentence}`}>
                 Line {grouped(other.line)}: {other.sentence} {other.section}
               </li>
@@ -71,7 +71,7 @@ export function Report({ found }: { found: Found }) {
   )
 }
 
-function Row({ server }: { server: ServerFrame }) {
+function ServerRow({ server }: { server: ServerFrame }) {
   const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
   return (
     <tr>

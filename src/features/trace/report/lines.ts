@@ -1,12 +1,12 @@
 import { grouped } from '../../../ui/components/format.ts'
 
-export interface TraceLine {
+export interface NumberedLine {
   readonly line: number
   readonly text: string
 }
 
 /** The lines next to one, as far as their texts are there. Other problems may have texts further away. */
-export function linesAround(line: number, texts: ReadonlyMap<number, string>): TraceLine[] {
+export function getContextLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
   const near = [-2, -1, 0, 1, 2].map((by) => line + by)
   return near.flatMap((one) => {
     const text = texts.get(one)
@@ -15,7 +15,7 @@ export function linesAround(line: number, texts: ReadonlyMap<number, string>): T
 }
 
 /** A line's text in three parts: `field` with its value, and what is before and after it. */
-export function partsAt(text: string, field: string | null): readonly [string, string, string] {
+export function splitAroundJsonField(text: string, field: string | null): readonly [string, string, string] {
   if (field === null) return [text, '', '']
   // Programs write `VoteGranted`, `voteGranted` or `vote_granted`.
   const name = field.replace(/(?<=[a-z])(?=[A-Z])/g, '_?')
@@ -26,11 +26,11 @@ export function partsAt(text: string, field: string | null): readonly [string, s
 }
 
 /** A repeated mistake can show in thousands of lines. */
-const MOST = 8
+const MAX_LISTED_LINES = 8
 
 /** `58, 59 and 61`; of many only the first, and how many more. */
-export function someLines(lines: readonly number[]): string {
-  const shown = lines.slice(0, MOST).map(grouped)
+export function formatLineNumbers(lines: readonly number[]): string {
+  const shown = lines.slice(0, MAX_LISTED_LINES).map(grouped)
   const more = lines.length - shown.length
   const last = more > 0 ? `${grouped(more)} more` : shown.pop()
   return shown.length === 0 ? `${last}` : `${shown.join(', ')} and ${last}`

@@ -5,43 +5,51 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import { pause } from '../../../services/actions/navigate.ts'
 import { download } from '../../../services/persistence/files.ts'
 import { say } from '../../../services/ui-state/page.ts'
-import type { OpenTrace } from '../state/trace-check.ts'
-import type { ShownProblem } from '../worker/trace-messages.ts'
-import type { Found, Step } from './Diagram.tsx'
+import type { LoadedTrace } from '../state/trace-check.ts'
+import type { LocatedTraceProblem } from '../worker/trace-messages.ts'
+import type { ReportData, ReportStep } from './Diagram.tsx'
 import { Report } from './Report.tsx'
 import style from './report.css?inline'
 
 /** Saves a page about a problem, to attach to a bug report. It needs nothing else, and no script runs in it. */
-export async function saveReport(run: Run, trace: OpenTrace, problem: ShownProblem): Promise<void> {
-  const found = await find(run, trace, problem)
-  if (found === null) return say('The report could not be written. Go to the problem and try again.', 'bad')
+export async function downloadTraceReport(
+  run: Run,
+  trace: LoadedTrace,
+  problem: LocatedTraceProblem,
+): Promise<void> {
+  const data = await collectReportData(run, trace, problem)
+  if (data === null) return say('The report could not be written. Go to the problem and try again.', 'bad')
   const name = `${trace.name.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
-  download(name, pageOf(found), 'text/html')
+  download(name, renderReportHtml(data), 'text/html')
   say(`Saved as ${name}`)
 }
 
 /** Shows the problem, since what is known of the messages around is that of the moment in view. */
-async function find(run: Run, { name, judged }: OpenTrace, problem: ShownProblem): Promise<Found | null> {
+async function collectReportData(
+  run: Run,
+  { name, result }: LoadedTrace,
+  problem: LocatedTraceProblem,
+): Promise<ReportData | null> {
   const { events } = problem
   pause(run)
   await run.player.show({ kind: 'events', events })
   const links = await causesOf(run, events - 1)
   const { frame } = run.state.getState()
-  if (links === null || judged === null || frame?.events !== events) return null
+  if (links === null || result === null || frame?.events !== events) return null
   const steps = await Promise.all(
-    links.map(async ({ event, at, sentences }): Promise<Step> => {
-      const answer = await run.ask({ kind: 'lines', events: event + 1, around: 0 })
-      return { event, at, sentences, line: answer?.lines[0] ?? null }
+    links.map(async ({ event, at, sentences }): Promise<ReportStep> => {
+      const response = await run.ask({ kind: 'lines', events: event + 1, around: 0 })
+      return { event, at, sentences, line: response?.lines[0] ?? null }
     }),
   )
-  return { name, judged, problem, steps, servers: frame.servers, messages: run.records.messages }
+  return { name, result, problem, steps, servers: frame.servers, messages: run.records.messages }
 }
 
 /** React writes all that comes from the trace as text. */
-function pageOf(found: Found): string {
+function renderReportHtml(data: ReportData): string {
   const box = document.createElement('div')
   const root = createRoot(box)
-  flushSync(() => root.render(<Report found={found} />))
+  flushSync(() => root.render(<Report data={data} />))
   const page = [
     '<!doctype html><html lang="en"><head><meta charset="utf-8">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,

@@ -5,35 +5,35 @@ import { typedName } from '../../../services/persistence/names.ts'
 import { say } from '../../../services/ui-state/page.ts'
 
 /** The built-in Raft beside the one in the trace: it meets the same faults and commands, on the same clock. */
-export const correctRaft = createState<{ readonly run: Run | null }>({ run: null })
+export const referenceRunStore = createState<{ readonly run: Run | null }>({ run: null })
 
-export async function tryCorrectRaft(recorded: Run): Promise<void> {
-  const answer = await recorded.ask({ kind: 'scenario' })
-  const { scenario = null, isWhole = true, changesMembers = false } = answer ?? {}
+export async function startReferenceRun(recorded: Run): Promise<void> {
+  const response = await recorded.ask({ kind: 'scenario' })
+  const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
   if (scenario === null) return say('This trace cannot be turned into a scenario.', 'bad')
-  stopCorrectRaft()
-  const run = new Run(named(scenario, recorded.state.getState().scenario.name))
+  stopReferenceRun()
+  const run = new Run(withReferenceName(scenario, recorded.state.getState().scenario.name))
   run.player.follow({
     moment: () => ({ now: recorded.player.now, skip: null }),
     show: (position) => recorded.player.show(position),
   })
   run.start()
-  correctRaft.setState({ run })
-  const missing = [
+  referenceRunStore.setState({ run })
+  const caveats = [
     ...(isWhole ? [] : ['The trace is long: only its beginning fits into a scenario.']),
     ...(changesMembers
       ? ['Members seem to change in the trace. Here, all servers are members throughout.']
       : []),
   ]
-  if (missing.length > 0) say(missing.join(' '))
+  if (caveats.length > 0) say(caveats.join(' '))
 }
 
-const named = (scenario: Scenario, trace: string): Scenario => ({
+const withReferenceName = (scenario: Scenario, trace: string): Scenario => ({
   ...scenario,
   name: typedName(`${trace}, with a correct Raft`),
 })
 
-export function stopCorrectRaft(): void {
-  correctRaft.getState().run?.close()
-  correctRaft.setState({ run: null })
+export function stopReferenceRun(): void {
+  referenceRunStore.getState().run?.close()
+  referenceRunStore.setState({ run: null })
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isTrace } from './is-trace.ts'
+import { isTraceFile } from './is-trace.ts'
 
 test.for([
   ['raft.ndjson', '', true, 'a name that only traces have'],
@@ -10,5 +10,5 @@ test.for([
   ['scenario.json', '{"whitewater":1}\n', false, 'one object in one line'],
   ['notes.txt', 'one\ntwo\n', false, 'any other text'],
 ] as const)('%s, %j: %s: %s', ([name, beginning, expected]) => {
-  expect(isTrace(name, beginning)).toBe(expected)
+  expect(isTraceFile(name, beginning)).toBe(expected)
 })

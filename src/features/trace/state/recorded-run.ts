@@ -4,19 +4,20 @@ import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
 import { goToEvents, pause } from '../../../services/actions/navigate.ts'
-import type { JudgedTrace, ReadTrace } from '../worker/trace-messages.ts'
+import type { TraceCheckResult, TraceMetadata } from '../worker/trace-messages.ts'
 
 /** So long a message is mostly on its way on the screen, in real µs. */
-const SEEN = 250_000
+const MIN_VISIBLE_LATENCY_MICROS = 250_000
 
 /** The run that a trace shows. It is played like any other. */
-export function recordedRun(
+export function createRecordedRun(
   name: string,
-  { names, events, flight }: ReadTrace,
+  { names, events, latencyMicros }: TraceMetadata,
   engine: FrameSourcePort,
 ): Run {
-  const slowdown = PLAYBACK_SLOWDOWNS.find((one) => one * Math.max(1, flight) >= SEEN) ?? 1000
-  const view = { at: 0 as Micros, skip: null, selection: null, slowdown: flight === 0 ? 10 : slowdown }
+  const slowdown =
+    PLAYBACK_SLOWDOWNS.find((one) => one * Math.max(1, latencyMicros) >= MIN_VISIBLE_LATENCY_MICROS) ?? 1000
+  const view = { at: 0 as Micros, skip: null, selection: null, slowdown: latencyMicros === 0 ? 10 : slowdown }
   const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
   pause(run)
   // Behind the last line nothing is known.
@@ -28,7 +29,7 @@ export function recordedRun(
 }
 
 /** The viewer may be elsewhere already. */
-export function toFirstProblem(run: Run, { problems }: JudgedTrace): void {
+export function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): void {
   const [first] = problems
   // What happens first in a trace happens at time 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0

@@ -1,21 +1,21 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type FakeWorker, stubWorkers } from '../../../engine/client/workers/testing/fake-worker.ts'
-import type { JudgedTrace, TraceNews } from '../worker/trace-messages.ts'
-import { checkTrace, stopCheck, traceCheck } from './trace-check.ts'
+import type { TraceCheckResult, TraceWorkerResponse } from '../worker/trace-messages.ts'
+import { closeTrace, startTraceCheck, traceCheckStore } from './trace-check.ts'
 
 vi.stubGlobal('cancelAnimationFrame', () => undefined)
 
-let workers: FakeWorker<unknown, TraceNews>[]
+let workers: FakeWorker<unknown, TraceWorkerResponse>[]
 beforeEach(() => {
   workers = stubWorkers()
 })
-afterEach(stopCheck)
+afterEach(closeTrace)
 
-const shown = () => traceCheck.getState().check
-const judged = { problems: [], events: 7 } as unknown as JudgedTrace
+const shown = () => traceCheckStore.getState().check
+const judged = { problems: [], events: 7 } as unknown as TraceCheckResult
 
 test('a check tells how far it is, then what it found, and ends its worker', () => {
-  checkTrace('a.ndjson', { kind: 'example' })
+  startTraceCheck('a.ndjson', { kind: 'example' })
   workers[0]?.respond({ kind: 'progress', share: 0.5 })
   expect(shown()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
   workers[0]?.respond({ kind: 'judged', judged })
@@ -25,34 +25,37 @@ test('a check tells how far it is, then what it found, and ends its worker', () 
 
 test('a trace can be looked at while it is judged; then its first problem is shown', () => {
   const read = { names: ['0', '1', '2'], events: 9, flight: 3000, hasClock: true }
-  checkTrace('a', { kind: 'example' })
+  startTraceCheck('a', { kind: 'example' })
   workers[0]?.respond({ kind: 'read', read })
   const check = shown()
-  const run = check.kind === 'open' ? check.shown?.run : undefined
+  const run = check.kind === 'open' ? check.playback?.run : undefined
   expect(run?.isRecorded).toBe(true)
   expect(run?.state.getState()).toMatchObject({ playing: false, slowdown: 100, scenario: { servers: 3 } })
   expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
-  workers[0]?.respond({ kind: 'judged', judged: { problems: [{ events: 7 }] } as unknown as JudgedTrace })
+  workers[0]?.respond({
+    kind: 'judged',
+    judged: { problems: [{ events: 7 }] } as unknown as TraceCheckResult,
+  })
   expect(run?.player.goal).toEqual({ kind: 'events', events: 7 })
   expect(workers[0]?.isTerminated).toBe(false)
-  stopCheck()
+  closeTrace()
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
 test('nothing comes from a check that was stopped, or replaced by another', () => {
-  checkTrace('a', { kind: 'example' })
-  stopCheck()
+  startTraceCheck('a', { kind: 'example' })
+  closeTrace()
   workers[0]?.respond({ kind: 'judged', judged })
   expect(shown()).toEqual({ kind: 'none' })
-  checkTrace('b', { kind: 'example' })
-  checkTrace('c', { kind: 'example' })
+  startTraceCheck('b', { kind: 'example' })
+  startTraceCheck('c', { kind: 'example' })
   workers[1]?.respond({ kind: 'judged', judged })
   expect(shown()).toEqual({ kind: 'running', name: 'c', share: 0 })
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 
 test('a worker that fails is said to have failed', () => {
-  checkTrace('a', { kind: 'example' })
+  startTraceCheck('a', { kind: 'example' })
   workers[0]?.crash('a planted fault')
   expect(shown()).toEqual({ kind: 'failed', name: 'a' })
   expect(workers[0]?.isTerminated).toBe(true)

@@ -3,38 +3,43 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import { connectFrameSource } from '../../../engine/client/workers/simulation-worker.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
 import { openPanel, sayMissing } from '../../../services/ui-state/page.ts'
-import type { JudgedTrace, ReadTrace, TraceJob, TraceNews } from '../worker/trace-messages.ts'
-import { stopCorrectRaft } from './correct-raft.ts'
-import { recordedRun, toFirstProblem } from './recorded-run.ts'
+import type {
+  TraceCheckResult,
+  TraceMetadata,
+  TraceWorkerRequest,
+  TraceWorkerResponse,
+} from '../worker/trace-messages.ts'
+import { stopReferenceRun } from './correct-raft.ts'
+import { createRecordedRun, seekToFirstProblem } from './recorded-run.ts'
 
 /** What is known of the trace that was opened last. It is still there when the viewer comes back to its page. */
-export type TraceCheck =
+export type TraceCheckState =
   | { readonly kind: 'none' }
   /** `share` of the file is read. */
   | { readonly kind: 'running'; readonly name: string; readonly share: number }
-  | OpenTrace
+  | LoadedTrace
   | { readonly kind: 'failed'; readonly name: string }
 
-export interface OpenTrace {
+export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
   /** The run in it; `null` if it cannot be drawn. */
-  readonly shown: { readonly run: Run; readonly read: ReadTrace } | null
+  readonly playback: { readonly run: Run; readonly read: TraceMetadata } | null
   /** `null` while it is judged. */
-  readonly judged: JudgedTrace | null
+  readonly result: TraceCheckResult | null
 }
 
-export const traceCheck = createState<{ readonly check: TraceCheck }>({ check: { kind: 'none' } })
+export const traceCheckStore = createState<{ readonly check: TraceCheckState }>({ check: { kind: 'none' } })
 
-type TracePort = WorkerPort<TraceJob, TraceNews>
+type TracePort = WorkerPort<TraceWorkerRequest, TraceWorkerResponse>
 
 let worker: TracePort | null = null
 
-const show = (check: TraceCheck) => traceCheck.setState({ check })
+const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 
 /** Reads and judges a trace in a worker. Nothing of it leaves the browser. */
-export function checkTrace(name: string, job: TraceJob): void {
-  stopCheck()
+export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
+  closeTrace()
   const port: TracePort = openWorkerPort(
     () => new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' }),
     sayMissing,
@@ -42,8 +47,8 @@ export function checkTrace(name: string, job: TraceJob): void {
   worker = port
   // Playback has a channel of its own, which speaks the same protocol as a simulation worker.
   const playback = new MessageChannel()
-  show({ kind: 'running', name, share: 0 })
-  port.onmessage = ({ data }) => hear(name, playback.port1, data)
+  setCheck({ kind: 'running', name, share: 0 })
+  port.onmessage = ({ data }) => handleResponse(name, playback.port1, data)
   port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
   if (job.kind === 'file' && job.file instanceof Blob && location.protocol === 'file:')
@@ -54,32 +59,32 @@ export function checkTrace(name: string, job: TraceJob): void {
   else port.postMessage(job, [playback.port2])
 }
 
-function hear(name: string, playback: MessagePort, news: TraceNews): void {
-  const { check } = traceCheck.getState()
-  switch (news.kind) {
+function handleResponse(name: string, playback: MessagePort, response: TraceWorkerResponse): void {
+  const { check } = traceCheckStore.getState()
+  switch (response.kind) {
     case 'progress':
-      return show({ kind: 'running', name, share: news.share })
+      return setCheck({ kind: 'running', name, share: response.share })
     case 'read': {
       openPanel('trace')
-      const { read } = news
-      return show({
+      const { read } = response
+      return setCheck({
         kind: 'open',
         name,
-        shown: {
+        playback: {
           read,
-          run: recordedRun(
+          run: createRecordedRun(
             name,
             read,
             connectFrameSource(() => playback),
           ),
         },
-        judged: null,
+        result: null,
       })
     }
     case 'judged': {
-      const shown = check.kind === 'open' ? check.shown : null
-      show({ kind: 'open', name, shown, judged: news.judged })
-      if (shown !== null) return toFirstProblem(shown.run, news.judged)
+      const playback = check.kind === 'open' ? check.playback : null
+      setCheck({ kind: 'open', name, playback, result: response.judged })
+      if (playback !== null) return seekToFirstProblem(playback.run, response.judged)
       // Nobody asks it anything more.
       worker?.terminate()
       return
@@ -90,16 +95,16 @@ function hear(name: string, playback: MessagePort, news: TraceNews): void {
 }
 
 function fail(name: string): void {
-  stopCheck()
-  show({ kind: 'failed', name })
+  closeTrace()
+  setCheck({ kind: 'failed', name })
 }
 
 /** Closes the trace, or ends a check that is still running. */
-export function stopCheck(): void {
-  const { check } = traceCheck.getState()
-  if (check.kind === 'open') check.shown?.run.close()
-  stopCorrectRaft()
+export function closeTrace(): void {
+  const { check } = traceCheckStore.getState()
+  if (check.kind === 'open') check.playback?.run.close()
+  stopReferenceRun()
   worker?.terminate()
   worker = null
-  show({ kind: 'none' })
+  setCheck({ kind: 'none' })
 }

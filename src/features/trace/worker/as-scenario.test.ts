@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { Replay } from '../../../analysis/trace/playing/replay.ts'
-import { Reading } from '../../../analysis/trace/reading/reading.ts'
-import { Lines } from '../../../analysis/trace/testing/test-kit.ts'
+import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { validateScenario } from '../../../core/scenario/validate.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import type { Setup } from '../../../core/simulation/script.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { asScenario } from './as-scenario.ts'
+import { convertTraceToScenario } from './as-scenario.ts'
 
 const original = setupOf({
   servers: 3,
@@ -23,32 +23,32 @@ const original = setupOf({
   ],
 })
 
-function replayOf(setup: Setup): Replay {
+function replayOf(setup: Setup): TraceReplay {
   const world = new World(setup)
-  const writer = new Lines(world)
+  const writer = new InMemoryTraceWriter(world)
   world.trace = writer
   runTo(world, millis(600), null)
   writer.end()
-  const reading = new Reading()
+  const reading = new TraceParser()
   for (const line of writer.lines) reading.take(line)
-  return new Replay(reading.end())
+  return new TraceReplay(reading.end())
 }
 
 test('the servers take snapshots of as many entries', () => {
   const { settings, script } = original
   const compacting = setupOf({ settings: { ...settings, snapshotAt: 2 }, script })
-  expect(asScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
-  expect(asScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
+  expect(convertTraceToScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
+  expect(convertTraceToScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
 })
 
 test('a change of members is noticed, though a trace does not say who they are', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
   const script = [...firstLeader, at(100, change)]
-  expect(asScenario(replayOf(setupOf({ script }))).changesMembers).toBe(true)
+  expect(convertTraceToScenario(replayOf(setupOf({ script }))).changesMembers).toBe(true)
 })
 
 test('the same faults and commands at the same times lead a correct Raft to the same logs', () => {
-  const { scenario, isWhole, changesMembers } = asScenario(replayOf(original))
+  const { scenario, isWhole, changesMembers } = convertTraceToScenario(replayOf(original))
   expect({ isWhole, changesMembers }).toEqual({ isWhole: true, changesMembers: false })
   expect(validateScenario(scenario)).toMatchObject({ ok: true })
   const kinds = scenario.script.map(({ act }) => act.kind)

@@ -1,8 +1,8 @@
-import { membersIn } from '../../../analysis/trace/checks/members.ts'
-import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import { inferMembership } from '../../../analysis/trace/checks/members.ts'
+import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import type { TraceEvent } from '../../../analysis/trace/event.ts'
-import type { Carried } from '../../../analysis/trace/playing/carried.ts'
-import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import type { ReplayMessage } from '../../../analysis/trace/playing/carried.ts'
+import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 import type { Command } from '../../../core/raft/commands.ts'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
@@ -10,7 +10,7 @@ import { MAX_SCRIPT_LENGTH, type Scenario } from '../../../core/scenario/scenari
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
-export interface AsScenario {
+export interface TraceConversionResult {
   readonly scenario: Scenario
   /** A script has an end: false if not all of the trace fits in. */
   readonly isWhole: boolean
@@ -22,25 +22,29 @@ export interface AsScenario {
  * What a trace's cluster had to bear, for the Raft of this program: the same crashes, lost messages, and commands at the same
  * times, an election whenever a server started one, and snapshots of as many entries.
  */
-export function asScenario(replay: Replay): AsScenario {
-  const acts = [
-    ...replay.course.events.flatMap((event, step) => actsIn(replay, event, step)),
-    ...cutsIn(replay),
+export function convertTraceToScenario(replay: TraceReplay): TraceConversionResult {
+  const interventions = [
+    ...replay.timeline.events.flatMap((event, step) => interventionsFor(replay, event, step)),
+    ...inferLinkCuts(replay),
   ]
-  const script = acts.sort((a, b) => a.at - b.at)
+  const script = interventions.sort((a, b) => a.at - b.at)
   const scenario: Scenario = {
     ...DEFAULT_SCENARIO,
     servers: replay.ids.length,
-    settings: { ...DEFAULT_SCENARIO.settings, ...timesOf(replay), snapshotAt: snapshotAtIn(replay) },
+    settings: {
+      ...DEFAULT_SCENARIO.settings,
+      ...inferTimingSettings(replay),
+      snapshotAt: inferSnapshotThreshold(replay),
+    },
     script: script.slice(0, MAX_SCRIPT_LENGTH),
   }
-  const { seemToChange } = membersIn(replay.recording)
+  const { seemToChange } = inferMembership(replay.recording)
   return { scenario, isWhole: script.length <= MAX_SCRIPT_LENGTH, changesMembers: seemToChange }
 }
 
 /** How many entries the trace's servers mostly put into a snapshot of their own; 0 if they take none. */
-function snapshotAtIn({ course }: Replay): number {
-  const counts = course.events.flatMap(({ before, after, starts, message }) => {
+function inferSnapshotThreshold({ timeline }: TraceReplay): number {
+  const counts = timeline.events.flatMap(({ before, after, starts, message }) => {
     const count = after.log.base - before.log.base
     return count > 0 && !starts && message?.kind !== 'InstallSnapshot' ? [count] : []
   })
@@ -49,14 +53,14 @@ function snapshotAtIn({ course }: Replay): number {
 
 const item = (at: Micros, act: Intervention): ScriptItem => ({ at, skip: 0, act })
 
-function actsIn(replay: Replay, event: TraceEvent, step: number): ScriptItem[] {
+function interventionsFor(replay: TraceReplay, event: TraceEvent, step: number): ScriptItem[] {
   const { kind, node, starts, before, after } = event
   const at = replay.timeOf(step)
-  const server = idOf(node)
+  const server = nodeIndexToServerId(node)
   if (kind === 'crash') return [item(at, { kind: 'Crash', server })]
-  if (starts) return startOf(replay, node, step).map((act) => item(at, act))
-  const asks = after.role === 'candidate' || after.role === 'pre-candidate'
-  if (asks && (kind === 'timeout' || after.role !== before.role))
+  if (starts) return restartInterventions(replay, node, step).map((act) => item(at, act))
+  const isCampaigning = after.role === 'candidate' || after.role === 'pre-candidate'
+  if (isCampaigning && (kind === 'timeout' || after.role !== before.role))
     return [item(at, { kind: 'TimeOut', server })]
   if (after.role !== 'leader' || before.role !== 'leader' || after.log === before.log) return []
   const { buffer, base, length } = after.log
@@ -68,10 +72,10 @@ function actsIn(replay: Replay, event: TraceEvent, step: number): ScriptItem[] {
 }
 
 /** A restart whose crash has no line is both. */
-function startOf(replay: Replay, node: number, step: number): Intervention[] {
+function restartInterventions(replay: TraceReplay, node: number, step: number): Intervention[] {
   const { event, isOver } = replay.lastOf(node, step)
   if (!isOver) return []
-  const server = idOf(node)
+  const server = nodeIndexToServerId(node)
   const restart = { kind: 'Restart', server } as const
   return event?.kind === 'crash' ? [restart] : [{ kind: 'Crash', server }, restart]
 }
@@ -84,15 +88,15 @@ function commandOf(text: string, step: number): Command {
 }
 
 /** A link is cut while none of its messages arrives. */
-function cutsIn(replay: Replay): ScriptItem[] {
+function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
   const { messages } = replay
   const arriving = new Set(messages.filter(({ arrived }) => arrived >= 0).map(({ said }) => said.kind))
-  const end = replay.timeOf(replay.length - 1) - replay.flight
+  const end = replay.timeOf(replay.length - 1) - replay.medianLatency
   const cut = new Set<string>()
   const items: ScriptItem[] = []
   for (const message of messages) {
     const { from, to, said, sent, sentAt, arrived } = message
-    const link = { from: idOf(from), to: idOf(to) }
+    const link = { from: nodeIndexToServerId(from), to: nodeIndexToServerId(to) }
     const key = `${from}>${to}`
     const at = Math.round(sentAt) as Micros
     // Some programs write no line for what arrives, and what is sent last is still on its way.
@@ -107,32 +111,34 @@ function cutsIn(replay: Replay): ScriptItem[] {
 }
 
 /** A server that has crashed receives nothing, whatever the network does. */
-const isDown = (replay: Replay, { to, sent }: Carried): boolean => replay.serverAt(to, sent)?.isUp === false
+const isDown = (replay: TraceReplay, { to, sent }: ReplayMessage): boolean =>
+  replay.serverAt(to, sent)?.isUp === false
 
 /** Messages take as long as in the trace, and elections begin when it says so: its waits are shorter than the timers. */
-function timesOf(replay: Replay): Partial<Settings> {
-  const usual = DEFAULT_SCENARIO.settings
-  const flight = replay.flight || usual.latencyMin
+function inferTimingSettings(replay: TraceReplay): Partial<Settings> {
+  const defaults = DEFAULT_SCENARIO.settings
+  const latency = replay.medianLatency || defaults.latencyMin
   const longest = longestSilence(replay)
-  const timer = within(Math.max(10 * flight, 1.5 * longest))
+  const timer = clampTimeout(Math.max(10 * latency, 1.5 * longest))
   return {
-    latencyMin: Math.max(100, Math.round(flight * 0.8)) as Micros,
-    latencyMax: Math.max(100, Math.round(flight * 1.2)) as Micros,
+    latencyMin: Math.max(100, Math.round(latency * 0.8)) as Micros,
+    latencyMax: Math.max(100, Math.round(latency * 1.2)) as Micros,
     electionTimeoutMin: timer,
-    electionTimeoutMax: within(2 * timer),
-    heartbeatInterval: within(Math.min(timer / 3, 5 * flight)),
-    rpcTimeout: within(Math.max(timer / 3, 4 * flight)),
+    electionTimeoutMax: clampTimeout(2 * timer),
+    heartbeatInterval: clampTimeout(Math.min(timer / 3, 5 * latency)),
+    rpcTimeout: clampTimeout(Math.max(timer / 3, 4 * latency)),
   }
 }
 
-const within = (time: number): Micros => Math.max(1000, Math.min(60_000_000, Math.round(time))) as Micros
+const clampTimeout = (time: number): Micros =>
+  Math.max(1000, Math.min(60_000_000, Math.round(time))) as Micros
 
 /** How long a server heard nothing at most before it started an election. */
-function longestSilence(replay: Replay): number {
+function longestSilence(replay: TraceReplay): number {
   const heard = new Map<ServerId, number>()
   let longest = 0
-  replay.course.events.forEach(({ node, kind, after, before }, step) => {
-    const server = idOf(node)
+  replay.timeline.events.forEach(({ node, kind, after, before }, step) => {
+    const server = nodeIndexToServerId(node)
     const at = replay.timeOf(step)
     if (after.role === 'candidate' && before.role !== 'candidate')
       longest = Math.max(longest, at - (heard.get(server) ?? 0))

@@ -1,63 +1,64 @@
 import type { TraceEvent } from '../../../analysis/trace/event.ts'
-import { factsOf } from '../../../analysis/trace/playing/facts.ts'
-import type { Replay } from '../../../analysis/trace/playing/replay.ts'
-import { isAnswer } from '../../../analysis/trace/recorded.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
+import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { isReplyMessage } from '../../../analysis/trace/recorded.ts'
 import { captionEvent, type EventCaption } from '../../../content/counterexample/chain.ts'
 
 /** How many crashes and restarts are told with what led to an event. */
-const MOST_CRASHES = 6
+const MAX_CRASHES = 6
 
 /**
  * How an event of a trace came about, oldest first: what led to it, and what had led to the state in which its server was.
  * Between them are the crashes.
  */
-export function causesIn(replay: Replay, event: number): EventCaption[] {
+export function describeTraceEventCauses(replay: TraceReplay, event: number): EventCaption[] {
   const anchors = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
     ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
-    ...crashesIn(replay, event),
+    ...recentCrashes(replay, event),
   ])
   return [...steps]
     .sort((a, b) => a - b)
     .map((step) => {
       const at = replay.timeOf(step)
       const skip = step + 1 - replay.stepsBy(at - 1)
-      const told = captionEvent({ event: step, at, facts: factsOf(replay, step) }, skip, false)
-      return anchors.includes(step) ? { ...told, isStep: true } : told
+      const caption = captionEvent({ event: step, at, facts: deriveReplayFacts(replay, step) }, skip, false)
+      return anchors.includes(step) ? { ...caption, isStep: true } : caption
     })
     .filter(({ sentences }) => sentences.length > 0)
 }
 
 /** Each step is the cause of the one before it. */
-function chainTo(replay: Replay, event: number): number[] {
+function chainTo(replay: TraceReplay, event: number): number[] {
   const chain: number[] = []
   for (let step = event; step >= 0 && !chain.includes(step); step = causeOf(replay, step)) chain.push(step)
   return chain
 }
 
 /** −1 if it has none in the trace. */
-function causeOf(replay: Replay, step: number): number {
-  const { events, senders } = replay.course
+function causeOf(replay: TraceReplay, step: number): number {
+  const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[step] as TraceEvent
   if (kind === 'recv') return senders[step] as number
   if (kind !== 'send' || message === null) return -1
   // A server answers what it has received, and asks because of what it has become or got.
-  if (isAnswer(message)) return replay.lastStep(node, step, (one) => one.kind === 'recv' && one.peer === peer)
+  if (isReplyMessage(message))
+    return replay.lastStep(node, step, (one) => one.kind === 'recv' && one.peer === peer)
   if (message.kind === 'AppendEntries' && message.entries.length > 0)
     return replay.lastStep(node, step, (one) => one.before.log !== one.after.log)
   return replay.lastStep(node, step, (one) => one.before.role !== after.role || one.before.term < after.term)
 }
 
 /** The step that gave a server the log or the vote that it had before an event. */
-function lastChangeBefore(replay: Replay, event: number): number {
-  const { node } = replay.course.events[event] as TraceEvent
+function lastChangeBefore(replay: TraceReplay, event: number): number {
+  const { node } = replay.timeline.events[event] as TraceEvent
   return replay.lastStep(node, event, ({ before, after }) => {
     const hasVoted = after.vote.to !== null && after.vote.to !== before.vote.to
     return before.log !== after.log || hasVoted
   })
 }
 
-function crashesIn(replay: Replay, event: number): number[] {
+function recentCrashes(replay: TraceReplay, event: number): number[] {
   const crashes = replay.conditions.filter(({ event: step, state }) => step < event && state === 'down')
-  return crashes.slice(-MOST_CRASHES).map((crash) => crash.event)
+  return crashes.slice(-MAX_CRASHES).map((crash) => crash.event)
 }

@@ -1,4 +1,4 @@
-import { RunWriter } from '../../../analysis/trace/writing/run-writer.ts'
+import { TraceWriter } from '../../../analysis/trace/writing/run-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import {
   atMillis,
@@ -15,7 +15,7 @@ import { runTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 
 /** S3 misses an entry and is elected all the same, because voters do not compare logs. */
-const broken = buildScenario({
+const FAULTY_SCENARIO = buildScenario({
   name: 'Votes without comparing logs',
   seed: 3,
   servers: 3,
@@ -32,10 +32,10 @@ const broken = buildScenario({
 })
 
 /** A trace of a Raft with one mistake, to try the page with. */
-export function exampleTrace(): string {
-  const world = new World(broken)
+export function generateExampleTrace(): string {
+  const world = new World(FAULTY_SCENARIO)
   const lines: string[] = []
-  const writer = new RunWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
+  const writer = new TraceWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
   world.trace = writer
   runTo(world, millis(500), null)
   writer.end()

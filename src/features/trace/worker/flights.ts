@@ -1,58 +1,66 @@
-import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
-import type { Carried } from '../../../analysis/trace/playing/carried.ts'
-import { messageOf } from '../../../analysis/trace/playing/message.ts'
-import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { ReplayMessage } from '../../../analysis/trace/playing/carried.ts'
+import { toPeerMessage } from '../../../analysis/trace/playing/message.ts'
+import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import { type MessageRecord, recordOf } from '../../../core/simulation/columns.ts'
 import { type Flight, WHOLE_WAY } from '../../../core/simulation/flight.ts'
 
-const BLOCK = 64
+const BLOCK_SIZE = 64
 
 /** The messages of a recorded run as they are drawn. */
-export class Flights {
-  private readonly replay: Replay
+export class InFlightMessageIndex {
+  private readonly replay: TraceReplay
   /** The latest end among the messages of each block. */
   private readonly ends: number[] = []
   /** Those that were on their way at the moment asked for last: they stay the same objects. */
-  private known = new Map<number, Flight>()
+  private cache = new Map<number, Flight>()
 
-  constructor(replay: Replay) {
+  constructor(replay: TraceReplay) {
     this.replay = replay
     replay.messages.forEach(({ endsAt }, i) => {
-      const block = Math.floor(i / BLOCK)
+      const block = Math.floor(i / BLOCK_SIZE)
       this.ends[block] = Math.max(this.ends[block] ?? 0, endsAt)
     })
   }
 
   /** Those that are on their way when so many steps are over, the first to end first; and when the next one changes by itself. */
-  at(over: number, time: number): { readonly flights: readonly Flight[]; readonly until: number } {
+  at(eventCount: number, time: number): { readonly flights: readonly Flight[]; readonly until: number } {
     const { messages } = this.replay
-    const sent = countWhile(messages, ({ after }) => after < over)
+    const sent = countWhile(messages, ({ after }) => after < eventCount)
     const known = new Map<number, Flight>()
     let until = Number.POSITIVE_INFINITY
-    for (let block = 0; block * BLOCK < sent; block++) {
+    for (let block = 0; block * BLOCK_SIZE < sent; block++) {
       if ((this.ends[block] ?? 0) < time) continue
-      for (let i = block * BLOCK; i < Math.min(sent, (block + 1) * BLOCK); i++) {
-        const message = messages[i] as Carried
-        if (message.arrived < 0 ? message.endsAt <= time : message.arrived < over) continue
+      for (let i = block * BLOCK_SIZE; i < Math.min(sent, (block + 1) * BLOCK_SIZE); i++) {
+        const message = messages[i] as ReplayMessage
+        if (message.arrived < 0 ? message.endsAt <= time : message.arrived < eventCount) continue
         const changesAt =
           message.sentAt > time ? message.sentAt : message.arrived < 0 ? message.endsAt : Infinity
         until = Math.min(until, changesAt)
         if (message.sentAt > time) continue
-        const flight = this.known.get(i) ?? flightOf(this.replay, i)
+        const flight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
         if (flight !== null) known.set(i, flight)
       }
     }
-    this.known = known
+    this.cache = known
     return { flights: [...known.values()].sort((a, b) => a.at - b.at), until }
   }
 }
 
 /** `null` for what the core does not know. */
-export function flightOf(replay: Replay, serial: number): Flight | null {
-  const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[serial] as Carried
-  const message = messageOf(said, request, idOf(from), idOf(to), replay.recording.logs)
+export function toInFlightMessage(replay: TraceReplay, serial: number): Flight | null {
+  const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
+    serial
+  ] as ReplayMessage
+  const message = toPeerMessage(
+    said,
+    request,
+    nodeIndexToServerId(from),
+    nodeIndexToServerId(to),
+    replay.recording.logs,
+  )
   if (message === null) return null
   const isUnsent = sent < 0
   const isLost = arrived < 0
@@ -73,10 +81,10 @@ export function flightOf(replay: Replay, serial: number): Flight | null {
   }
 }
 
-export function recordIn(replay: Replay, serial: number): MessageRecord | null {
-  const flight = flightOf(replay, serial)
+export function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
+  const flight = toInFlightMessage(replay, serial)
   if (flight === null) return null
-  const { sent, arrived } = replay.messages[serial] as Carried
+  const { sent, arrived } = replay.messages[serial] as ReplayMessage
   const record = recordOf(flight)
   if (arrived < 0) return { ...record, lost: false, unseen: 'arrival' }
   return sent < 0 ? { ...record, unseen: 'sending' } : record

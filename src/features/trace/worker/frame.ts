@@ -1,5 +1,5 @@
-import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
-import type { Replay } from '../../../analysis/trace/playing/replay.ts'
+import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import {
   type LogIndex,
   logIndex,
@@ -17,26 +17,30 @@ const NONE: readonly never[] = []
 const ZERO = 0 as Micros
 
 /** The first column of the logs in view. */
-export function firstIndexOf(replay: Replay, over: number, { first, columns }: LogWindow): LogIndex {
+export function firstVisibleIndex(
+  replay: TraceReplay,
+  eventCount: number,
+  { first, columns }: LogWindow,
+): LogIndex {
   if (first !== 'head') return first
-  const lengths = replay.ids.map((_, node) => replay.serverAt(node, over)?.state.log.length ?? 0)
+  const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount)?.state.log.length ?? 0)
   return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
 }
 
 /** A server as the trace shows it. What a trace does not tell, such as timers and disks, is absent. */
-export function recordedServer(
-  replay: Replay,
+export function buildServerFrame(
+  replay: TraceReplay,
   node: number,
-  over: number,
+  eventCount: number,
   first: LogIndex,
   columns: number,
 ): ServerFrame {
-  const { state, isUp } = replay.serverAt(node, over) ?? { state: null, isUp: true }
+  const { state, isUp } = replay.serverAt(node, eventCount) ?? { state: null, isUp: true }
   const log = state?.log ?? emptyLog()
   const currentTerm = state?.term ?? term(0)
   const role = state?.role ?? 'follower'
   const commitIndex = state?.commit ?? logIndex(0)
-  const id = idOf(node)
+  const id = nodeIndexToServerId(node)
   return {
     id,
     state: isUp ? 'up' : 'down',

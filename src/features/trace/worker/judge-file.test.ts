@@ -1,21 +1,24 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../../core/base/ids.ts'
-import { exampleTrace } from './example-trace.ts'
-import { FileLines } from './file-lines.ts'
-import { judgeSlowly, readFile, tellFound } from './judge-file.ts'
-import type { JudgedTrace } from './trace-messages.ts'
+import { generateExampleTrace } from './example-trace.ts'
+import { LineIndexedFile } from './file-lines.ts'
+import { buildTraceCheckResult, checkTraceAsync, parseTraceFile } from './judge-file.ts'
+import type { TraceCheckResult } from './trace-messages.ts'
 
-const NOWHERE = { events: 0, at: 0 as Micros }
+const START_POSITION = { events: 0, at: 0 as Micros }
 
-async function judgeFile(file: Blob | ArrayBuffer, tell: (share: number) => void): Promise<JudgedTrace> {
-  const lines = new FileLines(file)
-  const recording = await readFile(lines, tell)
-  return tellFound(recording, await judgeSlowly(recording), lines, () => NOWHERE)
+async function checkFile(
+  file: Blob | ArrayBuffer,
+  onProgress: (share: number) => void,
+): Promise<TraceCheckResult> {
+  const lines = new LineIndexedFile(file)
+  const recording = await parseTraceFile(lines, onProgress)
+  return buildTraceCheckResult(recording, await checkTraceAsync(recording), lines, () => START_POSITION)
 }
 
 test('the example has one mistake, and shows what it led to', async () => {
-  const { problems, texts, unreadableLines } = await judgeFile(
-    new TextEncoder().encode(exampleTrace()).buffer,
+  const { problems, texts, unreadableLines } = await checkFile(
+    new TextEncoder().encode(generateExampleTrace()).buffer,
     () => undefined,
   )
   expect(problems).toHaveLength(1)
@@ -30,15 +33,15 @@ test('the example has one mistake, and shows what it led to', async () => {
 })
 
 test('a line is found, and its text is whole, wherever the pieces of a long file end', async () => {
-  const example = exampleTrace()
+  const example = generateExampleTrace()
   // Letters of three bytes: a piece ends within one of them.
   const note = `${JSON.stringify({ t: 0, node: 1, event: 'state', note: '←'.repeat(1000) })}\n`
   const before = 700
   const shares: number[] = []
-  const { problems, texts, events } = await judgeFile(new Blob([note.repeat(before), example]), (share) =>
+  const { problems, texts, events } = await checkFile(new Blob([note.repeat(before), example]), (share) =>
     shares.push(share),
   )
-  const { problems: known, events: knownEvents } = await judgeFile(new Blob([example]), () => undefined)
+  const { problems: known, events: knownEvents } = await checkFile(new Blob([example]), () => undefined)
   expect(problems[0]?.line).toBe((known[0]?.line ?? 0) + before)
   expect(texts.get(problems[0]?.line ?? 0)).toBe(example.split('\n')[(known[0]?.line ?? 0) - 1])
   expect(events).toBe(knownEvents + before)
@@ -47,7 +50,7 @@ test('a line is found, and its text is whole, wherever the pieces of a long file
 })
 
 test('of many unreadable lines only the first are kept, and all are counted', async () => {
-  const { unreadable, unreadableLines, events } = await judgeFile(
+  const { unreadable, unreadableLines, events } = await checkFile(
     new Blob(['no trace\n'.repeat(5000)]),
     () => {},
   )

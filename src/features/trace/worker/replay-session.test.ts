@@ -1,21 +1,25 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../../analysis/trace/checks/judge.ts'
-import { Replay } from '../../../analysis/trace/playing/replay.ts'
-import { Reading } from '../../../analysis/trace/reading/reading.ts'
+import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
+import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
-import { exampleTrace } from './example-trace.ts'
-import { FileLines } from './file-lines.ts'
-import { ReplaySession } from './replay-session.ts'
+import { generateExampleTrace } from './example-trace.ts'
+import { LineIndexedFile } from './file-lines.ts'
+import { TraceReplaySession } from './replay-session.ts'
 
-const reading = new Reading()
-reading.write(exampleTrace())
-const recording = reading.end()
-const replay = new Replay(recording)
-const session = new ReplaySession(replay, new FileLines(new Blob([exampleTrace()])), () => 0)
+const parser = new TraceParser()
+parser.write(generateExampleTrace())
+const recording = parser.end()
+const replay = new TraceReplay(recording)
+const session = new TraceReplaySession(
+  replay,
+  new LineIndexedFile(new Blob([generateExampleTrace()])),
+  () => 0,
+)
 
 test('how a mistake came about is told from what the trace shows', () => {
-  const event = replay.stepsBehind(judge(recording)[0]?.line ?? 0) - 1
+  const event = replay.stepsThroughLine(findTraceProblems(recording)[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
   expect(
     links.map(({ isStep, sentences }) => [isStep, ...sentences.map(toPlainText)]),
@@ -39,23 +43,23 @@ test('how a mistake came about is told from what the trace shows', () => {
 })
 
 const window = { first: logIndex(1), columns: 5 }
-const frameBehind = (events: number) =>
+const frameAfter = (events: number) =>
   session.frame({ position: { kind: 'events', events }, window, have: 0 })
 
 test('jumps lead to elections and commits, and back', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
     session.find({ what, from, direction }).events
   const first = find('election', 0, 1) ?? 0
-  expect(frameBehind(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
+  expect(frameAfter(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
   const second = find('election', first, 1) ?? 0
-  expect(frameBehind(second).servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader'])
+  expect(frameAfter(second).servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader'])
   expect(find('election', second, -1)).toBe(first)
   expect(find('election', second, 1)).toBeNull()
-  expect(frameBehind(find('commit', 0, 1) ?? 0).committed).toBe(1)
+  expect(frameAfter(find('commit', 0, 1) ?? 0).committed).toBe(1)
 })
 
 test('a frame has what the trace says, and neither timers nor disks', () => {
-  const frame = frameBehind(replay.length)
+  const frame = frameAfter(replay.length)
   expect(frame.reached).toBe(true)
   expect(frame.servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 2, 1])
   for (const server of frame.servers)
@@ -63,7 +67,7 @@ test('a frame has what the trace says, and neither timers nor disks', () => {
 })
 
 test('of a message without a line for its arrival, half of the way is on record, and it is not called lost', () => {
-  const { messages } = frameBehind(replay.length).more
+  const { messages } = frameAfter(replay.length).more
   const unseen = messages.filter((message) => message.unseen === 'arrival')
   expect(unseen.length).toBeGreaterThan(0)
   expect(unseen.every(({ lost, place }) => !lost && Math.abs(place - 500_000) < 1000)).toBe(true)
@@ -75,5 +79,5 @@ test('an entry leads to the event that brought it', () => {
     server: serverId(1),
     index: logIndex(2),
   })
-  expect(replay.course.events[event]).toMatchObject({ kind: 'propose', node: 0, index: 2 })
+  expect(replay.timeline.events[event]).toMatchObject({ kind: 'propose', node: 0, index: 2 })
 })

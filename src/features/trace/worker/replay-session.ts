@@ -1,9 +1,9 @@
-import type { Problem } from '../../../analysis/trace/checks/problem.ts'
-import { idOf } from '../../../analysis/trace/checks/recorded-cluster.ts'
-import type { State } from '../../../analysis/trace/event.ts'
-import { factsOf } from '../../../analysis/trace/playing/facts.ts'
-import type { Replay } from '../../../analysis/trace/playing/replay.ts'
-import { shownNames } from '../../../analysis/trace/playing/shown-names.ts'
+import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
+import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import type { TraceServerState } from '../../../analysis/trace/event.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
+import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { shortenServerNames } from '../../../analysis/trace/playing/shown-names.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import { weightOf } from '../../../core/simulation/notable.ts'
@@ -20,96 +20,101 @@ import type {
 } from '../../../engine/protocol/protocol.ts'
 import { RECORDED_EPOCH } from '../../../engine/protocol/protocol.ts'
 import { Telling } from '../../../engine/worker/telling.ts'
-import { asScenario } from './as-scenario.ts'
-import { causesIn } from './causes.ts'
-import type { FileLines } from './file-lines.ts'
-import { Flights } from './flights.ts'
-import { firstIndexOf, recordedServer } from './frame.ts'
-import type { ReadTrace } from './trace-messages.ts'
-import { WrittenReplay } from './written.ts'
+import { convertTraceToScenario } from './as-scenario.ts'
+import { describeTraceEventCauses } from './causes.ts'
+import type { LineIndexedFile } from './file-lines.ts'
+import { InFlightMessageIndex } from './flights.ts'
+import { buildServerFrame, firstVisibleIndex } from './frame.ts'
+import type { TraceMetadata } from './trace-messages.ts'
+import { ReplayRecordWindow } from './written.ts'
 
 /** How long an answer is worked on, in real milliseconds, so that each comes soon. */
-const LONGEST = 15
-const MOST_FLIGHTS = 600
+const TIME_BUDGET_MS = 15
+const MAX_MESSAGES_PER_FRAME = 600
 
 /** The frame source of a recorded trace. */
-export class ReplaySession implements RecordedSource {
-  private readonly replay: Replay
-  private readonly flights: Flights
-  private readonly telling = new Telling()
+export class TraceReplaySession implements RecordedSource {
+  private readonly replay: TraceReplay
+  private readonly flights: InFlightMessageIndex
+  private readonly sync = new Telling()
   private readonly clock: () => number
-  private written: WrittenReplay
-  private readonly file: FileLines
+  private records: ReplayRecordWindow
+  private readonly file: LineIndexedFile
   /** The promises of Raft that the trace breaks, in the order of events: known once it is judged. */
-  private broken: readonly SafetyViolation[] = []
+  private violations: readonly SafetyViolation[] = []
 
-  constructor(replay: Replay, file: FileLines, clock = () => performance.now()) {
+  constructor(replay: TraceReplay, file: LineIndexedFile, clock = () => performance.now()) {
     this.replay = replay
     this.file = file
-    this.flights = new Flights(replay)
-    this.written = new WrittenReplay(replay, 0)
+    this.flights = new InFlightMessageIndex(replay)
+    this.records = new ReplayRecordWindow(replay, 0)
     this.clock = clock
   }
 
-  get about(): ReadTrace {
-    const { recording, course, flight, length } = this.replay
-    return { names: shownNames(recording.names), events: length, flight, hasClock: course.hasClock }
+  get summary(): TraceMetadata {
+    const { recording, timeline, medianLatency, length } = this.replay
+    return {
+      names: shortenServerNames(recording.names),
+      events: length,
+      latencyMicros: medianLatency,
+      hasClock: timeline.hasClock,
+    }
   }
 
-  placeOf(line: number): { readonly events: number; readonly at: Micros } {
-    const events = this.replay.stepsBehind(line)
+  positionOf(line: number): { readonly events: number; readonly at: Micros } {
+    const events = this.replay.stepsThroughLine(line)
     return { events, at: this.replay.timeOf(events - 1) }
   }
 
   /** Adds the checker's safety violations to later frames. */
-  setProblems(problems: readonly Problem[]): void {
-    this.broken = problems.flatMap(({ line, what }) => {
+  setProblems(problems: readonly TraceProblem[]): void {
+    this.violations = problems.flatMap(({ line, what }) => {
       if (what.kind !== 'PromiseBroken') return []
-      const { events, at } = this.placeOf(line)
+      const { events, at } = this.positionOf(line)
       return [{ ...what.violation, event: events - 1, at }]
     })
   }
 
   causes({ event }: RequestParams['causes']): Answers['causes'] {
-    return { links: causesIn(this.replay, event), stops: [] }
+    return { links: describeTraceEventCauses(this.replay, event), stops: [] }
   }
 
   scenario(): Answers['scenario'] {
-    return asScenario(this.replay)
+    return convertTraceToScenario(this.replay)
   }
 
   async lines({ events, around }: RequestParams['lines']): Promise<Answers['lines']> {
     const { replay } = this
-    const { line } = replay.course.events[Math.max(0, events - 1)] ?? { line: 1 }
+    const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
     const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
-    const texts = await this.file.texts(near)
+    const texts = await this.file.readLines(near)
     const lines = near.flatMap((one): TraceLine[] => {
       const text = texts.get(one)
       if (text === undefined) return []
-      const over = replay.stepsBehind(one)
-      const event = replay.course.events[over - 1]
+      const eventCount = replay.stepsThroughLine(one)
+      const event = replay.timeline.events[eventCount - 1]
       return event === undefined
         ? [{ line: one, text, server: null, events: null }]
-        : [{ line: one, text, server: idOf(event.node), events: over }]
+        : [{ line: one, text, server: nodeIndexToServerId(event.node), events: eventCount }]
     })
     return { lines }
   }
 
   frame({ position, window, have }: RequestParams['frame']): Frame {
     const { replay } = this
-    const { times } = replay.course
+    const { times } = replay.timeline
     const events = this.stepsAt(position)
     const end = replay.timeOf(times.length - 1)
     const at = events === 0 ? (0 as Micros) : replay.timeOf(events - 1)
     const time = position.kind === 'time' ? (Math.max(at, Math.min(position.at, end)) as Micros) : at
-    if (!this.written.isNear(events)) this.written = new WrittenReplay(replay, events)
-    const deadline = this.clock() + LONGEST
-    const isWritten = this.written.goOn(events, () => this.clock() >= deadline)
-    const told = this.telling.next(this.written, have)
+    if (!this.records.isNear(events)) this.records = new ReplayRecordWindow(replay, events)
+    const deadline = this.clock() + TIME_BUDGET_MS
+    const isFilled = this.records.fillAround(events, () => this.clock() >= deadline)
+    const delta = this.sync.next(this.records, have)
     const { flights, until } = this.flights.at(events, time)
-    const first = firstIndexOf(replay, events, window)
+    const first = firstVisibleIndex(replay, events, window)
     const next = events < times.length ? replay.timeOf(events) : Number.POSITIVE_INFINITY
-    const facts = events === 0 ? [] : factsOf(replay, events - 1)
+    const facts = events === 0 ? [] : deriveReplayFacts(replay, events - 1)
     return {
       epoch: RECORDED_EPOCH,
       events,
@@ -120,8 +125,8 @@ export class ReplaySession implements RecordedSource {
       committed: replay.committedBy(events),
       at,
       scriptDone: 0,
-      servers: replay.ids.map((_, node) => recordedServer(replay, node, events, first, window.columns)),
-      flights: flights.slice(0, MOST_FLIGHTS),
+      servers: replay.ids.map((_, node) => buildServerFrame(replay, node, events, first, window.columns)),
+      flights: flights.slice(0, MAX_MESSAGES_PER_FRAME),
       flightCount: flights.length,
       cuts: [],
       links: [],
@@ -134,14 +139,14 @@ export class ReplaySession implements RecordedSource {
           : {
               event: events - 1,
               at,
-              cause: replay.course.senders[events - 1] ?? -1,
+              cause: replay.timeline.senders[events - 1] ?? -1,
               facts,
             },
       upcoming: [],
       end: null,
-      violation: this.broken.find(({ event }) => event === events - 1) ?? null,
+      violation: this.violations.find(({ event }) => event === events - 1) ?? null,
       safety: this.safetyAt(events),
-      more: { ...told, knownTo: end, unfinished: !isWritten || told.upTo < this.written.end },
+      more: { ...delta, knownTo: end, unfinished: !isFilled || delta.upTo < this.records.end },
     }
   }
 
@@ -153,7 +158,7 @@ export class ReplaySession implements RecordedSource {
   }
 
   private safetyAt(events: number): SafetyFrame {
-    const notes = this.broken.filter(({ event }) => event < events)
+    const notes = this.violations.filter(({ event }) => event < events)
     const broken = notes.map(({ kind }) => kind)
     const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
     return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
@@ -168,7 +173,7 @@ export class ReplaySession implements RecordedSource {
   }
 
   private isLandmark(what: Landmark, step: number): boolean {
-    const facts = factsOf(this.replay, step)
+    const facts = deriveReplayFacts(this.replay, step)
     switch (what) {
       case 'beat':
         return facts.some((fact) => weightOf(fact) === 'beat')
@@ -183,11 +188,12 @@ export class ReplaySession implements RecordedSource {
 
   origin({ events, server, index }: RequestParams['origin']): Answers['origin'] {
     const node = server - 1
-    const entryIn = ({ log }: State) => (index > log.length ? undefined : log.buffer[index - 1 - log.base])
+    const entryIn = ({ log }: TraceServerState) =>
+      index > log.length ? undefined : log.buffer[index - 1 - log.base]
     let { event } = this.replay.lastOf(node, events)
     const mine = event === undefined ? undefined : entryIn(event.after)
     for (let step = events - 1; step >= 0; step--) {
-      event = this.replay.course.events[step]
+      event = this.replay.timeline.events[step]
       if (event?.node === node && entryIn(event.before) !== mine) return { event: step }
     }
     return { event: -1 }

@@ -5,7 +5,7 @@ import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** In what another scenario differs from the viewer's. */
-export interface Change {
+export interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
   /** Settings that are others from the start. */
@@ -14,7 +14,7 @@ export interface Change {
   readonly were: Partial<Settings>
 }
 
-export const changeOf = (own: Scenario, other: Scenario): Change => ({
+export const diffScenarios = (own: Scenario, other: Scenario): ScenarioDiff => ({
   added: subtractScript(other, own),
   left: subtractScript(own, other),
   settings: diffSettings(own.settings, other.settings),

@@ -6,30 +6,38 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
 /** What is known of how two runs differ. */
-export interface Compared extends RunDifferences {
+export interface DifferenceState extends RunDifferences {
   /** At the moment on the screen. */
   readonly now: ClusterStateDiff
   /** Up to when that is known. */
   readonly until: number
 }
 
-const SAME: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
+const NO_DIFFERENCE: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
 
 /** How far ahead of the clock differences are looked for, in µs. */
-const AHEAD = 2_000_000
+const LOOKAHEAD_MICROS = 2_000_000
 /** While a change is dragged along the timeline, they are looked for so often, in ms. */
-const EVERY_MS = 150
+const SEARCH_INTERVAL_MS = 150
 
 /** Keeps comparing two runs. Returns what is known, and how to end it. */
-export function compare(own: Run, other: Run): { compared: StoreApi<Compared>; stop: () => void } {
-  const compared = createStore<Compared>()(() => ({ now: SAME, times: [], lags: [], until: -1 }))
+export function trackRunDifferences(
+  own: Run,
+  other: Run,
+): { compared: StoreApi<DifferenceState>; stop: () => void } {
+  const compared = createStore<DifferenceState>()(() => ({
+    now: NO_DIFFERENCE,
+    times: [],
+    lags: [],
+    until: -1,
+  }))
   let shown: readonly [Frame, Frame] | null = null
   let key = ''
-  const look = () => {
+  const compareFrames = () => {
     const [a, b] = [own.state.getState().frame, other.state.getState().frame]
     if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
     // The two are not asked at once: a moment of one is compared with the same moment of the other.
-    if (!isNow(own, a) || !isNow(other, b)) return
+    if (!isAtPlayhead(own, a) || !isAtPlayhead(other, b)) return
     shown = [a, b]
     const now = diffClusterStates(a, b)
     const next = JSON.stringify(now)
@@ -41,26 +49,26 @@ export function compare(own: Run, other: Run): { compared: StoreApi<Compared>; s
   const search = async () => {
     const { scenario } = other.state.getState()
     const { until } = compared.getState()
-    if (isSearching || (scenario === searched && own.player.now + AHEAD / 2 < until)) return
+    if (isSearching || (scenario === searched && own.player.now + LOOKAHEAD_MICROS / 2 < until)) return
     isSearching = true
     searched = scenario
-    const upTo = Math.floor(own.player.now + AHEAD) as Micros
+    const upTo = Math.floor(own.player.now + LOOKAHEAD_MICROS) as Micros
     const { seed, servers, settings, initial, script } = own.state.getState().scenario
     const from = { seed, servers, settings, initial, script }
     const found = await other.ask({ kind: 'differences', from, until: upTo })
     isSearching = false
     if (found !== null) compared.setState({ ...found, until: upTo })
   }
-  const stopLooking = other.player.onTick(look)
-  const timer = setInterval(() => void search(), EVERY_MS)
+  const unsubscribe = other.player.onTick(compareFrames)
+  const timer = setInterval(() => void search(), SEARCH_INTERVAL_MS)
   return {
     compared,
     stop() {
-      stopLooking()
+      unsubscribe()
       clearInterval(timer)
     },
   }
 }
 
-const isNow = (run: Run, { at, until }: Frame): boolean =>
+const isAtPlayhead = (run: Run, { at, until }: Frame): boolean =>
   run.player.goal === null && at <= run.player.now && (run.player.now < until || run.player.now === at)

@@ -6,31 +6,31 @@ import { change, undo } from '../../../services/actions/edit.ts'
 import { pause } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { endComparison, say } from '../../../services/ui-state/page.ts'
-import type { Pair } from './pair.ts'
+import type { RunComparison } from './pair.ts'
 
 /** Back to the cluster as it was, at the moment from which something was tried. */
-export function leave({ own, begun }: Pair): void {
-  pause(own)
-  setSelection(own, begun.selection)
+export function cancelComparison({ original, begun }: RunComparison): void {
+  pause(original)
+  setSelection(original, begun.selection)
   endComparison()
-  void own.player.show(positionOf(begun))
+  void original.player.show(positionOf(begun))
 }
 
 /** The viewer's scenario stays as it is, at the moment on the screen. */
-export const keepOwn = (): void => endComparison()
+export const keepOriginalScenario = (): void => endComparison()
 
 /** What was tried becomes the viewer's scenario, in one step that can be undone. */
-export function keepOther({ own, other }: Pair): void {
-  const { frame } = own.state.getState()
-  const { frame: there, scenario } = other.state.getState()
+export function keepWhatIfScenario({ original, variant }: RunComparison): void {
+  const { frame } = original.state.getState()
+  const { frame: there, scenario } = variant.state.getState()
   if (frame === null || there === null) return
   const { name, seed, servers, settings, initial, script } = scenario
-  const parts = subtractScript(scenario, own.state.getState().scenario)[0]?.at ?? 0
-  change(own, own.player.here(frame), other.player.here(there), (draft: Draft<Scenario>) => {
+  const divergesAt = subtractScript(scenario, original.state.getState().scenario)[0]?.at ?? 0
+  change(original, original.player.here(frame), variant.player.here(there), (draft: Draft<Scenario>) => {
     Object.assign(draft, { name, seed, servers, settings, initial, script })
     // Later stops tell what would have happened without the change.
-    draft.stops = draft.stops.filter(({ at }) => at < parts)
+    draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
   })
   endComparison()
-  say('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undo(own) })
+  say('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undo(original) })
 }

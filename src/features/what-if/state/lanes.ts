@@ -1,14 +1,17 @@
 import { findStatusDiffIntervals, type StatusDiffInterval } from '../../../analysis/compare/lanes.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import type { Pair } from './pair.ts'
+import type { RunComparison } from './pair.ts'
 
 /** When each server was in different conditions on the two sides, as far as time has come. */
-export const lanesApart = ({ own, other }: Pair): readonly StatusDiffInterval[] =>
+export const findDivergentIntervals = ({
+  original,
+  variant,
+}: RunComparison): readonly StatusDiffInterval[] =>
   // The other run has only begun.
-  other.records.conditions.length === 0
+  variant.records.conditions.length === 0
     ? []
     : findStatusDiffIntervals(
-        own.records.conditions,
-        other.records.conditions,
-        Math.floor(own.player.now) as Micros,
+        original.records.conditions,
+        variant.records.conditions,
+        Math.floor(original.player.now) as Micros,
       )

@@ -13,17 +13,17 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** Returns the headline and second sentence for each of two runs at the playhead. `lags` cover the whole run. */
-export function describeOutcomes(
+export function describeComparisonOutcomes(
   own: Run,
   other: Run,
-  parted: Micros | undefined,
+  divergedAt: Micros | undefined,
   lags: readonly TimingLag[],
 ) {
   // The frames may trail the playhead, and it is their values that are described.
   const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
   const current = lags.filter(({ from, to }) => from <= at && at < to)
   const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
-  return [outcomeOf(own, other, parted, reversed), outcomeOf(other, own, parted, current)] as const
+  return [outcomeOf(own, other, divergedAt, reversed), outcomeOf(other, own, divergedAt, current)] as const
 }
 
 /**
@@ -33,37 +33,44 @@ export function describeOutcomes(
 function outcomeOf(
   run: Run,
   other: Run,
-  parted: Micros | undefined,
+  divergedAt: Micros | undefined,
   lags: readonly TimingLag[],
 ): readonly [string, string] {
   const [here, there] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
-  const isParted = parted !== undefined && parted <= now
+  const hasDiverged = divergedAt !== undefined && divergedAt <= now
   // What is told begins where one of them lost the leader that both had.
   const alike = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
-  const from = isParted ? (alike ?? parted) : now
+  const from = hasDiverged ? (alike ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.conditions, from, now)
   const { first, last } = leadership
   const deposed =
     first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
   return describeRunOutcome({
     ...leadership,
-    hasDiverged: isParted,
-    leaderLossCause: first === null ? null : lossOf(run, first.server, from, now),
+    hasDiverged: hasDiverged,
+    leaderLossCause: first === null ? null : findLeadershipLoss(run, first.server, from, now),
     isOldLeaderUnaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
-    ...(here === null || there === null ? ALIKE : differencesBetween(here, there, lags)),
+    ...(here === null || there === null ? NO_DIFFERENCES : differencesBetween(here, there, lags)),
     violations: (here?.safety.broken ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
   })
 }
 
-const ALIKE = { committed: [0, 0], deposed: null, term: null, state: null, log: null, lag: null } as const
+const NO_DIFFERENCES = {
+  committed: [0, 0],
+  deposed: null,
+  term: null,
+  state: null,
+  log: null,
+  lag: null,
+} as const
 
 /** The largest difference in each measure, ignoring measures in which one run merely lags. */
 function differencesBetween(
   here: Frame,
   there: Frame,
   lags: readonly TimingLag[],
-): Pick<ComparedRunOutcome, keyof typeof ALIKE> {
+): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
   const { servers } = here
   const missing = there.servers[servers.length]
   const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
@@ -81,15 +88,15 @@ function differencesBetween(
         ? { delay: lag?.delay ?? null, affectsLeader: leaderLags.length > 0 }
         : null,
     committed: [here.committed, lagIn('committed') ? here.committed : there.committed],
-    deposed: hasSameLeaders ? null : deposedApart(here, there),
-    term: furthestApart(followers, there, ({ currentTerm }) => currentTerm),
+    deposed: hasSameLeaders ? null : deposedLeaderDifference(here, there),
+    term: largestDifference(followers, there, ({ currentTerm }) => currentTerm),
     state:
       missing !== undefined
         ? { server: missing.id, is: 'missing' }
         : other === undefined
           ? null
           : { server: other.id, is: other.state },
-    log: furthestApart(
+    log: largestDifference(
       servers.filter(({ id }) => !lagIn(`log ${id}`)),
       there,
       ({ lastIndex }) => lastIndex,
@@ -101,7 +108,7 @@ const termLedBy = (server: ServerFrame | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /** Where both runs have the same leader, an older one may have heard of it in one of them only. */
-function deposedApart(here: Frame, there: Frame): ComparedRunOutcome['deposed'] {
+function deposedLeaderDifference(here: Frame, there: Frame): ComparedRunOutcome['deposed'] {
   const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
   if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
     return null
@@ -110,19 +117,23 @@ function deposedApart(here: Frame, there: Frame): ComparedRunOutcome['deposed'] 
   return it?.state === 'up' ? { server: it.id, knows: true } : null
 }
 
-function furthestApart(
+function largestDifference(
   servers: readonly ServerFrame[],
   { servers: others }: Frame,
-  of: (server: ServerFrame) => number,
+  measureOf: (server: ServerFrame) => number,
 ): ServerValueDifference | null {
-  const all = servers.map((one) => ({ server: one.id, here: of(one), there: of(others[one.id - 1] ?? one) }))
+  const all = servers.map((one) => ({
+    server: one.id,
+    here: measureOf(one),
+    there: measureOf(others[one.id - 1] ?? one),
+  }))
   const distance = ({ here, there }: ServerValueDifference) => Math.abs(here - there)
   const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
   return found === undefined || distance(found) === 0 ? null : found
 }
 
 /** How a server lost its leadership, if it did. */
-function lossOf({ records }: Run, server: number, from: number, to: number): Fact | null {
+function findLeadershipLoss({ records }: Run, server: number, from: number, to: number): Fact | null {
   const found = records.facts.find(({ at, fact }) => {
     if (at < from || at > to || !('server' in fact) || fact.server !== server) return false
     if (fact.kind === 'TermAdopted') return fact.role === 'leader'

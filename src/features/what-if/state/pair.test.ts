@@ -16,9 +16,9 @@ import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
 import { undo } from '../../../services/actions/edit.ts'
 import { goToTime, togglePlay } from '../../../services/actions/navigate.ts'
 import { activeComparison, endComparison } from '../../../services/ui-state/page.ts'
-import { keepOther } from './keep.ts'
-import { describeOutcomes } from './outcome.ts'
-import { hasEnded, type Pair, startPair } from './pair.ts'
+import { keepWhatIfScenario } from './keep.ts'
+import { describeComparisonOutcomes } from './outcome.ts'
+import { hasRunEnded, type RunComparison, startRunComparison } from './pair.ts'
 
 const AT = millis(150)
 const ticks = new Map<number, (time: number) => void>()
@@ -66,19 +66,19 @@ async function hashOf(run: Run, ms: number): Promise<unknown> {
   return hash
 }
 
-let open: Pair | null = null
+let open: RunComparison | null = null
 afterEach(() => {
   open?.close()
-  open?.own.close()
+  open?.original.close()
   open = null
   ports.length = 0
   ticks.clear()
   endComparison()
 })
 
-async function pairOf(scenario: Scenario): Promise<Pair> {
+async function pairOf(scenario: Scenario): Promise<RunComparison> {
   const own = await runOf(scenario)
-  open = startPair(own, { act: { kind: 'Isolate', server: serverId(1) } }, port)
+  open = startRunComparison(own, { act: { kind: 'Isolate', server: serverId(1) } }, port)
   await settle()
   return open
 }
@@ -93,13 +93,13 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
     const alone = await runOf(scenario)
     const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
     alone.close()
-    const { own, other } = await pairOf(scenario)
-    expect(own.state.getState().scenario.script).toEqual(scenario.script)
-    expect(other.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
-    goToTime(own, millis(1000))
+    const { original, variant } = await pairOf(scenario)
+    expect(original.state.getState().scenario.script).toEqual(scenario.script)
+    expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
+    goToTime(original, millis(1000))
     await settle()
-    expect(other.player.now).toBe(own.player.now)
-    expect([await hashOf(own, 700), await hashOf(own, 1000)]).toEqual(hashes)
+    expect(variant.player.now).toBe(original.player.now)
+    expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
   },
 )
 
@@ -138,20 +138,20 @@ function statesAt({ scenario }: RunState, ms: number) {
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   'what is marked in %s is what differs in the state, and nothing else',
   async ([, scenario]) => {
-    const { own, other, compared } = await pairOf(scenario)
+    const { original, variant, compared } = await pairOf(scenario)
     for (const ms of [150, 170, 400, 1000]) {
-      goToTime(own, millis(ms))
+      goToTime(original, millis(ms))
       await settle()
       // Where a promise is broken, the page ends a run that would go on.
-      if (hasEnded(own) || hasEnded(other)) continue
-      const [a, b] = [statesAt(own.state.getState(), ms), statesAt(other.state.getState(), ms)]
+      if (hasRunEnded(original) || hasRunEnded(variant)) continue
+      const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
       const { servers, entries, messages, links } = compared.getState().now
       const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
       expect(servers.map(({ server }) => server)).toEqual(
         ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
       )
       const firstShown = Math.max(
-        ...[own, other].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
+        ...[original, variant].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
       )
       expect(entries.map(({ server, index }) => `${server}/${index}`)).toEqual(
         ids.flatMap((id) => {
@@ -180,31 +180,31 @@ test('when one run ends, the clock goes on for the other', async () => {
   const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
   const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
   const own = await runOf(ends)
-  open = startPair(own, { scenario: goesOn }, port)
+  open = startRunComparison(own, { scenario: goesOn }, port)
   await settle()
   goToTime(own, millis(400))
   await settle()
   expect(own.state.getState().frame?.end?.at).toBeLessThan(millis(300))
-  expect([own.player.now, open.other.player.now]).toEqual([millis(400), millis(400)])
+  expect([own.player.now, open.variant.player.now]).toEqual([millis(400), millis(400)])
   togglePlay(own)
   await settle()
   await settle()
   expect(own.state.getState().playing).toBe(true)
   expect(own.player.now).toBeGreaterThan(millis(400))
-  expect(open.other.player.now).toBe(own.player.now)
+  expect(open.variant.player.now).toBe(own.player.now)
 })
 
 test('what is tried becomes the scenario in one step, which can be undone', async () => {
   const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
   const pair = await pairOf(scenario as Scenario)
-  const { own, other } = pair
-  const before = own.state.getState().scenario
-  keepOther(pair)
+  const { original, variant } = pair
+  const before = original.state.getState().scenario
+  keepWhatIfScenario(pair)
   await settle()
-  expect(own.state.getState().scenario.script).toEqual(other.state.getState().scenario.script)
+  expect(original.state.getState().scenario.script).toEqual(variant.state.getState().scenario.script)
   expect(activeComparison()).toBeNull()
-  undo(own)
-  expect(own.state.getState().scenario).toEqual(before)
+  undo(original)
+  expect(original.state.getState().scenario).toEqual(before)
 })
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
@@ -217,7 +217,7 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   for (let ms = 3; ms < 120; ms++) {
     for (const run of [own, other]) goToTime(run, millis(ms))
     await settle()
-    shown.add(describeOutcomes(own, other, times[0], lags).flat().join(' '))
+    shown.add(describeComparisonOutcomes(own, other, times[0], lags).flat().join(' '))
   }
   own.close()
   other.close()

@@ -6,9 +6,9 @@ import { BESIDE, pageFragment, tab } from '../../../services/persistence/tab.ts'
 import { currentFragment, currentWorkId, replaceFragment } from '../../../services/routing/navigation.ts'
 import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
 import { type Comparison, page, startComparison } from '../../../services/ui-state/page.ts'
-import type { Pair } from './pair.ts'
+import type { RunComparison } from './pair.ts'
 
-interface Remembered {
+interface SavedComparison {
   readonly place: string
   readonly journal: string
   readonly view: ScenarioViewState
@@ -17,51 +17,60 @@ interface Remembered {
 }
 
 /** A lesson has an address of its own, with the stop. */
-const placeNow = (): string => `${currentWorkId()} ${pageFragment()}`
+const currentLocationKey = (): string => `${currentWorkId()} ${pageFragment()}`
 
 /** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
-export function keepRemembering({ other, opened, begun }: Pair, { title }: Comparison): () => void {
+export function autosaveComparison(
+  { variant, opened, begun }: RunComparison,
+  { title }: Comparison,
+): () => void {
   const save = () => {
-    const journal = journalOf(opened, other.state.getState().steps)
-    const now: Remembered = { place: placeNow(), journal, view: viewNow(other), begun, title }
+    const journal = journalOf(opened, variant.state.getState().steps)
+    const now: SavedComparison = {
+      place: currentLocationKey(),
+      journal,
+      view: viewNow(variant),
+      begun,
+      title,
+    }
     tab.set(BESIDE, JSON.stringify(now))
   }
   save()
-  const stops = [
-    other.state.subscribe(({ steps }, before) => {
+  const cleanups = [
+    variant.state.subscribe(({ steps }, before) => {
       if (steps !== before.steps) save()
     }),
     page.subscribe(({ mode }) => {
-      if (mode.comparison === null) forget()
+      if (mode.comparison === null) clearSavedComparison()
     }),
   ]
   addEventListener('pagehide', save)
   return () => {
-    for (const stop of stops) stop()
+    for (const stop of cleanups) stop()
     removeEventListener('pagehide', save)
   }
 }
 
 /** Once it is left, neither a reload nor the address leads back to it. */
-function forget(): void {
+function clearSavedComparison(): void {
   tab.remove(BESIDE)
   const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
   if (other !== undefined) replaceFragment(own)
 }
 
 /** Shows again what was tried here before a reload. False if nothing was. */
-export function recallWhatIf(): boolean {
-  const remembered = readRemembered()
-  if (remembered === null) return false
-  const { place, journal, view, begun, title } = remembered
+export function restoreComparison(): boolean {
+  const saved = readSavedComparison()
+  if (saved === null) return false
+  const { place, journal, view, begun, title } = saved
   const read = readJournal(journal, view)
-  if (place !== placeNow() || !read.ok) return false
+  if (place !== currentLocationKey() || !read.ok) return false
   const [opened = ''] = journal.split('\n', 1)
   startComparison({ ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } })
   return true
 }
 
-function readRemembered(): Remembered | null {
+function readSavedComparison(): SavedComparison | null {
   try {
     const found = JSON.parse(tab.get(BESIDE) ?? 'null')
     return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null

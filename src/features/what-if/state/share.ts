@@ -5,24 +5,24 @@ import { fullAddress, replaceFragment } from '../../../services/routing/navigati
 import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
 import { copyText, makeLink } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
-import type { Pair } from './pair.ts'
+import type { RunComparison } from './pair.ts'
 
 /** Copies a link that opens both runs at the moment on the screen. */
-export async function shareBoth(pair: Pair): Promise<void> {
-  const address = linkToBoth(pair)
+export async function copyComparisonLink(pair: RunComparison): Promise<void> {
+  const address = createComparisonLink(pair)
   if (await copyText(address)) return say('Link to both copied')
   replaceFragment(new URL(await address).hash)
   say('This browser does not let the page copy. The link stands in the address bar.', 'bad')
 }
 
-async function linkToBoth({ own, other }: Pair): Promise<string> {
-  pause(own)
-  const { address } = await makeLink(own)
-  const { view, ...scenario } = presentScenario(other)
+async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {
+  pause(original)
+  const { address } = await makeLink(original)
+  const { view, ...scenario } = presentScenario(variant)
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = address + COMPARISON_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
   // The words of a lesson can be longer than all that happens in it.
-  const bare = await encodeScenarioLink({ ...presentScenario(own), stops: [] }, null)
+  const bare = await encodeScenarioLink({ ...presentScenario(original), stops: [] }, null)
   return fullAddress(bare) + COMPARISON_SEPARATOR + link.slice(1)
 }
