@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { formatInterventionLabel } from '../src/content/narration/acts.ts'
+import { formatInterventionLabel } from '../src/content/narration/interventions.ts'
 import { decodeScenarioLink } from '../src/core/scenario/link.ts'
 import {
   clusterOf,

@@ -3,12 +3,12 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/answer.ts'
 import type { LogBoardState } from '../analysis/log-board/board.ts'
-import { parseBoard } from '../content/log-board/parse.ts'
+import { parseBoard } from '../content/log-board/board-text.ts'
 import { buildBoardHistoryScenario } from '../content/log-board/scenarios.ts'
-import { describeBoardCandidate, describeLogReachability } from '../content/narration/board.ts'
+import { describeBoardCandidate, describeLogReachability } from '../content/narration/log-board.ts'
 import { nameOf } from '../core/base/ids.ts'
 import { encodeScenarioLink } from '../core/scenario/link.ts'
-import { printOutput, runCliCommand, UsageError } from './tool.ts'
+import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
   LOG     the terms of a server's entries, S1 first: 1,1,2 or - for an empty log

@@ -12,16 +12,16 @@ import type { Counterexample, SearchFindingKind } from '../analysis/search/findi
 import { SEARCH_FINDING_KINDS } from '../analysis/search/finding.ts'
 import { CounterexampleSearch } from '../analysis/search/search.ts'
 import { shrinkCounterexample } from '../analysis/search/shrink.ts'
-import { summarizeFinding } from '../content/counterexample/endings.ts'
 import {
   buildCounterexampleScenario,
   type CounterexampleScenario,
   encodeCounterexampleLink,
-} from '../content/counterexample/found-scenario.ts'
+  summarizeFinding,
+} from '../content/counterexample/counterexample-scenario.ts'
 import { describeViolation } from '../content/narration/safety/safety.ts'
 import { pluralForm, toPlainText } from '../content/narration/sentence.ts'
 import { defaultSettings, type Settings } from '../core/simulation/settings.ts'
-import { printOutput, runCliCommand, UsageError } from './tool.ts'
+import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { TraceWriter } from '../analysis/trace/writing/run-writer.ts'
 import { SCENARIO_LIBRARY } from '../content/library/library.ts'
-import { describeFact } from '../content/narration/facts/tell.ts'
+import { describeFact } from '../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../content/narration/sentence.ts'
 import type { Micros } from '../core/base/ids.ts'
 import { parseScenarioFile } from '../core/scenario/file.ts'
@@ -15,7 +15,7 @@ import { runTo } from '../core/simulation/position.ts'
 import { stateHash } from '../core/simulation/state-hash.ts'
 import type { Happening } from '../core/simulation/trace.ts'
 import { World } from '../core/simulation/world.ts'
-import { printError, printOutput, runCliCommand, UsageError } from './tool.ts'
+import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: sim WHAT [--until MS] [--all] [--json] [--link]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${SCENARIO_LIBRARY.map(({ id }) => id).join(', ')}

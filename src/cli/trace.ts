@@ -11,7 +11,7 @@ import {
   type TraceReport,
 } from '../content/narration/trace/report.ts'
 import { escapeControls } from '../core/base/visible.ts'
-import { printError, printOutput, runCliCommand, UsageError } from './tool.ts'
+import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--json]
   FILE    a trace that a Raft program has written (docs/trace.md), or a log of etcd/raft or CCF

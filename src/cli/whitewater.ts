@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { runCliCommand, UsageError } from './tool.ts'
+import { runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: whitewater TOOL …
   sim     plays a scenario and prints its history

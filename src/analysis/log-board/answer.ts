@@ -8,7 +8,7 @@ import { type BoardReplay, replayBoardHistory } from './play.ts'
 import type { BoardHistory } from './reign.ts'
 import { simplifyBoardHistory } from './shorten.ts'
 
-/** All that the log board says about some logs. `src/content/narration/board.ts` puts it into words. */
+/** All that the log board says about some logs. `src/content/narration/log-board.ts` puts it into words. */
 export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
 
 /** A correct cluster can come to these logs. */

@@ -25,12 +25,12 @@ import { validateScenario } from '../../core/scenario/validate.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { summarizeFinding } from './endings.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
   formatCounterexampleName,
-} from './found-scenario.ts'
+  summarizeFinding,
+} from './counterexample-scenario.ts'
 
 function getBreakage(name: string): SearchableBug {
   const breakage = findBugByName(name)

@@ -13,13 +13,13 @@ import { runTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
+  describeCandidacy,
   describeCommitAnswer,
   describeElectionWinners,
   describeProgressAnswer,
   type ExplainedAnswer,
-} from '../narration/futures/asking.ts'
-import { describeCandidacy } from '../narration/futures/candidacy.ts'
-import { describeQuorumLoss } from '../narration/standstill.ts'
+} from '../narration/futures/answers.ts'
+import { describeQuorumLoss } from '../narration/quorum.ts'
 
 function open(name: string, ms: number, ...more: ScriptItem[]): ForkPoint {
   const file = parseScenarioFile(

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { section5Defaults } from '../../core/simulation/settings.ts'
-import { figure8dScenario } from '../library/figure-8.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { figure8dScenario } from '../library/replication.ts'
 
 describe('a scenario file', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(

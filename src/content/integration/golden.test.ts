@@ -14,7 +14,7 @@ import type {
 import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
 import type { Trace } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
-import { describeFact } from '../narration/facts/tell.ts'
+import { describeFact } from '../narration/facts/describe-fact.ts'
 import { parseClientCommand } from '../narration/parse-command.ts'
 import { toPlainText } from '../narration/sentence.ts'
 

@@ -7,7 +7,7 @@ import type { Server } from '../../core/raft/server.ts'
 import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
 import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { oneWayCutExamples } from '../library/check-quorum.ts'
+import { oneWayCutExamples } from '../library/leader-stability.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 20_000 : 150

@@ -1,13 +1,14 @@
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { checkQuorumExamples, oneWayCutExamples } from './check-quorum.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
+import {
+  firstElectionExample,
+  leaderCrashExample,
+  leadershipTransferExamples,
+  splitVoteExample,
+} from './elections.ts'
 import type { LibraryEntry } from './entry.ts'
 import { lostDiskExamples, lostVoteExamples } from './faulty-disks.ts'
-import { logRepairExample } from './figure-7.ts'
-import { figure8CommittedExample, figure8OverwrittenExample } from './figure-8.ts'
-import { firstElectionExample } from './first-election.ts'
-import { leaderCrashExample } from './leader-crash.ts'
-import { lossyNetworkExample } from './lossy-network.ts'
+import { checkQuorumExamples, oneWayCutExamples, preVoteExamples } from './leader-stability.ts'
 import {
   addServerExamples,
   disjointMajoritiesExamples,
@@ -15,19 +16,22 @@ import {
   removedServerExamples,
   removeLeaderExample,
   singleServerChangeBugExamples,
-} from './members.ts'
-import { minorityLeaderExample } from './minority-leader.ts'
-import { noOpEntryExamples } from './no-op.ts'
+} from './membership.ts'
 import {
   batchingExamples,
   crashBeforeWriteExample,
   parallelWriteExamples,
   pipeliningExamples,
 } from './performance.ts'
-import { preVoteExamples } from './pre-vote.ts'
+import {
+  figure8CommittedExample,
+  figure8OverwrittenExample,
+  logRepairExample,
+  lossyNetworkExample,
+  minorityLeaderExample,
+  noOpEntryExamples,
+} from './replication.ts'
 import { snapshotExamples } from './snapshots.ts'
-import { splitVoteExample } from './split-vote.ts'
-import { leadershipTransferExamples } from './transfer.ts'
 
 export type { LibraryEntry }
 

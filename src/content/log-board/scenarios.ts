@@ -5,7 +5,7 @@ import { micros, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
-import { describeLeaderTerm } from '../narration/board.ts'
+import { describeLeaderTerm } from '../narration/log-board.ts'
 
 /** Builds the scenario that leads from empty logs to a board's logs. It opens at its end and has one tour step per leader. */
 export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay): Scenario {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
 import { compareWithMessageModel } from '../../analysis/log-board/testing/everywhere-kit.ts'
 import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/wander-kit.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl } from './address.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from './board-text.ts'
 
 const answerTo = (encoded: string) => {
   const read = decodeBoardFromUrl(encoded)

@@ -3,7 +3,7 @@ import { type Address, type ClientId, nameOf, type ServerId } from '../../core/b
 import type { Operation } from '../../core/simulation/clients.ts'
 import type { Flight } from '../../core/simulation/flight.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { describeIntervention } from './acts.ts'
+import { describeIntervention } from './interventions.ts'
 import { summarizeMessage } from './messages.ts'
 import {
   type EventSentence,

@@ -4,7 +4,7 @@ import { type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { describeIntervention } from './acts.ts'
+import { describeIntervention } from './interventions.ts'
 import { capitalize, describeDuration, pluralForm, spellOutNumber } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 

@@ -1,7 +1,7 @@
 import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
 import type { RunDifferences } from '../../analysis/compare/course.ts'
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
-import type { EventCaption } from '../../content/counterexample/chain.ts'
+import type { EventCaption } from '../../content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type { CheckerNote, SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
 import type { Entry } from '../../core/raft/log.ts'

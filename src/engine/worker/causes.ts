@@ -1,5 +1,5 @@
-import { captionCounterexample, type EventCaption } from '../../content/counterexample/chain.ts'
-import { captionsToTourSteps } from '../../content/counterexample/stops.ts'
+import { captionCounterexample, type EventCaption } from '../../content/counterexample/captions.ts'
+import { captionsToTourSteps } from '../../content/counterexample/counterexample-scenario.ts'
 import type { Answers } from '../protocol/protocol.ts'
 import { type Judged, violationIn } from './safety-frame.ts'
 

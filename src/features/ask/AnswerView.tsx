@@ -1,6 +1,7 @@
 import { Check, Play, X } from 'lucide-react'
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import {
+  describeCandidacy,
   describeCommitAnswer,
   describeElectionWinners,
   describeEntryLossAnswer,
@@ -8,8 +9,7 @@ import {
   type ExplainedAnswer,
   formatFuturesTried,
   formatFutureTitle,
-} from '../../content/narration/futures/asking.ts'
-import { describeCandidacy } from '../../content/narration/futures/candidacy.ts'
+} from '../../content/narration/futures/answers.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { Section } from '../../ui/components/Section.tsx'

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import type { CounterexampleScenario } from '../../content/counterexample/found-scenario.ts'
+import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import { defaultSettings } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'

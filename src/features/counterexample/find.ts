@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { SearchFindingKind } from '../../analysis/search/finding.ts'
-import type { CounterexampleScenario } from '../../content/counterexample/found-scenario.ts'
+import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
 import { pluralize } from '../../content/narration/sentence.ts'
 import { describeSettingsChange } from '../../content/narration/settings.ts'
 import { unreachable } from '../../core/base/assert.ts'

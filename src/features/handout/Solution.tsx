@@ -1,5 +1,5 @@
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
-import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'
 import { serverName } from '../../ui/components/format.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'

@@ -1,4 +1,4 @@
-import { describeOutcomeProbability } from '../../content/narration/futures/likely.ts'
+import { describeOutcomeProbability } from '../../content/narration/futures/probability.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useCalm } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'

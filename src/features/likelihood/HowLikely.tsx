@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { SampledOutcome } from '../../analysis/search/outcome.ts'
-import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
+import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped, msText } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'

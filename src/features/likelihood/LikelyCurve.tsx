@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
 import type { SampledOutcome } from '../../analysis/search/outcome.ts'
-import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/likely.ts'
+import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { msText } from '../../ui/components/format.ts'

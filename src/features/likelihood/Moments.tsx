@@ -1,4 +1,4 @@
-import { formatConfidenceInterval, formatProbability } from '../../content/narration/futures/likely.ts'
+import { formatConfidenceInterval, formatProbability } from '../../content/narration/futures/probability.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'

@@ -1,5 +1,5 @@
-import { describeFact } from '../../content/narration/facts/tell.ts'
-import { formatProbability } from '../../content/narration/futures/likely.ts'
+import { describeFact } from '../../content/narration/facts/describe-fact.ts'
+import { formatProbability } from '../../content/narration/futures/probability.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { goToEvents } from '../../services/actions/navigate.ts'

@@ -9,7 +9,7 @@ import {
   describeEntrySafety,
   describeRunToLogs,
   explainUnreachableLogs,
-} from '../../content/narration/board.ts'
+} from '../../content/narration/log-board.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'

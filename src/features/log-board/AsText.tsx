@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { formatBoard, parseBoard } from '../../content/log-board/parse.ts'
+import { formatBoard, parseBoard } from '../../content/log-board/board-text.ts'
 import type { BoardChangeHandler } from './use-board.ts'
 
 interface TextDraft {

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
+import { MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { nameOf } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'

@@ -1,6 +1,6 @@
 import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { encodeBoardForUrl } from '../../content/log-board/address.ts'
+import { encodeBoardForUrl } from '../../content/log-board/board-text.ts'
 import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MOST_SERVERS } from '../../core/base/ids.ts'
 import { fullAddress } from '../../services/routing/navigation.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/board-text.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withEntryTerm, withoutLogEntry, withServerCount, withVotedFor } from './change.ts'
 import { applyLogGridKey } from './keys.ts'

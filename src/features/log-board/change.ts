@@ -1,5 +1,5 @@
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/parse.ts'
+import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
 // What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.

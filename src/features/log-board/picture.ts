@@ -1,7 +1,7 @@
 import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import type { CommitStatus } from '../../analysis/log-board/committed.ts'
-import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/board.ts'
+import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/log-board.ts'
 import { nameOf, serverId } from '../../core/base/ids.ts'
 
 export interface BoardImageOptions {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
-import { decodeBoardFromUrl } from '../../content/log-board/address.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { LOG_PUZZLES } from './puzzles.ts'
 import { findMostInstructiveEntry } from './question.ts'

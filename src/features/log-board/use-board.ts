@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/address.ts'
-import { parseBoard } from '../../content/log-board/parse.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl, parseBoard } from '../../content/log-board/board-text.ts'
 import { replaceFragment } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS, type Route, type RouteOf } from '../../services/routing/routes.ts'
 import { say } from '../../services/ui-state/page.ts'

@@ -6,7 +6,7 @@ import {
   describeEntrySafety,
   describeLeaderHistory,
   explainUnreachableLogs,
-} from '../../content/narration/board.ts'
+} from '../../content/narration/log-board.ts'
 import { nameOf, type ServerId } from '../../core/base/ids.ts'
 import { findServersWithEntry } from './question.ts'
 import type { AnalyzedBoard } from './use-answers.ts'

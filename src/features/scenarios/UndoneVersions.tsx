@@ -1,4 +1,4 @@
-import { formatInterventionLabel } from '../../content/narration/acts.ts'
+import { formatInterventionLabel } from '../../content/narration/interventions.ts'
 import { type Edit, undoneVersions } from '../../engine/client/run/edits.ts'
 import { bringBack } from '../../services/actions/edit.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'

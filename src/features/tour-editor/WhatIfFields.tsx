@@ -1,5 +1,5 @@
 import { currentLeader } from '../../analysis/queries/cluster.ts'
-import { describeIntervention } from '../../content/narration/acts.ts'
+import { describeIntervention } from '../../content/narration/interventions.ts'
 import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { type Micros, millis, nameOf } from '../../core/base/ids.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'

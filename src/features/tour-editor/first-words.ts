@@ -1,4 +1,4 @@
-import { findHighlightTargets } from '../../content/narration/targets.ts'
+import { findHighlightTargets } from '../../content/narration/fact-highlights.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { FirstWords } from '../../services/tour/stops.ts'
 import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'

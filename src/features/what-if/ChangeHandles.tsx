@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
-import { describeIntervention } from '../../content/narration/acts.ts'
+import { describeIntervention } from '../../content/narration/interventions.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'

@@ -2,7 +2,7 @@ import {
   formatHistoryAsJson,
   formatHistoryAsMermaid,
   formatHistoryAsText,
-} from '../../content/narration/facts/history.ts'
+} from '../../content/narration/facts/history-export.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { download } from '../persistence/files.ts'
 import { fileName } from '../persistence/names.ts'

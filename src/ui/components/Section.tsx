@@ -1,4 +1,4 @@
-import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/sections.ts'
+import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
 
 interface Props {
   /** As sentences name it: `§5.4.2` */

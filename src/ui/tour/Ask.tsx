@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react'
-import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/candidacy.ts'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'
 import { choose, rightServers } from '../../services/tour/questions.ts'
 import { serverName } from '../components/format.ts'

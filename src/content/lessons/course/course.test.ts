@@ -6,8 +6,8 @@ import { entryAt, firstIndex, lastIndex, termAt } from '../../../core/raft/log.t
 import type { HighlightTarget, TourStep } from '../../../core/scenario/stops.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
+import { RAFT_FAQ } from '../faq.ts'
 import type { LessonScene, StepClaims } from '../lesson.ts'
-import { RAFT_FAQ } from '../questions.ts'
 import { COURSE } from './course.ts'
 
 /** Runs a scene up to a step. Returns the world and the safety properties violated so far. */

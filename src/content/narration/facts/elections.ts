@@ -1,11 +1,18 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf, type ServerId } from '../../../core/base/ids.ts'
-import type { ElectionFact, Tally, VoteRefusal } from '../../../core/raft/election-facts.ts'
+import type {
+  ElectionFact,
+  PreVoteFact,
+  StandingFact,
+  Tally,
+  VoteRefusal,
+} from '../../../core/raft/election-facts.ts'
+import type { TransferFact } from '../../../core/raft/membership-facts.ts'
 import type { BreakableRule } from '../../../core/raft/settings.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
   capitalize,
+  describeDuration,
   emphasize,
   formatElapsedSuffix,
   formatNodeList,
@@ -17,10 +24,9 @@ import {
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
+  type FactOfKind,
   factDescription,
-} from './telling.ts'
-
-type Of<Kind extends ElectionFact['kind']> = Extract<Fact, { kind: Kind }>
+} from './fact-description.ts'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
@@ -83,7 +89,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   },
 }
 
-function describeNewLeader({ server, term, voters, servers }: Of<'BecameLeader'>): FactDescription {
+function describeNewLeader({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): FactDescription {
   const leads = `${nameOf(server)} leads now.`
   const elected = emphasize(`was elected leader of term ${term}`)
   // An imported trace may not record the votes.
@@ -106,7 +112,7 @@ function describeNewLeader({ server, term, voters, servers }: Of<'BecameLeader'>
 /** The same reason worded twice: for the beginner-friendly summary and for the technical text. */
 type Reason = readonly [string, string]
 
-function explainCandidacy({ why, term, again, waited }: Of<'BecameCandidate'>): Reason {
+function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandidate'>): Reason {
   switch (why) {
     case 'TimedOut':
       return again
@@ -128,7 +134,7 @@ function explainCandidacy({ why, term, again, waited }: Of<'BecameCandidate'>): 
   }
 }
 
-function describeVoteGrant(fact: Of<'VoteGranted'>): FactDescription {
+function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
   if (again)
     return factDescription(
@@ -158,7 +164,7 @@ export const explainLogCheck = (
 
 export function explainVoteRefusal(
   why: VoteRefusal,
-  { server, candidate, term }: Pick<Of<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
+  { server, candidate, term }: Pick<FactOfKind<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
 ): Reason {
   switch (why.kind) {
     case 'StaleTerm':
@@ -202,13 +208,20 @@ export function formatVoteTally({ votes, needed, joint }: Tally): string {
   return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`
 }
 
-const IGNORED_VOTE_REASONS: Readonly<Record<Of<'VoteReplyIgnored'>['why'], string>> = {
+const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], string>> = {
   OldElection: 'it is from an earlier term',
   NotCandidate: 'the election is over',
   CountedBefore: 'it is a repetition',
 }
 
-function describeTermChange({ server, was, term, role, from, message }: Of<'TermAdopted'>): FactDescription {
+function describeTermChange({
+  server,
+  was,
+  term,
+  role,
+  from,
+  message,
+}: FactOfKind<'TermAdopted'>): FactDescription {
   const why = `: ${possessive(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
   const newer = `A newer term has begun: term ${term}.`
   switch (role) {
@@ -230,4 +243,134 @@ function describeTermChange({ server, was, term, role, from, message }: Of<'Term
     default:
       return unreachable(role)
   }
+}
+
+/**
+ * Formatters for PreVote (Thesis §9.6), and for servers that step down or decline to run (Thesis §6.2, Raft
+ * §6).
+ */
+export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | StandingFact)['kind']> = {
+  PreVoteStarted: (fact) =>
+    descriptionWithSummary(
+      [`${nameOf(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
+      emphasize(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
+      `: ${explainPreVote(fact)}`,
+    ),
+  PreVoteGranted: ({ candidate, term, broke }) => {
+    const why = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
+    return factDescription(emphasize(`would vote for ${nameOf(candidate)} in term ${term}`), `: ${why}`)
+  },
+  PreVoteRefused: (fact) => {
+    const [plain, why] = explainVoteRefusal(fact.why, fact)
+    const candidate = nameOf(fact.candidate)
+    return descriptionWithSummary(
+      [`${nameOf(fact.server)} would not vote for ${candidate}.`, plain],
+      emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
+      `: ${why}`,
+    )
+  },
+  PreVoteCounted: (fact) =>
+    factDescription(`got ${possessive(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
+  PreVoteDenied: ({ voter, term }) =>
+    factDescription(`did not get ${possessive(voter)} pre-vote for term ${term}`),
+  SteppedDown: ({ server, why }) => {
+    const [plain, technical] = explainStepDown(why)
+    return descriptionWithSummary(
+      [`${nameOf(server)} no longer leads.`, plain],
+      emphasize('stepped down'),
+      `: ${technical}`,
+    )
+  },
+  NotStanding: ({ why }) =>
+    factDescription(emphasize('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
+}
+
+const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], string>> = {
+  NoConfiguration: 'it does not belong to a cluster yet',
+  NotAMember: 'it is not a member of its latest configuration',
+  Lends: 'its leader’s lease may depend on it not voting',
+}
+
+function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): string {
+  if (forced) return 'it was made to time out'
+  return again
+    ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${describeDuration(waited)}`}`
+    : `its election timer ran out${formatElapsedSuffix(waited)}`
+}
+
+function explainStepDown(why: FactOfKind<'SteppedDown'>['why']): readonly [string, string] {
+  switch (why.kind) {
+    case 'NoQuorum': {
+      const heard = why.heard.length === 0 ? 'no server' : `only ${formatNodeList(why.heard)}`
+      return ['It heard from too few servers.', `it heard from ${heard} within an election timeout`]
+    }
+    case 'Removed':
+      return ['It is no longer a member.', 'the configuration without it is committed']
+    default:
+      return unreachable(why)
+  }
+}
+
+/** Formatters for leadership transfer (Thesis §3.10). */
+export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']> = {
+  TransferStarted: ({ server, to, behind }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} hands leadership over to ${nameOf(to)}.`, 'Commands have to wait.'],
+      emphasize(`started to hand leadership over to ${nameOf(to)}`),
+      ', and takes no commands until then',
+      behind ? `; ${nameOf(to)} must acknowledge the rest of the log first` : '',
+    ),
+  TransferRefused: (fact) =>
+    descriptionWithSummary(
+      [
+        `${nameOf(fact.server)} does not hand leadership over.`,
+        `${capitalize(explainTransferRefusal(fact))}.`,
+      ],
+      emphasize(`did not hand leadership over to ${fact.to === fact.server ? 'itself' : nameOf(fact.to)}`),
+      `: ${explainTransferRefusal(fact)}`,
+    ),
+  TimeoutNowSent: ({ server, to }) =>
+    descriptionWithSummary(
+      [
+        `${nameOf(server)} tells ${nameOf(to)} to start an election.`,
+        `${nameOf(to)} acknowledged the whole log.`,
+      ],
+      emphasize(`told ${nameOf(to)} to start an election`),
+      `: ${nameOf(to)} has acknowledged the whole log`,
+    ),
+  TimeoutNowTaken: ({ server, leader }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
+      emphasize('did not wait for its election timer'),
+      `: leader ${nameOf(leader)} told it to start an election`,
+    ),
+  TimeoutNowIgnored: ({ leader, why }) =>
+    factDescription(`ignored ${possessive(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`),
+  TransferAbandoned: ({ server, to }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} stays leader.`, `It did not see ${nameOf(to)} take over in time.`],
+      emphasize('abandoned the transfer'),
+      `, and takes commands again: it did not see ${nameOf(to)} take over within an election timeout`,
+    ),
+}
+
+function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): string {
+  switch (why) {
+    case 'NotLeader':
+      return 'it does not lead'
+    case 'NotAVoter':
+      return `${nameOf(to)} has no vote`
+    case 'Itself':
+      return 'it leads already'
+    case 'UnderWay':
+      return 'it is already handing over'
+    default:
+      return unreachable(why)
+  }
+}
+
+const IGNORED_TIMEOUT_NOW_REASONS: Readonly<Record<FactOfKind<'TimeoutNowIgnored'>['why'], string>> = {
+  StaleTerm: 'that term is over',
+  Leader: 'it is the leader itself',
+  NotAMember: 'it is not a member',
 }

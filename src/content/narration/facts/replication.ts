@@ -1,17 +1,23 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
-import type { ReplicationFact } from '../../../core/raft/replication-facts.ts'
+import { type LogIndex, logIndex, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { CommitFact, PerformanceFact, ReplicationFact } from '../../../core/raft/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { emphasize, formatEntryRange, formatNodeList, possessive } from '../sentence.ts'
+import {
+  capitalize,
+  emphasize,
+  formatEntryRange,
+  formatNodeList,
+  pluralForm,
+  possessive,
+} from '../sentence.ts'
 import {
   describePendingReply,
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
+  type FactOfKind,
   factDescription,
-} from './telling.ts'
-
-type Of<Kind extends ReplicationFact['kind']> = Extract<Fact, { kind: Kind }>
+} from './fact-description.ts'
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
@@ -82,7 +88,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   },
 }
 
-function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): FactDescription {
+function describeHeartbeats({ to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>): FactDescription {
   if (heldFor === undefined)
     return factDescription(
       `sent heartbeats to ${formatNodeList(to)}`,
@@ -95,7 +101,7 @@ function describeHeartbeats({ to, behind, heldFor }: Of<'HeartbeatsSent'>): Fact
   )
 }
 
-function describeEntriesSent({ to, first, last, why, heldFor }: Of<'EntriesSent'>): FactDescription {
+function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>): FactDescription {
   if (heldFor !== undefined)
     return factDescription(
       emphasize('queued'),
@@ -118,7 +124,7 @@ function describeEntriesSent({ to, first, last, why, heldFor }: Of<'EntriesSent'
   }
 }
 
-function describeAppendRefusal(fact: Of<'AppendRefused'>): FactDescription {
+function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescription {
   const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [nameOf(server), nameOf(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
@@ -158,7 +164,12 @@ function describeAppendRefusal(fact: Of<'AppendRefused'>): FactDescription {
   }
 }
 
-function explainNextIndex({ why, follower, conflictTerm, staleMatchIndex }: Of<'NextBackedUp'>): string {
+function explainNextIndex({
+  why,
+  follower,
+  conflictTerm,
+  staleMatchIndex,
+}: FactOfKind<'NextBackedUp'>): string {
   if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
   switch (why) {
     case 'PastTerm':
@@ -175,7 +186,7 @@ function explainNextIndex({ why, follower, conflictTerm, staleMatchIndex }: Of<'
 }
 
 function explainIgnoredReply(
-  why: Exclude<Of<'AppendReplyIgnored'>['why'], 'NothingNew'>,
+  why: Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>,
   server: ServerId,
 ): string {
   switch (why) {
@@ -194,4 +205,104 @@ function explainIgnoredReply(
     default:
       return unreachable(why)
   }
+}
+
+/** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
+export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
+  Committed: describeCommit,
+  CommitHeld: (fact) => {
+    const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
+    if (alreadyCommitted)
+      return descriptionWithSummary(
+        [`Entry ${index} is committed.`, `${nameOf(server)} does not know that yet.`],
+        emphasize(`could not tell that entry ${index} is committed`),
+        `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
+      )
+    return descriptionWithSummary(
+      [
+        storedBy === 'Minority' || lostBy !== undefined
+          ? `Entry ${index} is not committed yet.`
+          : `A majority has entry ${index}.`,
+        'It is of an old term, so it must wait.',
+      ],
+      emphasize(`cannot commit entry ${index} yet`),
+      `: ${describeReplicas(fact)}, but it is of term ${entryTerm}, not of the current term ${term}`,
+    )
+  },
+  CommitLearned: ({ first, last, leader }) =>
+    factDescription(`learned from ${nameOf(leader)} that `, emphasize(areCommitted(first, last))),
+  Applied: ({ first, last }) => factDescription(`applied ${formatEntryRange(first, last)} to its store`),
+}
+
+function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
+  const { first, last, storedOn, earlier } = fact
+  const committed = formatEntryRange(first, last)
+  if (fact.lostBy !== undefined)
+    return descriptionWithSummary(
+      [`${nameOf(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
+      emphasize(`committed ${committed}`),
+      `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
+    )
+  const have = `${pluralForm(storedOn.length, 'has', 'have')} ${first === last ? 'it' : `entry ${last}`}`
+  const isOwn = first + earlier <= last
+  const own = isOwn ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
+  const older = formatEntryRange(first, logIndex(first + earlier - 1))
+  const along =
+    earlier === 0 || !isOwn ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
+  return descriptionWithSummary(
+    [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isOwn)],
+    emphasize(`committed ${committed}`),
+    `: ${formatNodeList(storedOn)} ${have}${own}${along}`,
+  )
+}
+
+/** Claims that the entries are durable only if the leader followed the commit rules. */
+function describeCommitSafety({ first, last, onMinority }: FactOfKind<'Committed'>, isOwn: boolean): string {
+  const them = first === last ? 'it' : 'them'
+  if (onMinority) return `But no majority has ${them}.`
+  return isOwn ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
+}
+
+const areCommitted = (first: LogIndex, last: LogIndex): string =>
+  `${formatEntryRange(first, last)} ${pluralForm(last - first + 1, 'is', 'are')} committed`
+
+function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): string {
+  if (lostBy !== undefined) return 'enough servers acknowledged it'
+  switch (storedBy) {
+    case undefined:
+      return 'a majority has it'
+    case 'Majorities':
+      return 'majorities of the old and the new members have it'
+    case 'Minority':
+      return 'a minority has it, which it counts as enough'
+    default:
+      return unreachable(storedBy)
+  }
+}
+
+/** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
+export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']> = {
+  BatchStarted: () => factDescription(emphasize('waits for more commands'), ', to send them together'),
+  BatchSent: ({ first, last }) =>
+    factDescription(emphasize('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
+  PipelineFull: ({ to, inFlight }) =>
+    factDescription(
+      `paused sending to ${nameOf(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
+    ),
+  ModeChanged: ({ follower, mode, why }) =>
+    factDescription(
+      mode === 'probe'
+        ? emphasize(`no longer sends ahead to ${nameOf(follower)}`)
+        : emphasize(`sends ahead to ${nameOf(follower)}`),
+      `: ${MODE_CHANGE_REASONS[why]}`,
+    ),
+  WriteDone: ({ upTo }) =>
+    factDescription(emphasize('finished writing'), `: its log is on disk up to entry ${upTo}`),
+}
+
+const MODE_CHANGE_REASONS: Readonly<Record<Extract<Fact, { kind: 'ModeChanged' }>['why'], string>> = {
+  Matched: 'their logs agree, so it need not wait for answers',
+  Refused: 'its last message was refused',
+  Unanswered: 'its last message was not answered',
+  TurnedOff: 'pipelining is off',
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { at, firstLeader, put, Run } from '../../../core/simulation/testing/test-kit.ts'
 import { toPlainText } from '../sentence.ts'
-import { describeFact } from './tell.ts'
+import { describeFact } from './describe-fact.ts'
 
 /** Returns the facts of a short run with client load and many kinds of faults. */
 function factsOfRun(seed: number) {

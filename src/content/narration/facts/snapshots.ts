@@ -1,17 +1,15 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { nameOf } from '../../../core/base/ids.ts'
 import type { SnapshotFact } from '../../../core/raft/snapshot-facts.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
 import { emphasize, formatEntryRange, possessive } from '../sentence.ts'
+import type { FactOfKind } from './fact-description.ts'
 import {
   describePendingReply,
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
   factDescription,
-} from './telling.ts'
-
-type Of<Kind extends SnapshotFact['kind']> = Extract<Fact, { kind: Kind }>
+} from './fact-description.ts'
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
@@ -61,7 +59,7 @@ function describeSnapshotSent({
   bytes,
   total,
   why,
-}: Of<'SnapshotSent'>): FactDescription {
+}: FactOfKind<'SnapshotSent'>): FactDescription {
   const part = bytes === total ? '' : ` (bytes ${offset + 1} to ${offset + bytes} of ${total})`
   const sent = emphasize(`sent ${nameOf(to)} its snapshot up to entry ${lastIncludedIndex}`)
   switch (why) {
@@ -82,7 +80,7 @@ function describeSnapshotSent({
   }
 }
 
-function explainSnapshotRefusal(why: Of<'SnapshotRefused'>['why']): string {
+function explainSnapshotRefusal(why: FactOfKind<'SnapshotRefused'>['why']): string {
   switch (why.kind) {
     case 'StaleTerm':
       return `term ${why.theirs} is stale; the current term is ${why.mine}`

@@ -8,8 +8,10 @@ import type {
   WhyNothing,
   WorldFact,
 } from '../../../core/simulation/facts.ts'
+import { describeMessageKind } from '../messages.ts'
 import {
   capitalize,
+  describeDuration,
   emphasize,
   formatPartitionGroups,
   pluralForm,
@@ -27,11 +29,11 @@ import {
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
+  type FactOfKind,
   factDescription,
-} from './telling.ts'
+} from './fact-description.ts'
 
 type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientWorldFact>
-type Of<Kind extends ServersAndLinks['kind']> = Extract<Fact, { kind: Kind }>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: describeCrash,
@@ -146,7 +148,7 @@ function describeCrash({
   lastIndex,
   unwritten,
   diskIncomplete,
-}: Of<'ServerCrashed'>): FactDescription {
+}: FactOfKind<'ServerCrashed'>): FactDescription {
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
   const plain = `${nameOf(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
@@ -191,5 +193,42 @@ function explainNoEffect(why: WhyNothing): string {
       return `that message from ${nameOf(why.from)} to ${nameOf(why.to)} already has ${why.most} copies`
     default:
       return unreachable(why)
+  }
+}
+
+/** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
+export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
+  MessageLost: describeMessageLoss,
+  MessageHeld: (fact) => factDescription(emphasize('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
+  MessageDelayed: (fact) =>
+    descriptionWithSummary(
+      [`${identifyMessage(fact)} was delayed.`],
+      emphasize('Delayed'),
+      `: ${identifyMessage(fact)}, by ${describeDuration(fact.by)}`,
+    ),
+  MessageDuplicated: (fact) => factDescription(emphasize('Duplicated'), `: ${identifyMessage(fact)}`),
+  MessageHurried: (fact) => factDescription(emphasize('Delivered at once'), `: ${identifyMessage(fact)}`),
+}
+
+/** Returns a noun phrase such as `S1’s vote request to S4`. */
+const identifyMessage = ({ from, to, message }: MessageFact): string =>
+  `${possessive(from)} ${describeMessageKind(message)} to ${nameOf(to)}`
+
+function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): FactDescription {
+  const message = identifyMessage(fact)
+  const to = nameOf(fact.to)
+  switch (fact.why) {
+    case 'Loss':
+      return factDescription(emphasize('Lost'), `: ${message}, on the way`)
+    case 'Cut':
+      return factDescription(emphasize('Lost'), `: ${message}, because the link is cut`)
+    case 'ServerDown':
+      return factDescription(emphasize('Lost'), `: ${message}, because ${to} is down`)
+    case 'ServerCrashed':
+      return factDescription(emphasize('Lost'), `: ${message}, because ${to} crashed before reading it`)
+    case 'Dropped':
+      return descriptionWithSummary([`${message} was dropped.`], emphasize('Dropped'), `: ${message}`)
+    default:
+      return unreachable(fact.why)
   }
 }

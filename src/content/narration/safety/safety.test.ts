@@ -3,9 +3,8 @@ import { clientId, logIndex, type Micros, serverId, term } from '../../../core/b
 import type { ClientOperation } from '../../../core/check/client-operation.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import type { Command } from '../../../core/raft/commands.ts'
-import { describeClientOperation } from './evidence.ts'
-import { describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
-import { getSafetyPropertyStatus } from './states.ts'
+import { describeClientOperation, describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
+import { getSafetyPropertyStatus } from './status.ts'
 
 const where = { at: 5 as Micros, event: 1, servers: [serverId(2), serverId(4)] }
 

@@ -5,7 +5,7 @@ import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts
 import type { TraceOutputLine } from '../../../analysis/trace/writing/run-writer.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { checkAndDescribeTrace } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 function someTrace(): readonly TraceOutputLine[] {
   const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]

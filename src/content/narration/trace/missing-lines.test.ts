@@ -9,7 +9,7 @@ import {
   requestVoteArgs,
   successReply,
   type TestTraceLine,
-} from './testing/lab-kit.ts'
+} from './testing/trace-builders.ts'
 
 const send = (node: number, peer: number, type: string, msg: TestTraceLine): TestTraceLine => ({
   node,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
-import { checkAndDescribeTrace } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 const found = (lines: readonly string[]) =>
   checkAndDescribeTrace(lines).map(({ line, sentence, section }) => `${line}: ${sentence} ${section}`)

@@ -1,6 +1,6 @@
 import type { TraceProblem, TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { type Address, nameOf, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 import { describeMessageKind } from '../messages.ts'
@@ -12,9 +12,7 @@ import {
   possessive,
   spellOutNumber,
 } from '../sentence.ts'
-import { DEBUGGING_HINTS } from './hints.ts'
-import { OFFENDING_TRACE_FIELDS } from './marks.ts'
-import { substituteServerNames } from './names.ts'
+import { DEBUGGING_HINTS, OFFENDING_TRACE_FIELDS } from './hints.ts'
 
 /** An explanation of one problem in a trace, written for the author of the traced Raft implementation. */
 export interface TraceProblemDescription {
@@ -339,3 +337,14 @@ const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 
 export const describeInconclusiveProblem = (problem: TraceProblem, names: readonly string[]): string =>
   `Line ${problem.line.toLocaleString('en')} looks wrong: ${describeTraceProblem(problem, names).sentence} ` +
   'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'
+
+/** Prefixes a numeric server name with `S`, and leaves other names unchanged. */
+export const formatTraceServerName = (name: string): string => (/^\d+$/.test(name) ? `S${name}` : name)
+
+/** Replaces the positional names S1, S2, … in `text` with the names that the trace uses. */
+export function substituteServerNames(text: string, names: readonly string[]): string {
+  const replacements = new Map(
+    names.map((name, i) => [nameOf((i + 1) as Address), formatTraceServerName(name)]),
+  )
+  return text.replace(/\b[SC]\d+\b/g, (address) => replacements.get(address) ?? address)
+}

@@ -7,7 +7,7 @@ import { millis } from '../../../core/base/ids.ts'
 import { runTo } from '../../../core/simulation/position.ts'
 import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { describeFact } from '../facts/tell.ts'
+import { describeFact } from '../facts/describe-fact.ts'
 import { toPlainText } from '../sentence.ts'
 
 const setup = setupOf({

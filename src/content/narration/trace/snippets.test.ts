@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { checkAndDescribeTrace } from './testing/lab-kit.ts'
+import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
 const GUIDE = readFileSync(new URL('../../../../docs/your-own-raft.md', import.meta.url), 'utf8')

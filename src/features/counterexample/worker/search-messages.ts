@@ -1,5 +1,5 @@
 import type { SearchFindingKind } from '../../../analysis/search/finding.ts'
-import type { CounterexampleScenario } from '../../../content/counterexample/found-scenario.ts'
+import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** What the page tells a worker that searches. */

@@ -9,7 +9,7 @@ import { shrinkIncrementally } from '../../../analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
-} from '../../../content/counterexample/found-scenario.ts'
+} from '../../../content/counterexample/counterexample-scenario.ts'
 import type { SearchJob, SearchReport } from './search-messages.ts'
 
 type Task = Extract<SearchJob, { kind: 'search' }>

@@ -4,7 +4,7 @@ import { predictBoardElections } from '../../../analysis/log-board/electable.ts'
 import { findUnreachableReason, type UnreachableBoardReason } from '../../../analysis/log-board/impossible.ts'
 import { findBoardHistory } from '../../../analysis/log-board/past.ts'
 import { randomWalk } from '../../../analysis/log-board/testing/wander-kit.ts'
-import { encodeBoardForUrl } from '../../../content/log-board/address.ts'
+import { encodeBoardForUrl } from '../../../content/log-board/board-text.ts'
 import { term } from '../../../core/base/ids.ts'
 import { drawBetween, Purpose } from '../../../core/base/random.ts'
 

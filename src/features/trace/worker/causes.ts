@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../analysis/trace/event.ts'
 import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
 import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { isReplyMessage } from '../../../analysis/trace/recorded.ts'
-import { captionEvent, type EventCaption } from '../../../content/counterexample/chain.ts'
+import { captionEvent, type EventCaption } from '../../../content/counterexample/captions.ts'
 
 /** How many crashes and restarts are told with what led to an event. */
 const MAX_CRASHES = 6

@@ -1,4 +1,4 @@
-import { describeQuorumLoss } from '../../../content/narration/standstill.ts'
+import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'

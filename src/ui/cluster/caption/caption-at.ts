@@ -1,4 +1,4 @@
-import { findMostImportantFact } from '../../../content/narration/weightiest.ts'
+import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { weightOf } from '../../../core/simulation/notable.ts'
 import type { Mirror } from '../../../engine/client/run/records.ts'

@@ -2,7 +2,7 @@
 // share no code with the cluster queries or with the annotation of facts.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { RunChecker } from '../../../core/check/judges.ts'

@@ -5,7 +5,7 @@ import {
   getCommitKnowledge,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
-import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeDuration } from '../../../content/narration/sentence.ts'
 import { type LogIndex, nameOf, type ServerId, type Term } from '../../../core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/configuration.ts'

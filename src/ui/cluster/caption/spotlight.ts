@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { findHighlightTargets } from '../../../content/narration/targets.ts'
+import { findHighlightTargets } from '../../../content/narration/fact-highlights.ts'
 import type { HighlightTarget } from '../../../core/scenario/stops.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtStop, useTour } from '../../hooks/use-tour.ts'

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { shouldInterruptNarration } from '../../../content/narration/weightiest.ts'
+import { shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { createState } from '../../../engine/client/run/create-state.ts'
 import { pacedOf } from '../../../engine/client/run/paced.ts'

@@ -1,4 +1,4 @@
-import { describeEventWithoutFacts, describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeEventWithoutFacts, describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'

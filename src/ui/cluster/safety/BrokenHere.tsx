@@ -1,7 +1,10 @@
-import { describeFact } from '../../../content/narration/facts/tell.ts'
-import { describeHaltReason, formatHaltTitle } from '../../../content/narration/safety/ending.ts'
-import { describeClientOperation } from '../../../content/narration/safety/evidence.ts'
-import { describeViolation, SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
+import {
+  describeClientOperation,
+  describeViolation,
+  SAFETY_PROPERTY_TEXT,
+} from '../../../content/narration/safety/safety.ts'
+import { describeHaltReason, formatHaltTitle } from '../../../content/narration/safety/status.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undo } from '../../../services/actions/edit.ts'

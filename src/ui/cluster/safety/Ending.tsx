@@ -1,4 +1,4 @@
-import { describeFact } from '../../../content/narration/facts/tell.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeViolation } from '../../../content/narration/safety/safety.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Run } from '../../../engine/client/run/run.ts'

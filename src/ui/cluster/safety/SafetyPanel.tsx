@@ -1,9 +1,9 @@
+import { RAFT_PAPER_URL } from '../../../content/narration/paper-sections.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import {
   getSafetyPropertyStatus,
   type SafetyPropertyStatus,
-} from '../../../content/narration/safety/states.ts'
-import { RAFT_PAPER_URL } from '../../../content/narration/sections.ts'
+} from '../../../content/narration/safety/status.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'

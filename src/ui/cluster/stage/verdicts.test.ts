@@ -10,14 +10,14 @@ import { analyzeProgress } from '../../../analysis/ask/progress.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
 import { forecastElections } from '../../../analysis/search/elections.ts'
 import {
+  describeCandidacy,
   describeCommitAnswer,
   describeElectionWinners,
   describeEntryLossAnswer,
   describeProgressAnswer,
   type ExplainedAnswer,
-} from '../../../content/narration/futures/asking.ts'
-import { describeCandidacy } from '../../../content/narration/futures/candidacy.ts'
-import { describeQuorumLoss } from '../../../content/narration/standstill.ts'
+} from '../../../content/narration/futures/answers.ts'
+import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/configuration.ts'
 import type { Entry, Log } from '../../../core/raft/log.ts'

@@ -1,4 +1,4 @@
-import { formatInterventionLabel } from '../../../content/narration/acts.ts'
+import { formatInterventionLabel } from '../../../content/narration/interventions.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Pen } from '../../canvas/painting.ts'
 import { assignLabelRows } from './labels.ts'

@@ -1,4 +1,4 @@
-import { describeHaltReason } from '../../../content/narration/safety/ending.ts'
+import { describeHaltReason } from '../../../content/narration/safety/status.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'

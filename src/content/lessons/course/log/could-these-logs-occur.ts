@@ -1,5 +1,5 @@
 import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
-import { figure7Scenario } from '../../../library/figure-7.ts'
+import { figure7Scenario } from '../../../library/replication.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const { seed, servers: size, initial } = figure7Scenario

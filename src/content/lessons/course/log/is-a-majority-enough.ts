@@ -8,7 +8,7 @@ import {
   restartServer,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
-import { figure8Cluster, figure8ScriptPrefix } from '../../../library/figure-8.ts'
+import { figure8Cluster, figure8ScriptPrefix } from '../../../library/replication.ts'
 import {
   electionWinnersQuestion,
   type Lesson,

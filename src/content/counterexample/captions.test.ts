@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import { findBugByName, settingsWithBugs } from '../../analysis/search/breakages.ts'
+import type { SearchFindingKind } from '../../analysis/search/finding.ts'
+import { CounterexampleSearch } from '../../analysis/search/search.ts'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { SafetyChecker } from '../../core/check/watch.ts'
+import { History } from '../../core/simulation/history.ts'
+import { defaultSettings } from '../../core/simulation/settings.ts'
+import { toPlainText } from '../narration/sentence.ts'
+import { captionCausalChain, captionCounterexample } from './captions.ts'
+
+const history = () =>
+  new History(
+    {
+      seed: 1,
+      servers: 3,
+      settings: defaultSettings,
+      initial: null,
+      script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
+    },
+    (world) => new SafetyChecker(world),
+  )
+
+test('a causal chain leads from an intervention to the given event', () => {
+  const run = history()
+  run.seek(60)
+  const elected = run.recording.facts.find(({ fact }) => fact.kind === 'BecameLeader')
+  if (elected === undefined) throw new Error('nobody was elected')
+  const chain = captionCausalChain(run, elected.event)
+  expect(chain).toHaveLength(3)
+  expect(chain.map(({ sentences }) => sentences.map(toPlainText).join(' '))).toEqual([
+    expect.stringMatching(/^S1 became a candidate in term 1: it was made to time out/),
+    expect.stringMatching(/voted for S1 in term 1/),
+    expect.stringMatching(/S1 was elected leader of term 1/),
+  ])
+  expect(chain[0]?.at).toBe(millis(10))
+  expect(run.world.events).toBe(elected.event + 1)
+})
+
+test('routine facts are captioned when an event has no others', () => {
+  const run = history()
+  run.seek(200)
+  const descriptions = captionCausalChain(run, 199)
+  expect(descriptions.length).toBeGreaterThan(0)
+  for (const { sentences } of descriptions)
+    for (const sentence of sentences) expect(toPlainText(sentence)).not.toBe('')
+})
+
+const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
+
+test.each<[string, SearchFindingKind, readonly RegExp[]]>([
+  ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
+  ['vote-twice', 'OneVote', [/became a candidate|voted for/, /votes a second time/]],
+  ['forget-term', 'TermsRise', [/moved to term|became a candidate/, /has forgotten its term/]],
+  [
+    'vote-without-comparing',
+    'LeaderCompleteness',
+    [/ committed entr/, /votes for a server with an older log/, /was elected leader/],
+  ],
+  ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the one before/]],
+  ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended put/]],
+  ['truncate-always', 'IndexOrder', [/committed/, /erases entries/]],
+  ['truncate-always', 'CommittedStays', [/ committed entr/, /erases entries/]],
+  ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
+  ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
+])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
+  const breakage = findBugByName(name)
+  if (breakage === undefined) throw new Error(`there is no ${name}`)
+  const settings = settingsWithBugs([breakage])
+  const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
+  if (found === null) throw new Error('nothing is found')
+  const captions = captionCounterexample(new History(found.setup, () => NULL_CHECKER), found.finding)
+  expect(captions.map(({ event }) => event)).toEqual(
+    captions.map(({ event }) => event).toSorted((a, b) => a - b),
+  )
+  expect(captions.at(-1)?.event).toBe(found.finding.event)
+  const steps = captions
+    .filter(({ isStep }) => isStep)
+    .map(({ sentences }) => sentences.map(toPlainText).join(' '))
+  // Each pattern must match a separate step, in this order.
+  let from = 0
+  for (const words of descriptions) {
+    const at = steps.findIndex((step, i) => i >= from && words.test(step))
+    expect(at, `${words} in ${steps.join('\n')}`).toBeGreaterThanOrEqual(0)
+    from = at + 1
+  }
+})

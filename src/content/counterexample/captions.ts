@@ -1,0 +1,115 @@
+import type { SearchFinding } from '../../analysis/search/finding.ts'
+import { findConflictingEvents } from '../../analysis/search/other-side.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { History } from '../../core/simulation/history.ts'
+import { weightOf } from '../../core/simulation/notable.ts'
+import type { Happened } from '../../core/simulation/past.ts'
+import { findHighlightTargets } from '../narration/fact-highlights.ts'
+import { describeFact } from '../narration/facts/describe-fact.ts'
+import type { EventSentence } from '../narration/sentence.ts'
+
+/** The narration of one simulation event, with the event's position in the run. */
+export interface EventCaption {
+  readonly event: number
+  readonly at: Micros
+  /** How many events with timestamp `at` have run, including this one. */
+  readonly skip: number
+  readonly sentences: readonly EventSentence[]
+  /** The servers and log entries to highlight, taken from the event's notable facts. */
+  readonly targets: readonly HighlightTarget[]
+  /** Whether the event is important enough to become a tour step. */
+  readonly isStep: boolean
+}
+
+/**
+ * Returns captions for `event` and its chain of causes, oldest first. Leaves `history` positioned just after
+ * `event`.
+ */
+export function captionCausalChain<Verdict>(history: History<Verdict>, event: number): EventCaption[] {
+  const chain: EventCaption[] = []
+  for (let at = event; at >= 0; ) {
+    const happened = replayEvent(history, at)
+    if (happened === null) break
+    chain.push(captionEvent(happened, history.world.eventsNow, happened.what.kind === 'Act'))
+    at = happened.cause
+  }
+  history.seek(event + 1)
+  return chain.reverse()
+}
+
+/**
+ * Returns captions, in event order, that explain a violation: its causal chain, the chains of the earlier
+ * events it conflicts with, and all preceding interventions. Leaves `history` positioned just after the
+ * violation.
+ */
+export function captionCounterexample<Verdict>(
+  history: History<Verdict>,
+  finding: SearchFinding,
+): EventCaption[] {
+  history.seek(finding.event + 1)
+  history.record(finding.event)
+  const anchors = [finding.event, ...findConflictingEvents(history.recording.facts, finding)]
+  const captions = new Map<number, EventCaption>()
+  for (const anchor of anchors) {
+    for (const caption of captionCausalChain(history, anchor)) captions.set(caption.event, caption)
+    const last = captions.get(anchor)
+    if (last !== undefined) captions.set(anchor, { ...last, isStep: true })
+  }
+  for (const event of history.acts) {
+    if (event > finding.event || captions.has(event)) continue
+    const happened = replayEvent(history, event)
+    if (happened !== null) captions.set(event, captionEvent(happened, history.world.eventsNow, true))
+  }
+  history.seek(finding.event + 1)
+  return [...captions.values()]
+    .filter(({ sentences }) => sentences.length > 0)
+    .sort((a, b) => a.event - b.event)
+}
+
+function replayEvent<Verdict>(history: History<Verdict>, event: number): Happened | null {
+  history.seek(event + 1)
+  return history.happened?.event === event ? history.happened : null
+}
+
+/**
+ * Builds the caption for one event. Routine facts are omitted, unless the event has no others. An
+ * intervention always counts as a tour step.
+ */
+export function captionEvent(
+  { event, at, facts }: Pick<Happened, 'event' | 'at' | 'facts'>,
+  skip: number,
+  isIntervention: boolean,
+): EventCaption {
+  const sentences = facts.map((fact) =>
+    isReadAnswer(fact) ? { ...describeFact(fact), weight: 'beat' as const } : describeFact(fact),
+  )
+  const nonRoutine = sentences.filter(({ weight }) => weight !== 'quiet')
+  const isStep = isIntervention || facts.some(isTurningPoint)
+  return {
+    event,
+    at,
+    skip,
+    sentences: nonRoutine.length > 0 ? nonRoutine : sentences.slice(0, 1),
+    targets: facts.filter((fact) => weightOf(fact) === 'beat').flatMap(findHighlightTargets),
+    isStep,
+  }
+}
+
+/** Facts that need no tour step of their own, because a later step (such as a won election) implies them. */
+const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteGranted',
+  'VoteRefused',
+  'PreVoteRefused',
+  'TermAdopted',
+  'AppendRefused',
+  'NextBackedUp',
+  'CommandRedirected',
+])
+
+/** Answering a read is normally a minor fact, but it is the key step in a stale read (Thesis §6.4). */
+const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
+
+const isTurningPoint = (fact: Fact): boolean =>
+  isReadAnswer(fact) || (weightOf(fact) === 'beat' && !INTERMEDIATE_FACTS.has(fact.kind))

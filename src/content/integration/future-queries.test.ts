@@ -1,0 +1,153 @@
+import { describe, expect, test } from 'vitest'
+import { findCommitConditions } from '../../analysis/ask/commit.ts'
+import { simulateElection } from '../../analysis/ask/election.ts'
+import { ForkPoint, type FutureScript } from '../../analysis/ask/future.ts'
+import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
+import { analyzeProgress } from '../../analysis/ask/progress.ts'
+import { getEntryOutcome } from '../../analysis/queries/entry.ts'
+import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
+import { crashServer, atMillis as line } from '../../core/scenario/script-builders.ts'
+import { runTo } from '../../core/simulation/position.ts'
+import type { Setup } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { describeEntryLossAnswer } from '../narration/futures/answers.ts'
+
+function scenarioOf(id: string): Setup {
+  const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
+  if (scenario === undefined) throw new Error(`the library has no ${id}`)
+  return scenario
+}
+
+function forkAt(setup: Setup, ms: number): ForkPoint {
+  const world = new World(setup)
+  const at = millis(ms) as Micros
+  runTo(world, at, null)
+  return new ForkPoint(setup, world.snapshot(), at)
+}
+
+const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
+const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
+
+/** Replays a future from time 0 as a complete scenario, as the app does. */
+function replayFuture({ setup, state }: ForkPoint, { script, until }: FutureScript): World {
+  const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
+  runTo(world, until, null)
+  return world
+}
+
+describe('Can this entry still be lost?', () => {
+  test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
+    const fork = at('figure-8', 350)
+    const answer = analyzeEntryLoss(fork, entry(2, 2))
+    expect(answer).toMatchObject({ fate: 'open', isPromised: true, holders: [1, 2, 3] })
+    expect(answer.found).toMatchObject({ leader: 5, term: 5 })
+    const future = answer.found?.future
+    expect(future !== undefined && getEntryOutcome(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
+  })
+
+  test('once an entry of the leader’s own term is committed, both are safe', () => {
+    for (const name of [entry(2, 2), entry(3, 4)])
+      expect(analyzeEntryLoss(at('figure-8', 420), name)).toMatchObject({
+        fate: 'committed',
+        found: null,
+        tried: 0,
+      })
+  })
+
+  test('a minority leader’s entry can be lost, and later is', () => {
+    expect(analyzeEntryLoss(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({
+      leader: 3,
+      term: 2,
+    })
+    expect(analyzeEntryLoss(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
+  })
+
+  test('an entry that every server has only in memory is not reported as safe', () => {
+    const { settings, ...rest } = scenarioOf('first-election')
+    const setup = { ...rest, settings: { ...settings, noOp: true, diskLatency: millis(20) } }
+    const world = new World(setup)
+    const isEverywhere = () => world.hosts.every(({ server }) => server.log.length === 1)
+    while (!isEverywhere() && world.now < millis(5000) && world.advance());
+    expect(isEverywhere()).toBe(true)
+    const fork = new ForkPoint(setup, world.snapshot())
+    const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
+    expect(answer).toMatchObject({ fate: 'open', holders: [4], found: null })
+    expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
+  })
+
+  test('a committed entry is not guaranteed to survive when a rule is broken', () => {
+    const lost = analyzeEntryLoss(at('disjoint-majorities', 1), entry(1, 1))
+    expect(lost.rulesIntact).toBe(false)
+  })
+})
+
+describe('What must happen before this is committed?', () => {
+  test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
+    const fork = at('figure-8', 350)
+    const { found, stored } = findCommitConditions(fork, entry(2, 2))
+    expect([stored.count, stored.needed]).toEqual([3, 3])
+    expect(found?.steps).toEqual([{ kind: 'Command' }])
+    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
+  })
+
+  test('without a leader, one is elected first, and then the command is sent', () => {
+    const fork = at('figure-8', 0)
+    const { found } = findCommitConditions(fork, entry(1, 1))
+    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
+  })
+
+  test('for a leader in the minority, healing the network works', () => {
+    const answer = findCommitConditions(at('minority-leader', 300), entry(2, 1))
+    expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasIt: true } })
+    expect(answer.found?.steps).toEqual([{ kind: 'Heal' }])
+  })
+})
+
+describe('Can the cluster still make progress?', () => {
+  test('it can without help when there is a leader and a majority', () => {
+    expect(analyzeProgress(at('first-election', 900)).found?.steps).toEqual([])
+  })
+
+  test('with two of five servers up it cannot: one more must restart', () => {
+    const base = scenarioOf('first-election')
+    const setup = { ...base, script: [1, 2, 3].map((server) => line(800, crashServer(server))) }
+    const fork = forkAt(setup, 1500)
+    const answer = analyzeProgress(fork)
+    expect(answer).toMatchObject({
+      isRuledOut: true,
+      obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
+    })
+    expect(answer.found?.steps).toEqual([{ kind: 'Restart', server: 1 }])
+    // Any of the three would do.
+    expect(answer.found?.alternatives).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
+  })
+})
+
+test('simulates a given server’s election, whether it wins or loses', () => {
+  const fork = at('figure-8-overwritten', 386)
+  const won = simulateElection(fork, serverId(5))
+  expect(won.wins).toBe(true)
+  expect(replayFuture(fork, won.future).hosts[4]?.server.role).toBe('leader')
+  expect(simulateElection(fork, serverId(4)).wins).toBe(false)
+})
+
+test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
+  'in %s, replaying each future produces the claimed outcome',
+  (id) => {
+    for (const ms of [60, 220, 410]) {
+      const { hosts } = at(id, ms).state
+      const lasts = hosts.flatMap(({ server: { log } }) =>
+        log.buffer.slice(0, log.length - log.base).slice(-1),
+      )
+      for (const name of lasts) {
+        const fork = at(id, ms)
+        const lost = analyzeEntryLoss(fork, name).found
+        if (lost !== null) expect(getEntryOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
+        const committed = findCommitConditions(fork, name).found
+        if (committed !== null)
+          expect(getEntryOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
+      }
+    }
+  },
+)

@@ -1,0 +1,288 @@
+import {
+  atMillis,
+  buildScenario,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  healNetwork,
+  initialDiskState,
+  initialViewAt,
+  isolateServer,
+  LONG_CLIENT_TIMEOUTS,
+  partitionNetwork,
+  putCommand,
+  restartServer,
+} from '../../core/scenario/script-builders.ts'
+import { highlightEntry } from '../../core/scenario/target-builders.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { defineLibraryVariants, toLibraryEntry } from './entry.ts'
+
+const minorityLeaderScenario = buildScenario({
+  name: 'A leader in the minority',
+  seed: 3,
+  settings: LONG_CLIENT_TIMEOUTS,
+  script: [
+    atMillis(10, forceElectionTimeout(1)),
+    atMillis(60, clientRequest(1, putCommand('x', '1'))),
+    atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
+    atMillis(220, clientRequest(1, putCommand('x', '2'))),
+    atMillis(260, clientRequest(1, putCommand('y', '2'))),
+    atMillis(520, clientRequest(3, putCommand('x', '3'))),
+    atMillis(700, healNetwork),
+  ],
+  view: initialViewAt(690, 50),
+})
+
+/** A leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
+export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
+  id: 'minority-leader',
+  title: 'A leader in the minority',
+  description:
+    'The network splits, and S1 leads the smaller side. It cannot commit anything. Later, its extra entries are erased.',
+  watchFor: 'Watch the logs of S1 and S2.',
+  targets: [highlightEntry(2, 1, 2), highlightEntry(3, 1, 2)],
+  steps: [
+    [
+      701,
+      'The network is repaired. S1 still believes that it leads, with two entries that S5 never saw.',
+      highlightEntry(2, 1),
+      highlightEntry(3, 1),
+    ],
+    [728, 'S5 leads a later term, so S1 steps down. The extra entries of S1 and S2 **are erased**.'],
+    [760, 'Nothing is lost: the entries were never committed, and no client was told “done”. §5.3'],
+  ],
+})
+
+/** Figure 7 of the Raft paper: S1 is about to lead term 8, and S2 to S7 are followers (a) to (f). */
+export const figure7Scenario = buildScenario({
+  name: 'Figure 7: six logs are repaired',
+  seed: 7,
+  servers: 7,
+  initial: [
+    initialDiskState(7, 5, '1114455666'),
+    initialDiskState(7, 5, '111445566'), // (a) lacks one entry
+    initialDiskState(7, 5, '1114'), // (b) lacks many
+    initialDiskState(6, 4, '11144556666'), // (c) led term 6 and has one extra entry
+    initialDiskState(7, 5, '111445566677'), // (d) led term 7 and has two extra entries
+    initialDiskState(4, 6, '1114444'), // (e) led term 4 and has both extra and missing entries
+    initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
+  ],
+  script: [atMillis(10, forceElectionTimeout(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
+  view: initialViewAt(30, 50),
+})
+
+/** A new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
+export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
+  id: 'figure-7',
+  title: 'Log repair (Figure 7)',
+  description:
+    'Six logs differ from the leader’s log in six ways. Watch the leader find where each one agrees.',
+  watchFor: 'Watch how far back S1 has to go for S7.',
+  steps: [
+    [42, 'S1 leads term 8. It has to make six logs equal to its own.'],
+    [
+      62,
+      'S1 first tried the end of its log. S2, S3, S6 and S7 refuse: **their logs differ before that**.',
+      highlightEntry(10, 1),
+    ],
+    [
+      91,
+      'S1 tries further back, a whole term at a time. For S7 it now goes back to entry 4.',
+      highlightEntry(4, 7),
+    ],
+    [122, 'S7 and S6 have erased what differs, and have taken the entries of S1.'],
+    [
+      175,
+      'A new entry of term 8 repairs S4 and S5 as well. It is committed, with all before it. §5.3',
+      highlightEntry(11),
+    ],
+  ],
+})
+
+/**
+ * The script for stages (a) to (c) of Figure 8 in the Raft paper. In (c), S1 times out twice because S3 and
+ * S4 have already voted in term 3.
+ */
+export const figure8ScriptPrefix: readonly ScriptItem[] = [
+  atMillis(10, forceElectionTimeout(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
+  atMillis(70, partitionNetwork([1, 2], [3, 4, 5])),
+  atMillis(75, clientRequest(1, putCommand('y', '2'))),
+  atMillis(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
+  atMillis(120, healNetwork),
+  atMillis(125, forceElectionTimeout(5)),
+  atMillis(164, isolateServer(5)),
+  atMillis(170, clientRequest(5, putCommand('y', '3'))),
+  atMillis(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
+  atMillis(205, healNetwork),
+  atMillis(210, restartServer(1)),
+  atMillis(215, forceElectionTimeout(1)),
+  atMillis(260, forceElectionTimeout(1)),
+  atMillis(292, partitionNetwork([1, 2, 3], [4, 5])),
+]
+
+/** The seed, initial logs and settings shared by all Figure 8 scenarios. */
+export const figure8Cluster = {
+  seed: 1,
+  initial: [1, 2, 3, 4, 5].map(() => initialDiskState(1, 1, '1')),
+  settings: LONG_CLIENT_TIMEOUTS,
+}
+
+/** Figure 8 (e): S1 commits the old entry by replicating an entry from its own term. */
+export const figure8eScenario = buildScenario({
+  ...figure8Cluster,
+  name: 'Figure 8: on a majority, but not committed',
+  script: [
+    ...figure8ScriptPrefix,
+    atMillis(370, clientRequest(1, putCommand('z', '4'))),
+    atMillis(425, healNetwork),
+    atMillis(430, restartServer(5)),
+  ], // (e) S1 commits both
+  view: initialViewAt(330, 50),
+})
+
+/** Figure 8 (d): S5 overwrites the old entry even though a majority stored it. */
+export const figure8dScenario = buildScenario({
+  ...figure8Cluster,
+  name: 'Figure 8: on a majority, but still erased',
+  script: [
+    ...figure8ScriptPrefix,
+    atMillis(352, isolateServer(1)),
+    atMillis(353, clientRequest(1, putCommand('z', '4'))),
+    atMillis(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
+    atMillis(382, healNetwork),
+    atMillis(385, restartServer(5)),
+    atMillis(387, forceElectionTimeout(5)),
+    atMillis(425, forceElectionTimeout(5)),
+    atMillis(490, restartServer(1)),
+    atMillis(560, clientRequest(5, putCommand('z', '5'))),
+  ],
+  view: initialViewAt(475, 50),
+})
+
+/** An entry from an old term is committed only along with one from the current term (Raft §5.4.2). */
+export const figure8CommittedExample = toLibraryEntry('Log replication', figure8eScenario, {
+  id: 'figure-8',
+  title: 'An old entry on a majority (Figure 8)',
+  description:
+    'Three of five servers have an entry of term 2, but it is not committed. An entry of term 4 commits both.',
+  watchFor: 'Watch entry 2 in the logs of S1, S2 and S3.',
+  targets: [highlightEntry(2, 1, 2)],
+  steps: [
+    [
+      350,
+      'Three of five servers have entry 2. S1 **does not commit it**: S5 could still erase it.',
+      highlightEntry(2, 1, 2, 3),
+    ],
+    [
+      418,
+      'An entry of its own term 4 is on three servers, too. **That commits both.**',
+      highlightEntry(3, 1, 2, 3),
+    ],
+    [
+      475,
+      'S5 is back, and can no longer win. S1 has replaced the entry that S5 had. §5.4.2',
+      highlightEntry(2, 1, 5),
+    ],
+  ],
+})
+
+/** An entry from an old term is overwritten despite being on a majority (Raft §5.4.2). */
+export const figure8OverwrittenExample = toLibraryEntry('Log replication', figure8dScenario, {
+  id: 'figure-8-overwritten',
+  title: 'Why counting is not enough (Figure 8 d)',
+  description:
+    'Three of five servers have the same entry of term 2. Still, S5 wins term 5 and erases it everywhere.',
+  watchFor: 'Watch entry 2 in the logs of S2 and S3.',
+  targets: [highlightEntry(2, 2, 3)],
+  steps: [
+    [
+      499,
+      'S2 and S3 have taken the entry of S5. **An entry that was on a majority is gone.**',
+      highlightEntry(2, 2, 3),
+    ],
+    [
+      549,
+      'S1 loses it too. The entry was never committed, so no client was told “done”.',
+      highlightEntry(2, 1),
+    ],
+    [600, 'S5 commits an entry of its own term 5, and all before it. §5.4.2', highlightEntry(3)],
+  ],
+})
+
+/** A new leader inherits an entry from an earlier term, without and with a no-op to commit it (Raft §8). */
+export const noOpEntryExamples = defineLibraryVariants(
+  'Log replication',
+  {
+    seed: 2,
+    settings: LONG_CLIENT_TIMEOUTS,
+    script: [
+      atMillis(10, forceElectionTimeout(1)),
+      atMillis(80, clientRequest(1, putCommand('x', '1'))),
+      atMillis(130, crashServer(1)),
+      atMillis(280, forceElectionTimeout(2)),
+      atMillis(1100, clientRequest(2, putCommand('y', '2'))),
+    ],
+    view: initialViewAt(300, 50, 2),
+  },
+  {
+    id: 'old-tail',
+    title: 'An old entry has to wait',
+    description:
+      'C1’s put was committed, but the next leader cannot know that. The entry waits until a client writes again (§5.4.2, §8).',
+    watchFor: 'Watch entry 1: it stays dashed.',
+    targets: [highlightEntry(1)],
+    steps: [
+      [
+        311,
+        'S2 leads term 2. It has entry 1, but cannot know that S1 had committed it.',
+        highlightEntry(1, 2),
+      ],
+      [
+        339,
+        'Three servers have entry 1. It is of an earlier term, so S2 **may not commit it by counting**.',
+        highlightEntry(1, 2, 3, 4, 5),
+      ],
+      [
+        1144,
+        'A client has written again. The new entry is of term 2, and commits the old one with it. §5.4.2',
+        highlightEntry(2),
+      ],
+    ],
+  },
+  {
+    id: 'old-tail-no-op',
+    title: 'A no-op commits the old entry',
+    description:
+      'After the same crash, the next leader adds an empty entry. That commits the old entry at once (§8, D 6.4).',
+    watchFor: 'Watch the empty entry that S2 adds.',
+    steps: [
+      [311, 'S2 leads term 2. At once it adds an empty entry, a no-op.', highlightEntry(3, 2)],
+      [
+        339,
+        'Three servers have the no-op. It is of term 2, so **it commits the old entry, too**. §8',
+        highlightEntry(3),
+      ],
+    ],
+    settings: { noOp: true },
+  },
+)
+
+const lossyNetworkScenario = buildScenario({
+  name: 'A lossy network',
+  seed: 4,
+  settings: { loss: 100_000, duplicate: 80_000, reorder: 150_000, clientRate: 8, sessions: true },
+  view: initialViewAt(285, 50),
+})
+
+/** Logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
+export const lossyNetworkExample = toLibraryEntry('Unreliable networks', lossyNetworkScenario, {
+  id: 'lossy-network',
+  title: 'A lossy network',
+  description: 'One message in ten is lost, and others arrive twice or late. The logs still become equal.',
+  watchFor: 'Watch for messages that burst: they are lost.',
+  steps: [
+    [370, 'S2 leads. Its first entry is committed, though some messages were lost.', highlightEntry(1)],
+    [709, 'C2 got no answer and sent its command again. The servers notice, and apply it only once.'],
+    [800, 'What was lost has been sent again. Entry for entry, the logs become equal. §5.3'],
+  ],
+})

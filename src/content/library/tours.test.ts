@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { MessageName } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { describeFact } from '../narration/facts/describe-fact.ts'
+import { toPlainText } from '../narration/sentence.ts'
+import { SCENARIO_LIBRARY } from './library.ts'
+
+/*
+ * testing/tours.txt lists each tour step next to the latest notable event, so a reviewer can check that they
+ * agree. Regenerate it with `npx vitest run library/tours --update`.
+ */
+
+const entriesWithTours = SCENARIO_LIBRARY.filter(({ id }) => id !== 'fresh')
+
+it('every tour matches the reviewed snapshot', async () => {
+  const text = `${entriesWithTours.map(formatTour).join('\n\n')}\n`
+  await expect(text).toMatchFileSnapshot('testing/tours.txt')
+})
+
+function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string {
+  const world = new World(scenario)
+  let last = { at: 0, fact: null as Fact | null }
+  const ignore = () => {}
+  const fact = (it: Fact) => {
+    if (describeFact(it).weight === 'beat') last = { at: world.now, fact: it }
+  }
+  world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
+  const lines = scenario.stops.map(({ at, text }) => {
+    while (world.nextAt() <= at && world.advance());
+    const what =
+      last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${toPlainText(describeFact(last.fact))}`
+    return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${what}`
+  })
+  return [id, ...lines].join('\n')
+}
+
+const ms = (time: number): string => (time / 1000).toFixed(1)
+
+/** Returns the highlight targets that do not exist in the world's current state. */
+function missingTargets(
+  { network, hosts }: World,
+  targets: readonly HighlightTarget[],
+): readonly HighlightTarget[] {
+  const hasEntry = (id: number, index: number) => {
+    const log = hosts[id - 1]?.server.log
+    return log !== undefined && index > log.base && index <= log.length
+  }
+  return targets.filter((target) => {
+    if (target.kind === 'server') return false
+    if (target.kind === 'entry') {
+      const on = target.server === null ? hosts.map(({ server }) => server.id) : [target.server]
+      return !on.some((id) => hasEntry(id, target.index))
+    }
+    return (
+      target.kind !== 'message' || !network.flights.all().some(({ name }) => isSame(name, target.message))
+    )
+  })
+}
+
+const isSame = (a: MessageName, b: MessageName): boolean =>
+  a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
+
+describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as const))('%s', (_, scenario) => {
+  const { stops, view } = scenario
+
+  it('starts at the opening position with what to watch for, and has 2 to 9 steps in time order', () => {
+    expect(stops[0]).toMatchObject({ at: view.at, text: expect.stringMatching(/\*\*(Watch|Count) .*\*\*$/) })
+    expect(stops.length).toBeGreaterThanOrEqual(2)
+    expect(stops.length).toBeLessThanOrEqual(9)
+    const times = stops.map(({ at }) => at)
+    expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
+  })
+
+  it('highlights only targets that exist', () => {
+    const world = new World(scenario)
+    for (const { at, text, targets } of stops) {
+      while (world.nextAt() <= at && world.advance());
+      expect(missingTargets(world, targets), text).toEqual([])
+    }
+  })
+
+  it('highlights every entry that the text mentions by index', () => {
+    for (const { text, targets } of stops)
+      for (const [, index] of text.matchAll(/\bentry (\d+)/g))
+        expect(targets, text).toContainEqual(expect.objectContaining({ kind: 'entry', index: Number(index) }))
+  })
+})

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest'
+import { boardFromLogs } from '../../analysis/log-board/testing/test-kit.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl, formatBoard, parseBoard } from './board-text.ts'
+
+test.each([
+  '1 1 2\n1 1\n-',
+  '1,1,2\n1, 1\n–',
+  'S1: 1 1 2\nS2: 1 1\nS3:',
+  's3 -\ns1 1 1 2\n\ns2 [1][1]',
+  '(1) (1) (2); 1 1; -',
+  '1 | 1 | 2\r\n1 | 1\r\n-\r\n',
+])('%j', (text) => {
+  expect(parseBoard(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
+})
+
+test('parses current terms, votes and crashed servers', () => {
+  const text = 'S1: 1 1 term 3 vote S2\nS2: 1 term 3 vote none down\nS3: - down'
+  const parsed = parseBoard(text)
+  expect(parsed).toEqual({
+    ok: true,
+    board: [
+      { log: [1, 1], currentTerm: 3, votedFor: 2, up: true },
+      { log: [1], currentTerm: 3, votedFor: 'nobody', up: false },
+      { log: [], currentTerm: null, votedFor: null, up: false },
+    ],
+  })
+  expect(parsed.ok && formatBoard(parsed.board)).toBe(text)
+})
+
+test.each([
+  [' \n', 'Type the logs, one line for each server, such as 1 1 2.'],
+  ['1 x', 'S1: “x” is not a term. Terms are numbers, such as 1 1 2.'],
+  ['1\n1 0', 'S2: terms of entries begin at 1.'],
+  ['112', 'S1: term 112 is too high. Put spaces between the terms: 1 1 2.'],
+  ['S1: 1\nS1: 2', 'There are two logs for S1.'],
+  ['S1: 1\nS5: 2', 'There is a log for S5, but there are only 2 logs.'],
+  ['1\n'.repeat(10), 'There are 10 logs, but a cluster has at most 9 servers.'],
+  ['1 '.repeat(31), 'S1: the log has 31 entries. At most 30 fit.'],
+  ['1 vote S1', 'S1: a vote belongs to a term. Add the term too, such as “term 4”.'],
+  ['- term 0 vote S1', 'S1: there are no votes in term 0.'],
+  ['1 term 1 vote S4', 'S1: after “vote”, name a server, such as S2, or “none”.'],
+])('rejects %j', (text, sentence) => {
+  expect(parseBoard(text)).toEqual({ ok: false, sentence })
+})
+
+test('oversized text is rejected by its length, before it is parsed', () => {
+  expect(parseBoard('1 '.repeat(200_000))).toEqual({
+    ok: false,
+    sentence: expect.stringMatching(/^This text is too long/),
+  })
+})
+
+test.for([
+  ['1124.112.112.11.113d', 'S1: 1 1 2 4\nS2: 1 1 2\nS3: 1 1 2\nS4: 1 1\nS5: 1 1 3 down'],
+  ['0.0.0', 'S1: -\nS2: -\nS3: -'],
+  ['-9-10-11.9.0t12v0.0t12v2d', 'S1: 9 10 11\nS2: 9\nS3: - term 12 vote none\nS4: - term 12 vote S2 down'],
+] as const)('%s round-trips', ([encoded, text]) => {
+  const read = decodeBoardFromUrl(encoded)
+  expect(read.ok && formatBoard(read.board)).toBe(text)
+  const typed = parseBoard(text)
+  expect(typed.ok && encodeBoardForUrl(typed.board)).toBe(encoded)
+})
+
+test.for([
+  ['11x.1', 'The address of these logs is not complete.'],
+  ['', 'The address of these logs is not complete.'],
+  ['1.1.1.1.1.1.1.1.1.1', 'There are 10 logs, but a cluster has at most 9 servers.'],
+] as const)('%s: %s', ([encoded, sentence]) => {
+  expect(decodeBoardFromUrl(encoded)).toEqual({ ok: false, sentence })
+})
+
+test('oversized input is rejected by its length, before it is parsed', () => {
+  expect(decodeBoardFromUrl('1'.repeat(200_000))).toEqual({
+    ok: false,
+    sentence: 'The address of these logs is too long.',
+  })
+})

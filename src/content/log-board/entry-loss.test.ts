@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest'
+import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { computeCommitStatuses } from '../../analysis/log-board/committed.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
+import { findBoardHistory } from '../../analysis/log-board/past.ts'
+import {
+  boardFromLogs,
+  boardFromWorld,
+  enumerateLogs,
+  logCombinations,
+} from '../../analysis/log-board/testing/test-kit.ts'
+import { serverId } from '../../core/base/ids.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { World } from '../../core/simulation/world.ts'
+import { describeEntrySafety } from '../narration/log-board.ts'
+import { buildBoardStartScenario, buildEntryLossScenario } from './scenarios.ts'
+
+const entry = (server: number, index: number) => ({ server: serverId(server), index })
+const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
+  board.map((one, s) => (ids.includes(s + 1) ? { ...one, up: false } : one))
+
+const figure8c = down(boardFromLogs(['1124', '112', '112', '11', '113']), 5)
+
+test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it', () => {
+  const loss = findEntryLossPlan(figure8c, entry(1, 3))
+  const answer = analyzeLogBoard(figure8c)
+  if (loss === null || answer.kind !== 'possible') throw new Error('it can be lost')
+  expect(describeEntrySafety('no', 3, 5, loss)).toBe(
+    'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
+  )
+  const run = buildEntryLossScenario(
+    figure8c,
+    buildBoardStartScenario(figure8c, answer.replay),
+    loss,
+    entry(1, 3),
+  )
+  expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
+  const world = new World(run)
+  while (world.now < 1_000_000 && world.advance());
+  expect(boardFromWorld(world).map(({ log }) => log.join(''))).toEqual(Array(5).fill('1135'))
+})
+
+test.each([
+  [boardFromLogs(['112', '112', '112', '11', '1']), entry(1, 3), null],
+  [
+    boardFromLogs(['112', '112', '11', '11', '1']),
+    entry(1, 3),
+    'No. Two of five servers have it. S3 can win with S4 and S5 and erase it.',
+  ],
+  [
+    down(boardFromLogs(['112', '112', '11', '11', '1']), 3, 4),
+    entry(1, 3),
+    'No. Two of five servers have it. If all servers come back, S3 can win with S4 and S5 and erase it.',
+  ],
+])('%#', (board, cell, sentence) => {
+  const loss = findEntryLossPlan(board, cell)
+  const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
+  expect(loss && describeEntrySafety('no', holders, board.length, loss)).toBe(sentence)
+})
+
+test('an entry that can be lost was never committed', () => {
+  const all = enumerateLogs(2, 3)
+  let lost = 0
+  for (const logs of logCombinations([all, all, all])) {
+    const board = boardFromLogs(logs)
+    if (findBoardHistory(board) === null) continue
+    for (const [s, fates] of computeCommitStatuses(board).entries())
+      for (const [i, fate] of fates.entries()) {
+        if (findEntryLossPlan(board, entry(s + 1, i + 1)) === null) continue
+        expect(fate, `${logs}, S${s + 1}, entry ${i + 1}`).toBe('no')
+        lost++
+      }
+  }
+  expect(lost).toBeGreaterThan(50)
+})

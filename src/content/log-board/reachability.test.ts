@@ -1,0 +1,133 @@
+import { expect, test } from 'vitest'
+import {
+  analyzeLogBoard,
+  type LogBoardAnalysis,
+  type ReachableBoardAnalysis,
+} from '../../analysis/log-board/answer.ts'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/test-kit.ts'
+import { forecastElections } from '../../analysis/search/elections.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { runTo } from '../../core/simulation/position.ts'
+import { World } from '../../core/simulation/world.ts'
+import {
+  describeBoardCandidate,
+  describeLeaderHistory,
+  describeRunToLogs,
+  explainUnreachableLogs,
+} from '../narration/log-board.ts'
+import { parseBoard } from './board-text.ts'
+import { buildBoardHistoryScenario, buildBoardStartScenario } from './scenarios.ts'
+
+function answerTo(text: string): LogBoardAnalysis {
+  const parsed = parseBoard(text)
+  if (!parsed.ok) throw new Error(parsed.sentence)
+  return analyzeLogBoard(parsed.board)
+}
+
+function possible(answer: LogBoardAnalysis): ReachableBoardAnalysis {
+  if (answer.kind !== 'possible') throw new Error(`the logs are ${answer.kind}`)
+  return answer
+}
+
+test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
+  const answer = possible(answerTo('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
+  expect(answer.candidates.map((one) => describeBoardCandidate(one, 5))).toEqual([
+    'wins with S2, S3 and S4',
+    'wins with S3 and S4',
+    'wins with S2 and S4',
+    'loses: S1, S2 and S3 have newer logs',
+    'is down, so it cannot ask for votes',
+  ])
+  expect(answer.fates.map((log) => log.join(' '))).toEqual([
+    'maybe maybe no no',
+    'maybe maybe no',
+    'maybe maybe no',
+    'maybe maybe',
+    'maybe maybe no',
+  ])
+  expect(describeLeaderHistory(answer.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(describeRunToLogs(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
+  expect(buildBoardHistoryScenario(answer.replay).script.length).toBeLessThanOrEqual(15)
+  expect(buildBoardHistoryScenario(answer.replay).stops.map(({ text }) => text)).toEqual([
+    '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
+    '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
+    '**S5 leads term 3.** It adds entry 3.',
+    '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
+  ])
+  const link = await decodeScenarioLink(
+    await encodeScenarioLink(buildBoardHistoryScenario(answer.replay), null),
+  )
+  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(answer.replay))
+})
+
+test.each([
+  ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never go down along a log. §5.3'],
+  [
+    '1 2 term 1\n-\n-',
+    'S1 has an entry of term 2, but it is only in term 1. A server reaches a term before it takes entries of it. §5.1',
+  ],
+  [
+    '1 3\n2 3\n-',
+    'S1 and S2 both have an entry 2 of term 3. So their logs must be equal up to it, but they differ. Log Matching §5.3',
+  ],
+  [
+    '2\n1 2\n-',
+    'Term 2 begins at entry 1 on S1, but at entry 2 on S2. That takes two leaders, and a term has at most one. Election Safety §5.2',
+  ],
+  ['1\n2\n3', 'S3 cannot have won term 3. Its log was empty then, and S1 and S2 had newer logs. §5.4.1'],
+  [
+    '1 3\n1 1\n2',
+    'S1 cannot have won term 3. Its log ended at entry 1 then, and S2 and S3 had newer logs. §5.4.1',
+  ],
+  [
+    '1 term 2 vote S2\n1 term 2 vote S3\n1 term 2',
+    'S1 voted for S2 in term 2, but S2 did not vote for itself. A candidate does. §5.2',
+  ],
+  [
+    '1 1 2\n1\n- term 2 vote S2',
+    'S3 cannot have voted for S2 in term 2. Another candidate needed its vote. §5.4.1',
+  ],
+  [
+    '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',
+    'S1 cannot have voted for S2 in term 2. Its own log was newer, or another candidate needed its vote. §5.4.1',
+  ],
+  [
+    '2\n- term 2 vote S2\n- term 2 vote S3',
+    'S3 cannot have voted for itself in term 2. The leader of that term needed its vote. §5.2',
+  ],
+  [
+    '- term 1 vote none\n- term 0\n- term 0',
+    'S1 cannot be in term 1 without a vote. It must have voted. §5.2',
+  ],
+  ['1 term 2 vote S2\n1 term 1\n1', 'S1 voted for S2 in term 2, but S2 never reached that term. §5.2'],
+  ['1 term 1\n- term 0\n- term 0', 'S1 cannot have won term 1. S2 and S3 never reached that term. §5.2'],
+])('%j cannot occur: %s', (text, reason) => {
+  const answer = answerTo(text)
+  if (answer.kind !== 'impossible') throw new Error(`the logs are ${answer.kind}`)
+  expect(Object.values(explainUnreachableLogs(answer.why)).filter(Boolean).join(' ')).toBe(reason)
+})
+
+test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
+  const all = enumerateLogs(2, 3)
+  let count = 0
+  for (const logs of logCombinations([all, all, all, ['', '12'], ['', '1']])) {
+    if (count++ % 60 > 0) continue
+    const board: LogBoardState = boardFromLogs(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
+    const answer = analyzeLogBoard(board)
+    if (answer.kind !== 'possible') continue
+    const { replay, candidates } = answer
+    const start = buildBoardStartScenario(board, replay)
+    const run = buildBoardHistoryScenario(replay)
+    expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
+    expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
+    const world = new World(start)
+    runTo(world, start.view.at, null)
+    const winners = forecastElections(start, world.snapshot()).filter(({ wins }) => wins)
+    expect(
+      winners.map(({ server }) => server),
+      logs.join(),
+    ).toEqual(candidates.filter(({ wins }) => wins).map(({ server }) => server))
+  }
+})

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import type { Loose } from '../../core/raft/testing/test-kit.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { findMostImportantFact } from './fact-highlights.ts'
+
+const of = { server: 3, rule: '§5.2', term: 4 } as const
+const became = { ...of, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
+const elected = { ...of, kind: 'BecameLeader', voters: [3], servers: 1 } as const
+const noOp = { ...of, kind: 'NoOpAppended', index: 1 } as const
+const voted = { ...of, kind: 'VoteGranted', candidate: 5, again: false } as const
+const applied = { ...of, kind: 'Applied', first: 1, last: 1 } as const
+const broke = { ...of, kind: 'RuleBroken', broken: 'countMinority' } as const
+
+test.for<[string, readonly Loose<Fact>[], string | undefined]>([
+  ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],
+  ['an election outweighs the candidacy before it', [became, elected, noOp], 'BecameLeader'],
+  ['a broken rule outweighs the election it decides', [broke, elected], 'RuleBroken'],
+  ['of equal beats, the first caused the others', [voted, became], 'VoteGranted'],
+  ['a beat outweighs the routine before it', [applied, noOp], 'NoOpAppended'],
+  ['an event without facts has none', [], undefined],
+])('%s', ([, facts, kind]) => {
+  expect(findMostImportantFact(facts as Fact[])?.kind).toBe(kind)
+})

@@ -1,0 +1,75 @@
+import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/base/ids.ts'
+import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { weightOf } from '../../core/simulation/notable.ts'
+
+/** Among notable facts, these kinds take precedence, in this order. */
+const PRIORITY_ORDER: readonly Fact['kind'][] = [
+  'Impossible',
+  'RuleBroken',
+  'BecameLeader',
+  'SteppedDown',
+  'TermAdopted',
+  'Committed',
+  // Explains the crash and restart facts of the same event.
+  'StorageLost',
+]
+
+/**
+ * Picks the fact to show when there is room for only one. Ties go to the earliest fact, since it caused the
+ * others. Returns `undefined` for an empty list.
+ */
+export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined {
+  let found: Fact | undefined
+  let bestRank = Infinity
+  for (const fact of facts) {
+    const rank = rankOf(fact)
+    if (rank >= bestRank) continue
+    bestRank = rank
+    found = fact
+  }
+  return found
+}
+
+/**
+ * Whether `fact` should immediately replace the narration of `other`. Only an invariant violation, a broken
+ * rule or a new leader interrupts, and only if it outranks `other`.
+ */
+export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
+  rankOf(fact) <= PRIORITY_ORDER.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)
+
+/** Returns a fact's priority, where 0 is the most important. */
+function rankOf(fact: Fact): number {
+  const weight = weightOf(fact)
+  if (weight !== 'beat') return PRIORITY_ORDER.length + (weight === 'minor' ? 1 : 2)
+  const index = PRIORITY_ORDER.indexOf(fact.kind)
+  return index === -1 ? PRIORITY_ORDER.length : index
+}
+
+/** Fact fields that may hold a server ID. */
+const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower', 'from', 'to'] as const
+
+/** For a longer range of entries, only this many at the end are highlighted. */
+const MAX_HIGHLIGHTED_ENTRIES = 12
+
+/** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */
+export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
+  const fields: Readonly<Record<string, unknown>> = { ...fact }
+  const servers = new Set(
+    SERVER_FIELDS.map((field) => fields[field]).filter(
+      (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
+    ),
+  )
+  const on = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
+  const entries = entriesIn(fields).flatMap((index) =>
+    on.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
+  )
+  return [...[...servers].map((server): HighlightTarget => ({ kind: 'server', server })), ...entries]
+}
+
+function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {
+  if (typeof index === 'number' && index > 0) return [logIndex(index)]
+  if (typeof first !== 'number' || typeof last !== 'number' || last < first) return []
+  const from = Math.max(first, last - MAX_HIGHLIGHTED_ENTRIES + 1)
+  return Array.from({ length: last - from + 1 }, (_, i) => logIndex(from + i))
+}

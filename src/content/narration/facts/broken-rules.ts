@@ -1,0 +1,84 @@
+import { unreachable } from '../../../core/base/assert.ts'
+import { nameOf } from '../../../core/base/ids.ts'
+import type { Impossibility, ImpossibleFact, RuleBrokenFact } from '../../../core/raft/facts.ts'
+import type { BreakableRule } from '../../../core/raft/settings.ts'
+import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
+import { type FactFormatters, factDescription } from './fact-description.ts'
+
+/** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
+export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | ImpossibleFact)['kind']> = {
+  RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', emphasize(BROKEN_RULE_TEXT[broken])),
+  Impossible: ({ what }) =>
+    factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
+}
+
+/** Each phrase completes the sentence "S1 breaks a rule: it …". */
+const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
+  voteWithoutComparing: 'votes for a server with an older log',
+  voteTwice: 'votes a second time in this term',
+  forgetVote: 'has forgotten its vote',
+  forgetTerm: 'has forgotten its term',
+  commitOldTerms: 'commits an entry of an earlier term by counting',
+  truncateAlways: 'erases entries without a conflict',
+  skipConsistencyCheck: 'appends entries without checking the one before them',
+  countMinority: 'counts a minority as a majority',
+  applyUncommitted: 'applies entries that are not committed',
+  readBeforeOwnEntry: 'starts a read before it has committed an entry of its own term',
+  ignoreSnapshotBoundary: 'does not compare the last entry in its snapshot',
+  acceptStaleSnapshot: 'installs a snapshot older than its committed state',
+  keepOldVotes: 'keeps the votes of an earlier term',
+  ignoreTermsInReplies: 'ignores a later term in a reply',
+}
+
+function describeImpossibility(what: Impossibility): readonly SentencePartInput[] {
+  switch (what.kind) {
+    case 'TwoLeaders':
+      return [
+        emphasize(`heard from another leader of term ${what.term}`),
+        `: ${nameOf(what.other)} leads it too.`,
+      ]
+    case 'LeaderOverwrites':
+      return [
+        emphasize(`would overwrite its own entry ${what.index}`),
+        `, though it leads term ${what.term}.`,
+      ]
+    case 'CommitMovesBack':
+      return [
+        emphasize('would take back a commit'),
+        `: its commitIndex would go from ${what.from} to ${what.to}.`,
+      ]
+    case 'VouchesForMore':
+      return [
+        emphasize(`heard that ${nameOf(what.follower)} has its entries up to ${what.vouched}`),
+        `, but its own log ends at entry ${what.lastIndex}.`,
+      ]
+    case 'ErasesCommitted':
+      return [
+        emphasize(`would erase its committed entry ${what.index}`),
+        `, because ${possessive(what.leader)} entry there differs; it has committed up to ${what.commitIndex}.`,
+      ]
+    case 'Contradiction':
+      return [emphasize('could not go on'), `, because this was not true: ${what.assumed}.`]
+    default:
+      return unreachable(what)
+  }
+}
+
+function describeInvariant(what: Impossibility): string {
+  switch (what.kind) {
+    case 'TwoLeaders':
+      return 'a server has one vote in a term, so a term has at most one leader (Election Safety)'
+    case 'LeaderOverwrites':
+      return 'a leader only adds to its log (Leader Append-Only)'
+    case 'CommitMovesBack':
+      return 'committed entries stay committed, so commitIndex only grows'
+    case 'VouchesForMore':
+      return 'a leader never removes an entry from its log (Leader Append-Only)'
+    case 'ErasesCommitted':
+      return 'a committed entry is in the log of every later leader (Leader Completeness)'
+    case 'Contradiction':
+      return 'it is always true where every rule is kept'
+    default:
+      return unreachable(what)
+  }
+}

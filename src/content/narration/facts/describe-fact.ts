@@ -1,0 +1,91 @@
+import { unreachable } from '../../../core/base/assert.ts'
+import { type Address, nameOf } from '../../../core/base/ids.ts'
+import type { Fact, FactKind } from '../../../core/simulation/facts.ts'
+import { weightOf } from '../../../core/simulation/notable.ts'
+import type { Happened } from '../../../core/simulation/past.ts'
+import { type EventSentence, emphasize } from '../sentence.ts'
+import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
+import { CLIENT_FACT_FORMATTERS, READ_FACT_FORMATTERS } from './clients.ts'
+import {
+  ELECTION_FACT_FORMATTERS,
+  LEADERSHIP_TRANSFER_FORMATTERS,
+  PRE_VOTE_FACT_FORMATTERS,
+} from './elections.ts'
+import { type FactDescription, type FactFormatters, factDescription } from './fact-description.ts'
+import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
+import {
+  COMMIT_FACT_FORMATTERS,
+  PERFORMANCE_FACT_FORMATTERS,
+  REPLICATION_FACT_FORMATTERS,
+} from './replication.ts'
+import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
+import { MESSAGE_FACT_FORMATTERS, WORLD_FACT_FORMATTERS } from './world.ts'
+
+/** The type annotation makes a fact kind without a formatter a compile error. */
+const FORMATTERS: FactFormatters<FactKind> = {
+  ...ELECTION_FACT_FORMATTERS,
+  ...PRE_VOTE_FACT_FORMATTERS,
+  ...REPLICATION_FACT_FORMATTERS,
+  ...COMMIT_FACT_FORMATTERS,
+  ...CLIENT_FACT_FORMATTERS,
+  ...READ_FACT_FORMATTERS,
+  ...MEMBERSHIP_FACT_FORMATTERS,
+  ...LEADERSHIP_TRANSFER_FORMATTERS,
+  ...SNAPSHOT_FACT_FORMATTERS,
+  ...PERFORMANCE_FACT_FORMATTERS,
+  ...MESSAGE_FACT_FORMATTERS,
+  ...WORLD_FACT_FORMATTERS,
+  ...BROKEN_RULE_FORMATTERS,
+}
+
+/** Describes a fact in English, with a summary, a technical explanation and the section of the paper. */
+export function describeFact(fact: Fact): EventSentence {
+  const format = FORMATTERS[fact.kind] as (fact: Fact) => FactDescription
+  const { summary, parts, rule } = format(fact)
+  const subject = subjectOf(fact)
+  return {
+    summary,
+    subject: subject === null ? '' : nameOf(subject),
+    parts,
+    rule: 'rule' in fact ? fact.rule : (rule ?? null),
+    weight: weightOf(fact),
+  }
+}
+
+/** Returns the server or client that a fact is about; `null` for the network or the whole cluster. */
+function subjectOf(fact: Fact): Address | null {
+  // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
+  if ('client' in fact && !('rule' in fact)) return fact.client
+  return 'server' in fact ? fact.server : null
+}
+
+/** Returns a fallback sentence for an event that produced no facts, based on what triggered it. */
+export function describeEventWithoutFacts(what: Happened['what']): EventSentence {
+  const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
+    ...body,
+    subject,
+    rule: null,
+    weight: 'quiet',
+  })
+  switch (what.kind) {
+    case 'Client':
+      // This is the only client event that produces no fact.
+      return quietSentence(
+        nameOf(what.client),
+        factDescription(emphasize('sent no new command'), ': too many are still unanswered'),
+      )
+    case 'Disk':
+      return quietSentence(nameOf(what.server), factDescription(emphasize('finished writing'), ' to disk'))
+    case 'Timer':
+      return quietSentence(
+        nameOf(what.server),
+        factDescription(emphasize('had nothing to do'), ' when a timer ran out'),
+      )
+    case 'Arrival':
+    case 'Loss':
+    case 'Act':
+      return quietSentence('', factDescription(emphasize('Nothing changed')))
+    default:
+      return unreachable(what)
+  }
+}

@@ -1,0 +1,60 @@
+import { nameOf } from '../../../core/base/ids.ts'
+import type { FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
+import { formatMessageTitle } from '../messages.ts'
+import { describeDuration, toPlainText } from '../sentence.ts'
+import { describeFact } from './describe-fact.ts'
+
+/** Formats a run's history with one line per fact: `182.3 ms S3 was elected leader of term 1 … §5.2`. */
+export const formatHistoryAsText = (facts: readonly FactRecord[]): string =>
+  facts
+    .map(({ at, fact }) => `${describeDuration(at).padStart(10)}  ${toPlainText(describeFact(fact))}\n`)
+    .join('')
+
+/** Formats a run's history as a JSON array of `{ ms, sentence, fact }` objects. */
+export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
+  `${JSON.stringify(
+    facts.map(({ at, fact }) => ({ ms: at / 1000, sentence: toPlainText(describeFact(fact)), fact })),
+    null,
+    2,
+  )}\n`
+
+/** A sequence diagram with more arrows and notes than this is unreadable. */
+const MAX_DIAGRAM_LINES = 300
+
+/**
+ * Formats a run's history as a Mermaid sequence diagram, with messages (except heartbeats) as arrows and
+ * notable facts as notes. Keeps only the last `MAX_DIAGRAM_LINES` of them.
+ */
+export function formatHistoryAsMermaid(
+  messages: readonly MessageRecord[],
+  facts: readonly FactRecord[],
+): string {
+  const arrows = messages
+    .filter(({ routine }) => !routine)
+    .map((message) => ({ event: message.event, text: formatArrow(message) }))
+  const notes = facts.flatMap(({ event, fact }) => {
+    const { subject, parts, weight } = describeFact(fact)
+    // Keep notes short by using only the emphasized text, without the explanation.
+    const strong = parts.filter((part) => part.strong === true)
+    const text = (strong.length > 0 ? strong : parts).map((part) => part.text).join(' ')
+    return weight === 'beat' && subject !== ''
+      ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
+      : []
+  })
+  // The sort is stable, so an event's notes precede the messages that it sends.
+  const lines = [...notes, ...arrows].sort((a, b) => a.event - b.event)
+  const omitted = lines.length - MAX_DIAGRAM_LINES
+  const omissionNote = omitted > 0 ? [`%% ${omitted} earlier lines are left out`] : []
+  return ['sequenceDiagram', ...omissionNote, ...lines.slice(-MAX_DIAGRAM_LINES).map(({ text }) => text)]
+    .join('\n  ')
+    .concat('\n')
+}
+
+function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
+  const line = kind.endsWith('Reply') ? '--' : '-'
+  const answer = tone === 'accepted' || tone === 'refused' ? `, ${tone}` : ''
+  return `${nameOf(from)}${line}${lost ? 'x' : '>>'}${nameOf(to)}: ${formatMessageTitle(kind)}${answer}${lost ? ', lost' : ''}`
+}
+
+/** Escapes `#` and `;`, which are special characters in Mermaid. */
+const escapeMermaid = (text: string): string => text.replaceAll('#', '#35;').replace(/(?<!#35);/g, '#59;')

@@ -1,0 +1,104 @@
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { Configuration } from '../../../core/raft/configuration.ts'
+import { whyNoChange } from '../../../core/raft/format-command.ts'
+import type { MembershipFact } from '../../../core/raft/membership-facts.ts'
+import {
+  capitalize,
+  describeDuration,
+  emphasize,
+  formatNodeList,
+  pluralForm,
+  pluralize,
+} from '../sentence.ts'
+import type { FactOfKind } from './fact-description.ts'
+import {
+  descriptionWithSummary,
+  type FactDescription,
+  type FactFormatters,
+  factDescription,
+} from './fact-description.ts'
+
+/** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
+export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
+  ConfigurationAppended: describeNewConfiguration,
+  ConfigurationAdopted: describeNewConfiguration,
+  ConfigurationRolledBack: ({ server, index, configuration }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} again ${summarizeMembers(configuration)}.`, 'The change is gone from its log.'],
+      emphasize(`again ${describeMembers(configuration, server)}`),
+      `: entry ${index} is no longer in its log`,
+    ),
+  ChangeHeld: ({ server, why }) => {
+    const [plain, technical] = POSTPONED_CHANGE_REASONS[why]
+    return descriptionWithSummary(
+      [`${nameOf(server)} postpones the change.`, plain],
+      emphasize('postponed the membership change'),
+      `: ${technical}`,
+    )
+  },
+  ChangeRefused: ({ server, why }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} refuses the change.`, `${capitalize(whyNoChange(why))}.`],
+      emphasize('refused the membership change'),
+      `: ${whyNoChange(why)}`,
+    ),
+  ChangeNeedless: () =>
+    factDescription(emphasize('made no change'), ': the cluster already has these members'),
+  CatchUpStarted: ({ server, learners, upTo }) =>
+    descriptionWithSummary(
+      [
+        `${nameOf(server)} lets ${formatNodeList(learners)} catch up first.`,
+        `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
+      ],
+      emphasize(`helps ${formatNodeList(learners)} catch up`),
+      `: ${formatNodeList(learners)} must have the log up to entry ${upTo} first`,
+    ),
+  CatchUpRoundDone: ({ learners, round, took, fast }) =>
+    factDescription(
+      emphasize(`helped ${formatNodeList(learners)} catch up`),
+      `: round ${round} took ${describeDuration(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
+    ),
+  CatchUpGivenUp: ({ server, learners, rounds }) =>
+    descriptionWithSummary(
+      [`${nameOf(server)} gives up adding ${formatNodeList(learners)}.`, 'Catching up took too long.'],
+      emphasize(`gave up adding ${formatNodeList(learners)}`),
+      `: catching up was not confirmed in time, after ${pluralize(rounds, 'round')}`,
+    ),
+}
+
+function describeNewConfiguration({
+  server,
+  index,
+  configuration,
+}: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>): FactDescription {
+  return descriptionWithSummary(
+    [
+      `${nameOf(server)} now ${summarizeMembers(configuration)}.`,
+      configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',
+    ],
+    emphasize(`now ${describeMembers(configuration, server)}`),
+    `: entry ${index} is in its log`,
+  )
+}
+
+/** A joint configuration needs a majority of both the old and the new voters (§6). */
+function summarizeMembers({ voters, next }: Configuration): string {
+  if (next !== null) return 'needs two majorities'
+  return voters.length === 0 ? 'belongs to no cluster' : `counts ${pluralize(voters.length, 'member')}`
+}
+
+function describeMembers({ voters, next }: Configuration, server: ServerId): string {
+  if (next !== null)
+    return `needs a majority of ${formatNodeList(voters)}, and another of ${formatNodeList(next)}`
+  const [first, second] = voters
+  if (first === undefined) return 'knows of no members'
+  if (second === undefined) return `counts ${first === server ? 'itself' : nameOf(first)} as the only member`
+  return `counts ${formatNodeList(voters)} as members`
+}
+
+/** Each value is a pair of summary text and technical text. */
+const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], readonly [string, string]>> =
+  {
+    AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],
+    NoOwnEntry: ['It must commit an entry first.', 'it has not committed an entry of its own term yet'],
+  }

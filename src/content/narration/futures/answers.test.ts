@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest'
+import type { CommitAnswer } from '../../../analysis/ask/commit.ts'
+import type { RemedyStep } from '../../../analysis/ask/help.ts'
+import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
+import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
+import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
+import {
+  describeCommitAnswer,
+  describeEntryLossAnswer,
+  describeProgressAnswer,
+  type ExplainedAnswer,
+  formatWinnersHeading,
+} from './answers.ts'
+
+const ids = (...servers: number[]) => servers.map(serverId)
+const text = ({ answer, reasons, rule }: ExplainedAnswer) =>
+  [answer, ...reasons, rule].filter(Boolean).join(' ')
+const entry = { index: logIndex(2), term: term(2) }
+const future = { script: [], until: 0 as Micros }
+const after = 48_200 as Micros
+
+const loss: EntryLossAnswer = {
+  kind: 'loss',
+  entry,
+  fate: 'open',
+  rulesIntact: true,
+  holders: ids(1, 2, 3),
+  servers: 5,
+  isEverywhere: false,
+  found: null,
+  tried: 2,
+}
+
+test('calls a committed entry safe, but not one for which the search merely found nothing', () => {
+  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
+  expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
+  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', rulesIntact: false }))).toMatch(
+    /^No such future/,
+  )
+  const found = { future, leader: serverId(5), term: term(5) }
+  expect(text(describeEntryLossAnswer({ ...loss, found }))).toBe(
+    'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
+  )
+})
+
+const twoOfFive = { set: 'only', count: 2, needed: 3, size: 5 } as const
+
+const commit: CommitAnswer = {
+  kind: 'commit',
+  entry,
+  fate: 'open',
+  rulesIntact: true,
+  knownBy: [],
+  stored: twoOfFive,
+  obstacles: [],
+  servers: 5,
+  leader: { id: serverId(1), term: term(2), hasIt: true },
+  found: { steps: [], alternatives: [], future, after },
+  tried: 1,
+}
+
+test('states what must happen before explaining why', () => {
+  expect(text(describeCommitAnswer(commit))).toBe(
+    'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
+  )
+  const healed = {
+    help: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
+    instead: [],
+    future,
+    after,
+  } as const
+  expect(describeCommitAnswer({ ...commit, found: healed }).answer).toBe(
+    'One way: heal the network and have S2 win an election.',
+  )
+  const old = {
+    ...commit,
+    stored: { ...twoOfFive, count: 3 },
+    leader: { id: serverId(1), term: term(4), hasIt: true },
+  }
+  expect(
+    text(
+      describeCommitAnswer({
+        ...old,
+        found: { steps: [{ kind: 'Command' }], alternatives: [], future, after },
+      }),
+    ),
+  ).toBe(
+    'One way: send a new command. It is then committed after 48.2 ms. Three of five servers have it on disk: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
+  )
+})
+
+const back = (id: number): RemedyStep => ({ kind: 'Restart', server: serverId(id) })
+
+test('counts the running and required servers when there is no majority', () => {
+  const progress: ProgressAnswer = {
+    kind: 'progress',
+    isRuledOut: true,
+    obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
+    leader: null,
+    found: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, after },
+    tried: 2,
+  }
+  expect(text(describeProgressAnswer(progress))).toBe(
+    'Not now. Two of five servers are up, and three are needed. One way out: restart S1. A new command is then committed after 48.2 ms. You could instead restart S2, or restart S3. §5.2',
+  )
+})
+
+test('the heading says that none can win only if every server is ruled out', () => {
+  const ruledOut = { wins: false, isRuledOut: true }
+  expect(formatWinnersHeading([ruledOut, ruledOut])).toBe('None of them can win')
+  expect(formatWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
+    'None of them won when they tried',
+  )
+  expect(formatWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('One can win')
+})

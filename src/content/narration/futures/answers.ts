@@ -1,0 +1,312 @@
+import type { CommitAnswer } from '../../../analysis/ask/commit.ts'
+import type { Remedy, RemedyStep } from '../../../analysis/ask/help.ts'
+import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
+import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
+import type { LogEntryRef } from '../../../analysis/queries/entry.ts'
+import type { CommitObstacle } from '../../../analysis/queries/obstacles.ts'
+import type { ElectionForecast } from '../../../analysis/search/elections.ts'
+import { unreachable } from '../../../core/base/assert.ts'
+import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
+import { describeQuorumCount, describeQuorumShortage } from '../quorum.ts'
+import {
+  capitalize,
+  describeDuration,
+  formatList,
+  formatNodeList,
+  pluralForm,
+  pluralize,
+  spellOutNumber,
+} from '../sentence.ts'
+
+/** Display text for the answer to a question about the cluster: a short answer and its supporting sentences. */
+export interface ExplainedAnswer {
+  readonly answer: string
+  readonly reasons: readonly string[]
+  /** The paper section to cite, such as `§5.4.2`; `null` if none applies. */
+  readonly rule: string | null
+}
+
+/** Returns the text that answers "Can this entry still be lost?" */
+export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer {
+  const { fate, rulesIntact, holders, servers, isEverywhere, found } = loss
+  if (fate === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
+  if (fate === 'replaced')
+    return explained('It is lost already.', ['Another entry is committed in its place.'], '§5.3')
+  if (fate === 'committed' && rulesIntact)
+    return explained(
+      'No, it is committed.',
+      [
+        'Every majority includes a server that stores it.',
+        'That server does not vote for a candidate without it.',
+      ],
+      '§5.4.1',
+    )
+  if (found !== null) {
+    const leader = nameOf(found.leader)
+    const why = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
+    return fate === 'committed'
+      ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
+      : explained('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
+  }
+  if (isEverywhere)
+    return rulesIntact
+      ? explained(
+          'No.',
+          [`All ${pluralize(servers, 'server')} store it, so every new leader has it.`],
+          '§5.4.1',
+        )
+      : explained('No such future was found.', [`All ${pluralize(servers, 'server')} store it.`], null)
+  return explained(
+    'No such future was found.',
+    [
+      loss.tried === 0
+        ? 'Every server has it in its log.'
+        : 'Each attempt to have a server without it overwrite it failed.',
+      fate === 'committed' ? 'But a rule of Raft was broken in this run.' : 'That is no proof.',
+    ],
+    null,
+  )
+}
+
+/** Returns the text that answers "What must happen before this entry is committed?" */
+export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
+  const { fate, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
+  if (fate === 'committed')
+    return knownBy.length > 0
+      ? explained('Nothing: it is committed.', [], null)
+      : explained(
+          'It is committed, but no running server knows that.',
+          ['A leader that stores it finds out by committing an entry from its own term.'],
+          '§5.4.2',
+        )
+  if (fate === 'replaced')
+    return rulesIntact
+      ? explained('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
+      : REPLACED_UNDER_BROKEN_RULE
+  const count = `${capitalize(describeQuorumCount(stored, servers))} ${stored.count < 2 ? 'has' : 'have'} it on disk`
+  const isOld =
+    leader?.hasIt === true
+      ? entry.term < leader.term
+      : found?.steps.some(({ kind }) => kind === 'Command') === true
+  const why = [
+    stored.count * 2 > stored.size
+      ? `${count}: a majority.`
+      : `${count}, and a quorum is ${spellOutNumber(stored.needed)}.`,
+    ...(isOld ? ['A leader counts only copies of entries of its own term. Older entries follow.'] : []),
+    ...(leader !== null && !leader.hasIt
+      ? [`${nameOf(leader.id)} leads term ${leader.term} without it.`]
+      : []),
+    ...obstacles.map(describeObstacle),
+  ]
+  const rule = isOld ? '§5.4.2' : '§5.3'
+  if (found === null) return explained('No future was found in which it is committed.', why, rule)
+  if (found.steps.length === 0)
+    return explained(
+      describeCommitWait(commit),
+      [...why, `No help is needed: it is committed after ${describeDuration(found.after)}.`],
+      rule,
+    )
+  return explained(
+    `One way: ${describeRemedy(found.steps)}.`,
+    [`It is then committed after ${describeDuration(found.after)}.`, ...describeAlternatives(found), ...why],
+    rule,
+  )
+}
+
+/** Says what an entry is waiting for, given that it will commit without any intervention. */
+function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
+  const missing = stored.needed - stored.count
+  if (leader === null || !leader.hasIt) return 'It is waiting for a leader that stores it.'
+  if (entry.term < leader.term) return 'It is waiting for a leader to commit an entry from its own term.'
+  if (missing <= 0) return 'It is waiting for a leader to learn that a quorum stores it.'
+  return stored.set === 'only'
+    ? `It is waiting for ${pluralize(missing, 'more server')} to store it.`
+    : 'It is waiting for majorities of both the old and the new members to store it.'
+}
+
+/** Returns the text that answers "Can the cluster still make progress?" */
+export function describeProgressAnswer({
+  isRuledOut,
+  obstacles,
+  leader,
+  found,
+}: ProgressAnswer): ExplainedAnswer {
+  const causes = obstacles.map(describeObstacle)
+  if (found?.steps.length === 0) {
+    const how =
+      leader === null
+        ? `A leader is elected, and a new command is committed after ${describeDuration(found.after)}.`
+        : `A new command is committed after ${describeDuration(found.after)}.`
+    return explained('Yes.', [how, ...causes], null)
+  }
+  const remedies =
+    found === null
+      ? ['No remedy was found.']
+      : [
+          `One way out: ${describeRemedy(found.steps)}.`,
+          `A new command is then committed after ${describeDuration(found.after)}.`,
+          ...describeAlternatives(found),
+        ]
+  return isRuledOut
+    ? explained('Not now.', [...causes, ...remedies], '§5.2')
+    : explained('Left alone, it stalled in the future that was tried.', [...causes, ...remedies], null)
+}
+
+function describeObstacle(obstacle: CommitObstacle): string {
+  switch (obstacle.kind) {
+    case 'TooFewRunning':
+      return `${capitalize(describeQuorumShortage(obstacle.running, obstacle.servers))}.`
+    case 'NoConnectedQuorum':
+      return 'No server can exchange messages with a majority.'
+    case 'LeaderCutOff': {
+      const { followers } = obstacle
+      const leader = nameOf(obstacle.leader)
+      const cutOff = `Right now the leader, ${leader}, cannot exchange messages with a majority.`
+      if (followers.length === 0) return cutOff
+      return `${cutOff} ${formatNodeList(followers)} can, but each heartbeat from ${leader} resets ${pluralForm(followers.length, 'its election timer', 'their election timers')}.`
+    }
+    case 'LostEntries': {
+      const [leader, follower] = [nameOf(obstacle.leader), nameOf(obstacle.follower)]
+      return `${leader}’s matchIndex still counts entries that ${follower} has lost, so ${leader} does not resend them. The next election resets matchIndex.`
+    }
+    case 'WaitingForDisk':
+      return `Messages from ${formatNodeList(obstacle.servers)} are waiting for a disk write.`
+    default:
+      return unreachable(obstacle)
+  }
+}
+
+const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
+  alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
+
+/** Lists a remedy's steps in the order they were applied: `heal the network and have S2 win an election`. */
+function describeRemedy(help: readonly RemedyStep[]): string {
+  const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
+  const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
+  return formatList(steps)
+}
+
+function describeStep(step: RemedyStep): string {
+  switch (step.kind) {
+    case 'Heal':
+      return 'heal the network'
+    case 'Restart':
+      return `restart ${nameOf(step.server)}`
+    case 'Resume':
+      return `resume ${nameOf(step.server)}`
+    case 'Crash':
+      return `crash ${nameOf(step.server)}`
+    case 'Reboot':
+      return `crash and restart ${nameOf(step.server)}`
+    case 'Elect':
+      return `have ${nameOf(step.server)} win an election`
+    case 'Command':
+      return 'send a new command'
+    default:
+      return unreachable(step)
+  }
+}
+
+/** With a rule broken, committing one entry does not rule out another at the same index. */
+const REPLACED_UNDER_BROKEN_RULE: ExplainedAnswer = {
+  answer: 'Another entry was committed at its index.',
+  reasons: ['A rule of Raft was broken in this run, so that may not be final.'],
+  rule: null,
+}
+
+const explained = (answer: string, reasons: readonly string[], rule: string | null): ExplainedAnswer => ({
+  answer,
+  reasons,
+  rule,
+})
+
+export const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
+
+/** Formats the number of simulated continuations of a run, as in `4 futures tried`. */
+export const formatFuturesTried = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`
+
+/** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
+export function describeElectionWinners(candidacies: readonly ElectionForecast[]): string {
+  const winners = candidacies.filter(({ wins }) => wins).map(({ server }) => server)
+  if (winners.length > 0) return `${formatNodeList(winners)} can win.`
+  return candidacies.every(({ isRuledOut }) => isRuledOut)
+    ? 'No server can win now.'
+    : 'No server won in the futures that were tried.'
+}
+
+/** Returns the title of the example run that demonstrates an answer: `How entry 2 of term 3 can be lost`. */
+export function formatFutureTitle(answer: EntryLossAnswer | CommitAnswer | ProgressAnswer): string {
+  switch (answer.kind) {
+    case 'loss':
+      return `How ${formatEntry(answer.entry)} can be lost`
+    case 'commit':
+      return `How ${formatEntry(answer.entry)} can be committed`
+    case 'progress':
+      return 'How a new command is committed'
+    default:
+      return unreachable(answer)
+  }
+}
+
+/** Describes the result of one server's simulated election, as in `loses: S2 and S3 have newer logs`. */
+export function describeCandidacy(candidacy: ElectionForecast): string {
+  const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
+  if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
+  if (instead !== null) return NO_ELECTION_TEXT[instead]
+  if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatSortedServers(voters)}`
+  const refused = (kind: VoteRefusal['kind']) => {
+    const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
+    return ids.length === 0
+      ? null
+      : `loses: ${formatSortedServers(ids)} ${REFUSAL_TEXT[kind][ids.length === 1 ? 0 : 1]}`
+  }
+  if (!reachesQuorum) return 'loses: it cannot exchange messages with a majority'
+  if (waitedForDisk) return 'loses: its election times out while its vote requests wait for its disk'
+  return (
+    refused('LogBehind') ??
+    refused('HearsLeader') ??
+    refused('AlreadyVoted') ??
+    refused('StaleTerm') ??
+    'loses: too few votes arrive in time'
+  )
+}
+
+function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
+  if (reachesQuorum)
+    return lacksCommitted
+      ? 'still acts as leader, but it lacks a committed entry'
+      : 'still acts as leader, but no majority confirmed it in the future that was tried'
+  return lacksCommitted
+    ? 'still acts as leader, but cannot win: it reaches no majority and lacks a committed entry'
+    : 'still acts as leader, but it reaches no majority'
+}
+
+const NO_ELECTION_TEXT = {
+  down: 'is down, so it cannot ask for votes',
+  paused: 'is paused, so it cannot ask for votes',
+  leads: 'is the leader already',
+  waits: 'does not start an election now',
+} as const
+
+/** The singular and plural verb phrase for each reason to refuse a vote. */
+const REFUSAL_TEXT: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
+  LogBehind: ['has a newer log', 'have newer logs'],
+  AlreadyVoted: ['has already voted in that term', 'have already voted in that term'],
+  HearsLeader: ['still recognizes a leader', 'still recognize a leader'],
+  StaleTerm: ['is in a later term', 'are in a later term'],
+}
+
+const formatSortedServers = (ids: readonly ServerId[]): string =>
+  formatNodeList([...ids].sort((a, b) => a - b))
+
+/** A heading that counts the winners: `Two can win`. It says that none can win only if that is proven. */
+export function formatWinnersHeading(
+  candidacies: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
+): string {
+  const winners = candidacies.filter(({ wins }) => wins).length
+  if (winners > 0) return `${['One', 'Two', 'Three', 'Four', 'Five'][winners - 1] ?? winners} can win`
+  return candidacies.every(({ isRuledOut }) => isRuledOut)
+    ? 'None of them can win'
+    : 'None of them won when they tried'
+}

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { formatPaperSectionTitle, paperSectionUrl } from './paper-sections.ts'
+
+test.for([
+  ['§5.2', 'Raft paper, §5.2: electing a leader', 'https://raft.github.io/raft.pdf#page=5'],
+  [
+    '§5.4.2',
+    'Raft paper, §5.4.2: committing entries of earlier terms',
+    'https://raft.github.io/raft.pdf#page=8',
+  ],
+  ['Fig. 2', 'Raft paper, Fig. 2: the algorithm on one page', 'https://raft.github.io/raft.pdf#page=4'],
+  [
+    'D 9.6',
+    'Raft dissertation, 9.6: when a server rejoins',
+    'https://github.com/ongardie/dissertation/blob/master/stanford.pdf',
+  ],
+  ['§9', 'Raft paper, §9', 'https://raft.github.io/raft.pdf'],
+] as const)('%s has a title and a URL', ([rule, title, url]) => {
+  expect([formatPaperSectionTitle(rule), paperSectionUrl(rule)]).toEqual([title, url])
+})

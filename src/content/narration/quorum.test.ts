@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { summarizeCluster } from '../../analysis/queries/world.ts'
+import { defaultSettings } from '../../core/simulation/settings.ts'
+import { World } from '../../core/simulation/world.ts'
+import { describeQuorumLoss } from './quorum.ts'
+
+/** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
+function cluster(states: string, countMinority = false) {
+  const settings = { ...defaultSettings, countMinority }
+  const world = new World({ seed: 1, servers: states.length, settings, initial: null, script: [] })
+  for (const [i, host] of world.hosts.entries()) {
+    host.up = states[i] !== 'd'
+    host.paused = states[i] === 'p'
+    if (states[i] === 'l') host.server.role = 'leader'
+  }
+  return summarizeCluster(world)
+}
+
+test.for([
+  ['uuudd', null],
+  ['uuddd', 'No leader possible: two of five servers are up, and three are needed.'],
+  ['upddu', 'No leader possible: two of five servers are up, and three are needed.'],
+  ['luddd', 'No majority: two of five servers are up, and three are needed.'],
+  ['ud', 'No leader possible: one of two servers is up, and two are needed.'],
+  ['ppd', 'No leader possible: none of three servers is up, and two are needed.'],
+  ['d', 'No leader possible: every server is down.'],
+] as const)('%s: %s', ([states, sentence]) => {
+  expect(describeQuorumLoss(cluster(states))).toBe(sentence)
+})
+
+test('reports no quorum loss if a broken rule lets a minority decide', () => {
+  expect(describeQuorumLoss(cluster('uuddd', true))).toBeNull()
+})

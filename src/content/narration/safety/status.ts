@@ -1,0 +1,85 @@
+import type { Micros, ServerId } from '../../../core/base/ids.ts'
+import {
+  type CheckerNote,
+  type SafetyPropertyId,
+  type SafetyViolation,
+  violatesGuarantee,
+} from '../../../core/check/properties.ts'
+import type { Fact } from '../../../core/simulation/facts.ts'
+import { formatNodeList } from '../sentence.ts'
+
+/** Whether a safety property holds at some point in a run. `note` is a caveat to show with the status. */
+export type SafetyPropertyStatus = { readonly note: string | null } & (
+  | { readonly kind: 'holds' }
+  | {
+      readonly kind: 'broken'
+      readonly at: Micros
+      readonly event: number
+      /** False if Raft does not guarantee the property under the current settings. */
+      readonly promised: boolean
+    }
+  | { readonly kind: 'unknown' }
+)
+
+/** The checker's findings so far, and the servers whose disks have lost data. */
+interface CheckerResults {
+  readonly notes: readonly CheckerNote[]
+  readonly faulty: readonly ServerId[]
+}
+
+/**
+ * Derives a safety property's status from the checker's findings. The status is `unknown` only for
+ * linearizability, when a key had too many concurrent operations to check.
+ */
+export function getSafetyPropertyStatus(
+  id: SafetyPropertyId,
+  { notes, faulty }: CheckerResults,
+): SafetyPropertyStatus {
+  const all = notes.filter((note): note is SafetyViolation => note.kind === id)
+  const broken = all.find(violatesGuarantee) ?? all[0]
+  const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
+  if (broken !== undefined) {
+    const { at, event } = broken
+    const promised = violatesGuarantee(broken)
+    return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
+  }
+  const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
+  if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
+  const which = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
+  return { kind: 'unknown', note: which }
+}
+
+const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
+
+/**
+ * Explains how the checker treats disk data loss, which Raft assumes never happens. `null` if irrelevant to
+ * `id`.
+ */
+function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
+  const disks =
+    faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`
+  switch (id) {
+    case 'TermsRise':
+    case 'OneVote':
+    case 'LeaderAppendOnly':
+    case 'CommitRises':
+      return `Not counted: the data loss on ${disks} itself. Raft assumes that disks lose nothing. What follows from it is counted.`
+    case 'CommittedStays':
+      return `Counted, although Raft promises nothing here: data was lost on ${disks}.`
+    default:
+      return null
+  }
+}
+
+/** Returns the heading for a run that was halted by a simulator limit or a server's failed invariant. */
+export function formatHaltTitle(fact: Fact | null): string {
+  if (fact?.kind === 'TooManyMessages') return 'Too many messages'
+  return fact?.kind === 'TooLong' ? 'Too long' : 'Something impossible'
+}
+
+/** Explains why a run cannot continue. `fact` is the fact that halted it, or `null` for a safety violation. */
+export function describeHaltReason(fact: Fact | null): string {
+  if (fact?.kind === 'TooManyMessages') return 'Too many messages are in flight to follow what happens next.'
+  if (fact?.kind === 'TooLong') return 'This run has become too long to remember more of it.'
+  return 'This event broke a promise of Raft, so nothing after it would mean anything.'
+}
