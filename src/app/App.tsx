@@ -20,7 +20,7 @@ import { useDocumentTitle } from './screen.ts'
 import '../ui/workspace/app.css'
 import './forced-colors.css'
 
-/** The viewer's own cluster, on their desk or before an audience. */
+/** The main page: the user's own simulation, in normal, comparison or present mode. */
 export function App() {
   const onward = useOnward()
   useFocus()
@@ -32,7 +32,7 @@ export function App() {
   )
 }
 
-/** The one screen: stage and logs above, time below. */
+/** Normal-mode layout: the stage and side panel above the playback bar and timeline. */
 function Desk() {
   const hasStory = useTour((tour) => tour.legs.length > 0)
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)

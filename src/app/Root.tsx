@@ -38,7 +38,7 @@ export function Root() {
   )
   useFullScreen()
   const { player } = useRun()
-  // The simulator's clock stands still while another page is shown.
+  // The simulator's clock is stopped while another page is shown.
   useLayoutEffect(() => {
     if (route.kind !== 'cluster') return
     player.start()
@@ -51,7 +51,10 @@ export function Root() {
   )
 }
 
-/** `key` changes with each navigation, so that a link to another stop of the open lesson or lecture restarts it there. */
+/**
+ * `key` changes with each navigation, so that a link to another step of the open lesson or lecture restarts
+ * it there.
+ */
 function lazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {
     case 'course':

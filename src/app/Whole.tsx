@@ -18,7 +18,7 @@ export const Whole = ({ run }: { readonly run: Run }) => (
   </StrictMode>
 )
 
-/** Whatever was open may be what the page could not bear: it must not be there when it starts again. */
+/** The open dialog or present mode may have caused the error, so neither should survive a restart. */
 function closeAll(): void {
   closeDialog()
   stopPresenting()

@@ -20,7 +20,7 @@ import { begin } from './begin.ts'
 let run = new Run()
 let port: SlowPort
 
-/** A browser's storage with nothing in it yet. */
+/** Creates an empty in-memory stand-in for Web Storage. */
 function storage() {
   const kept = new Map<string, string>()
   return {
@@ -48,13 +48,13 @@ const said = () => page.getState().notice?.text ?? null
 const earlier = async () => (await earlierWorks(run)).works.map(({ name }) => name)
 const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
-/** The present work, once it is on the disk. */
+/** Waits for pending writes, then reads the saved record of the open scenario. */
 async function kept(): Promise<Work | null> {
   await new Promise((resolve) => setTimeout(resolve, 20))
   return shelf.find(idOf(run))
 }
 
-/** The page as it is opened: in this tab once more after a reload, or by a new visit. */
+/** Simulates a page load: either a reload of this tab or a new visit. */
 async function visit(how: 'reload' | 'new'): Promise<void> {
   await kept()
   if (how === 'new') place.state = null
@@ -81,14 +81,14 @@ beforeEach(async () => {
   await visit('new')
 })
 
-test('an edit is written before anything else happens', async () => {
+test('saves an edit immediately', async () => {
   await show(500)
   crash(1)
   expect(recall(idOf(run))?.journal).toMatch(/"Crash"/)
   expect(await kept()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
 })
 
-test.for(['reload', 'new'] as const)('undo and redo outlive a %s', async (how) => {
+test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', async (how) => {
   await show(500)
   for (const server of [1, 2, 3]) {
     crash(server)
@@ -111,7 +111,7 @@ test.for(['reload', 'new'] as const)('undo and redo outlive a %s', async (how) =
   expect(script()).toEqual([4])
 })
 
-test('changes that were undone before others were made can be brought back, also later', async () => {
+test('an abandoned redo branch can be restored after a reload', async () => {
   await show(500)
   crash(1)
   await port.answerAll()
@@ -130,7 +130,7 @@ test('changes that were undone before others were made can be brought back, also
   expect(script()).toEqual([3])
 })
 
-test('a moment that was asked for and not reached is never kept', async () => {
+test('never saves the target of an unfinished seek as the position', async () => {
   const busy = { ...named('Far'), settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
   void openAnother(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
   for (let i = 0; i < 4; i++) await port.answer()
@@ -146,15 +146,15 @@ test('a moment that was asked for and not reached is never kept', async () => {
   expect(run.state.getState().leadsTo.at).toBe(reached)
 })
 
-describe('a work that another tab has open too', () => {
-  /** What the other tab does: it takes a step more than this one had taken. */
+describe('a saved scenario that is also open in another tab', () => {
+  /** Simulates the other tab saving one more edit. */
   const theirs = async () => {
     const work = (await kept()) as Work
     const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
     await shelf.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
   }
 
-  test('is two works once both have changed it, and that is said once', async () => {
+  test('is forked once both tabs have edited it, with a single toast', async () => {
     rename(run, 'Mine')
     await port.answerAll()
     await theirs()
@@ -168,7 +168,7 @@ describe('a work that another tab has open too', () => {
     expect([(await kept())?.name, await earlier(), said()]).toEqual(['Still mine', ['Theirs'], null])
   })
 
-  test('stays as the other tab has left it where this one has nothing new', async () => {
+  test('keeps the other tab’s version if this tab has no new edits', async () => {
     rename(run, 'Mine')
     await theirs()
     save(run)
@@ -176,7 +176,7 @@ describe('a work that another tab has open too', () => {
   })
 })
 
-test('a work that is opened again is the same work, at the moment it was left at', async () => {
+test('a reopened scenario keeps its ID and position', async () => {
   await show(900)
   rename(run, 'Mine')
   await port.answerAll()
@@ -193,7 +193,7 @@ test('a work that is opened again is the same work, at the moment it was left at
 test.for([
   ['#/learn/elections/2', '/#/learn/elections/2', 'a lesson stays in the address'],
   ['', '/', 'a plain address stays plain'],
-])('work in progress opens behind %s: %s: %s', async ([hash, address]) => {
+])('restores the scenario in progress at fragment %s with URL %s: %s', async ([hash, address]) => {
   rename(run, 'Mine')
   await kept()
   vi.stubGlobal('location', { hash, pathname: '/', search: '' })
@@ -202,13 +202,13 @@ test.for([
   expect([run.state.getState().scenario.name, place.address]).toEqual(['Mine', address])
 })
 
-describe('what was kept before there were journals', () => {
+describe('scenarios saved in the legacy localStorage format', () => {
   const old = (id: string, savedAt: number) => {
     const file = JSON.stringify({ whitewater: 1, ...named(id) })
     return { id, name: id, servers: 5, savedAt, link: null, file }
   }
 
-  test('is taken over, and goes from where it was only then', async () => {
+  test('are migrated, then removed from localStorage', async () => {
     const before = storage()
     before.kept.set('whitewater.current', JSON.stringify(old('Mine', 3)))
     before.kept.set('whitewater.shelf', JSON.stringify([old('Second', 2), { format: 2 }, old('First', 1)]))
@@ -229,7 +229,7 @@ describe('what was kept before there were journals', () => {
     expect(before.kept.size).toBe(0)
   })
 
-  test('stays there as long as it cannot be taken over', async () => {
+  test('stay in localStorage if the migration fails', async () => {
     lasting.set('whitewater.current', JSON.stringify(old('Mine', 3)))
     vi.spyOn(shelf, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
     await takeOver(lasting, shelf)

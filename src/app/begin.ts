@@ -26,8 +26,9 @@ import { restoreFeatureSession } from '../ui/extensions/registry.ts'
 const STARTUP_TIMEOUT_MS = 1000
 
 /**
- * Opens what was open here before a reload, what the address names, or the work in progress, and keeps the viewer's work
- * from then on. Called once, before or after the engine is started; it waits for neither.
+ * Opens the initial scenario, then turns on autosave and follows navigation. In order of preference, it opens
+ * the scenario from before a reload, the one in the URL, or the one last edited. Call once, before or after
+ * `run.start()`.
  */
 export async function begin(run: Run): Promise<void> {
   const navigation = currentNavigation()
@@ -38,15 +39,16 @@ export async function begin(run: Run): Promise<void> {
   watchProgress()
   onNavigation((next) => void follow(run, next))
   if (!isFresh) return openFirst(run, navigation)
-  // After a crash of the browser there may be work all the same. To make a new database would delay each first visit.
+  // A saved scenario may still exist after a browser crash. Not awaited, because creating the database would
+  // delay every first visit.
   void openFirst(run, navigation)
 }
 
-/** Each edit is written at once: there is no moment at which a crash could take it. */
+/** Saves every edit immediately, so that a crash cannot lose it. */
 function keepSaving(run: Run): void {
   run.state.subscribe(({ edited, steps }, before) => {
     if (!edited || steps === before.steps) return
-    // A link in the address no longer tells what is shown.
+    // After an edit, the link in the URL no longer describes the scenario.
     if (scenarioLinkOf(currentRoute()) !== null) {
       cancelNavigation()
       takePlace(idOf(run), null)
@@ -71,7 +73,7 @@ function watchProgress(): void {
   })
 }
 
-/** What was tried beside this scenario before a reload, or else the other scenario that its link holds. */
+/** Restores the comparison that was open before a reload, or else opens the one in the link. */
 async function openOther(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
@@ -90,7 +92,7 @@ async function openFirst(run: Run, { route, workId, signal }: Navigation): Promi
   }
 }
 
-/** Follows the viewer through the tab's history, and to a link that is put into the address. */
+/** Opens the right scenario after Back, Forward or a link pasted into the address bar. */
 async function follow(run: Run, { route, workId, signal }: Navigation): Promise<void> {
   if (workId === idOf(run)) return
   if (workId !== null && (await openPlace(run, workId, signal))) return
@@ -102,7 +104,7 @@ async function follow(run: Run, { route, workId, signal }: Navigation): Promise<
 /** Restores the scenario of a history entry. Resolves to false if the caller should open something else instead. */
 async function openPlace(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const here = recall(id)
-  // The browser may have crashed since, or another tab gone on with the same work.
+  // The session's copy may be stale after a browser crash or an edit in another tab.
   const lookup = here?.edited === false ? Promise.resolve(null) : shelf.find(id)
   const newer = lookup.then((kept) => (here === null || isBehind(here, kept) ? kept : null))
   const kept = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
@@ -113,7 +115,7 @@ async function openPlace(run: Run, id: string, signal: AbortSignal): Promise<boo
   return signal.aborted || (latest !== null && openKept(run, latest))
 }
 
-/** A link goes before the work in progress, unless that is what became of this very link. */
+/** A link takes priority over the scenario in progress, unless that is an edited copy of the same link. */
 async function openLinkOrWork(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = takeOver(lasting, shelf).then(() => shelf.inProgress())
   const work = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
@@ -146,7 +148,7 @@ function resume(run: Run, work: Work, link: ScenarioLink | null): void {
   const { notice } = page.getState()
   const left = leftAt()
   const hasMoved = left?.id === work.id && left.savedAt > work.savedAt
-  // The position is stored separately. If it is damaged, the work itself can still be opened.
+  // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
   const isOpen = (hasMoved && openKept(run, { ...work, view: left.view })) || openKept(run, work)
   if (!isOpen) return
   if (notice?.text !== NOT_LOADED) setNotice(notice)
@@ -158,7 +160,10 @@ function resume(run: Run, work: Work, link: ScenarioLink | null): void {
   }
 }
 
-/** Where the viewer was when the page was closed: nothing else is written as fast then. */
+/**
+ * Reads the position at which the page was closed. It is in localStorage, because only synchronous writes
+ * finish during unload.
+ */
 function leftAt(): {
   readonly id: unknown
   readonly savedAt: number

@@ -18,7 +18,10 @@ import { FEATURES } from './features.ts'
 
 registerFeatures(FEATURES)
 
-/** Renders the application. `first` is the simulation worker that was started while this module was loading. */
+/**
+ * Renders the application. `initialWorker` is the simulation worker that was started while this module was
+ * loading.
+ */
 export function open(first: FrameSourcePort): void {
   const root = document.getElementById('root')
   if (root === null) return
@@ -34,7 +37,7 @@ export function open(first: FrameSourcePort): void {
   void begun.then(() => run.start(() => workers.pop() ?? startSimulationWorker()))
 }
 
-/** Shows what the address names in a frame of another page. */
+/** Renders the embeddable player (embed.html) for the scenario or lesson in the URL. */
 export async function embed(): Promise<void> {
   const root = document.getElementById('root')
   const { EmbedPage } = await import('../features/embed/EmbedPage.tsx')

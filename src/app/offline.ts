@@ -2,12 +2,15 @@ import { currentRoute } from '../services/routing/navigation.ts'
 import { isPresenting, page, say } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 
-/** The first visit needs the network and the processor for other things. */
+/** Keeps precaching from competing with the initial page load. */
 const LATER_MS = 4000
 
-/** From the next visit on the page works without a network. A new version is told of, and used when the viewer says so. */
+/**
+ * Registers the service worker so that the app works offline. Updates are offered in a toast and never force
+ * a reload.
+ */
 export function workOffline(): void {
-  // Neither a single file nor the page in development has a service worker.
+  // The single-file build and the development server have no service worker.
   if (document.querySelector('link[rel=manifest]') === null || !import.meta.env.PROD) return
   if (!('serviceWorker' in navigator)) return
   setTimeout(() => void register().catch(() => undefined), LATER_MS)
@@ -34,7 +37,7 @@ function offerUpdate(): void {
   say('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
 }
 
-/** A lecture is not disturbed. */
+/** Runs `callback` now, or as soon as present mode ends. */
 function whenNotPresenting(deed: () => void): void {
   if (!isPresenting()) return deed()
   const stop = page.subscribe(() => {

@@ -10,7 +10,7 @@ import { navigate } from '../services/routing/navigation.ts'
 import { TRACE_ADDRESS } from '../services/routing/routes.ts'
 import { say } from '../services/ui-state/page.ts'
 
-/** Opens the file of a scenario, a lecture or a trace, or says why not. */
+/** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
 export async function openFile(run: Run, file: File): Promise<boolean> {
   const beginning = await file
     .slice(0, TRACE_SNIFF_BYTES)
@@ -32,7 +32,7 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
   }
   const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {
-    // The file was saved at this moment.
+    // Stay at the position at which the file was saved.
     if (checked.scenario.view.at > 0) pause(run)
     void openAnother(run, checked.scenario)
   } else say(checked?.sentence ?? 'This file could not be read.', 'bad')

@@ -6,7 +6,9 @@ import { useRunState } from '../ui/hooks/run-context.ts'
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
 const FULLSCREEN_EXIT_MS = 1000
 
-/** Present mode fills the screen, or only the window where there is no Fullscreen API, as on iPhones. */
+/**
+ * Keeps the page in full screen during present mode. Does nothing without the Fullscreen API, as on iPhones.
+ */
 export function useFullScreen(): void {
   const presenting = usePage(isPresenting)
   useEffect(() => {
@@ -14,7 +16,7 @@ export function useFullScreen(): void {
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
       return
     }
-    // After a reload the browser waits for a key or a click. Until then, and where it refuses, the window is filled.
+    // Full screen requires a user gesture, so after a reload it has to wait for a key or click.
     let needsGesture = navigator.userActivation?.isActive === false
     let lastEscapeAt = -Infinity
     if (!needsGesture) fillScreen()
@@ -46,7 +48,7 @@ export function useFullScreen(): void {
 }
 
 function fillScreen(): void {
-  // Escape is to close one thing at a time, not all at once. Only some browsers leave it to the page.
+  // Keyboard Lock, where supported, lets Escape close one layer at a time instead of leaving full screen.
   const { keyboard } = navigator as { keyboard?: { lock?(keys: readonly string[]): Promise<void> } }
   document.documentElement
     .requestFullscreen?.()

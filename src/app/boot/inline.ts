@@ -4,5 +4,5 @@ import { tellMissing } from './missing.ts'
 // Inlined in the built page, so that the theme is set before the first paint.
 showTheme()
 
-// The browser tells of a missing program only after the whole page was read, so never before this.
+// A module script's error event fires only after the document is parsed, so this listener cannot miss it.
 document.querySelector('script[type=module]')?.addEventListener('error', tellMissing)

@@ -3,9 +3,9 @@ import { followPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 import { tellMissing } from './missing.ts'
 
-/** In a frame of another page (embed.html) nothing starts before somebody sees it. */
+/** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
-// The first worker starts to load before anything else: while the page is drawn, a browser cannot start one.
+// Start the worker first: the browser cannot start one while the main thread is busy rendering.
 const first = isEmbedded ? null : startSimulationWorker()
 followPreferences()
 if (!rejectOldBrowser()) start().catch(tellMissing)

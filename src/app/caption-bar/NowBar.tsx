@@ -10,7 +10,10 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useWayBack } from './use-way-back.ts'
 
-/** What has just happened, in plain words first, always in view below the stage. */
+/**
+ * The bar below the stage. Describes the latest event, next to the active challenge, a return button or the
+ * welcome prompt.
+ */
 export function NowBar() {
   const back = useWayBack()
   const isTrying = useStore(attemptOf(useRun()), (attempt) => attempt.challenge !== null)
@@ -30,7 +33,7 @@ export function NowBar() {
   )
 }
 
-/** One line for those who are new to Raft; never again once it was answered. */
+/** Offers the introductory lesson until the user accepts or dismisses it. */
 function Welcome() {
   const isWelcomed = useStore(progress, (state) => state.isWelcomed)
   if (isWelcomed) return null

@@ -14,7 +14,10 @@ import { useOnward } from './use-onward.ts'
 import { useWayBack } from './use-way-back.ts'
 import './story-bar.css'
 
-/** The story of the scenario, below the stage: the words of its stops, what happens on the way, and the ways on. */
+/**
+ * Replaces the caption bar during a scenario's tour. Shows the current step (or the latest event between
+ * steps) and the navigation.
+ */
 export function StoryBar() {
   const run = useRun()
   const bar = useRef<HTMLElement>(null)
@@ -24,19 +27,19 @@ export function StoryBar() {
   const isAtStop = useIsAtStop()
   const back = useWayBack()
   useEffect(() => {
-    // Whoever writes a story goes on writing.
+    // Do not move the focus or the timeline while the user is editing the tour.
     const { steps, scenario } = run.state.getState()
     if (steps.length > 0 && legs[0]?.stop === scenario.stops[0]) return
-    // All of the story is to be seen on the timeline.
+    // Fit the whole tour into the timeline.
     timelineCamera.fit(legs.at(-1)?.stop.at ?? 0)
-    // Who has just come by a link begins at the top of the page.
+    // A user who just arrived by a link should start at the top of the page.
     if (document.activeElement === document.body) return
     bar.current?.focus({ preventScroll: true })
     bring(bar.current, 'end')
   }, [run, legs])
   return (
     <section className="story-bar" aria-label="Story" tabIndex={-1} ref={bar}>
-      {/* What happens on the way is in the list of it; nobody could listen to all of that. */}
+      {/* Events between steps change too quickly to announce. They are in the event list. */}
       <div className="story-bar-words" aria-live={isAtStop ? 'polite' : 'off'}>
         {isAtStop ? (
           <>

@@ -4,11 +4,14 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 import { useWayBack } from './use-way-back.ts'
 
-/** The last stop of a scenario of the library offers the next one; that of any other leads back to where it was opened. */
+/**
+ * Returns what to offer after a tour's last step: the next library scenario, else a return to the previous
+ * page, else `null`.
+ */
 export function useOnward(): Onward | null {
   const run = useRun()
   const back = useWayBack()
-  // Whoever has changed a scenario tells a story of their own.
+  // An edited scenario is no longer part of the library's sequence.
   const next = useRunState(({ scenario, undoable }) =>
     undoable.length > 0 ? null : nextInLibrary(scenario.name),
   )

@@ -4,7 +4,10 @@ import { parseRoute } from '../../services/routing/routes.ts'
 import { excursion } from '../../ui/tour/use-explore.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 
-/** Back to where the viewer left to try something in their own cluster; `null` if they came from nowhere. */
+/**
+ * Returns an action that goes back to the lesson or log board from which the scenario was opened, or `null`
+ * if there is none.
+ */
 export function useWayBack(): Onward | null {
   const from = useStore(excursion, (state) => state.from)
   if (from === null) return null

@@ -11,7 +11,7 @@ import { useRunState } from '../../ui/hooks/run-context.ts'
 import { UnsafeNotice } from './UnsafeNotice.tsx'
 import '../../ui/workspace/header.css'
 
-/** What this is, which scenario, and the ways to others. */
+/** The simulator's title bar: logo, scenario name, toasts and main navigation. */
 export function Header() {
   const name = useRunState(({ scenario }) => scenario.name)
   const edited = useRunState((state) => state.edited)

@@ -3,13 +3,13 @@ import { brokenNow } from '../../services/actions/unsafe.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
-/** Opens the rules, which begin at the first that is broken; where they are open already, goes there. */
+/** Opens the Rules dialog at the first broken rule, or scrolls there if it is already open. */
 function show(): void {
   openDialog('rules')
   document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' })
 }
 
-/** Stands there while a rule is broken: how many, which, and the way to them. */
+/** Lists the Raft rules that the settings break, and opens the Rules dialog on click. */
 export function UnsafeNotice() {
   const names = useRunState(brokenNow).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`

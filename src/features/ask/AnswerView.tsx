@@ -17,7 +17,10 @@ import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { type Answer, watch, watchElection } from './ask.ts'
 
-/** What the futures say, how many were tried, and one to watch. */
+/**
+ * Shows an answer in the Ask panel, with the number of simulated futures and a button to watch one. `null`
+ * shows a loading message.
+ */
 export function AnswerView({ answer }: { answer: Answer | null }) {
   switch (answer?.kind) {
     case 'winners':
@@ -103,6 +106,6 @@ function Winners({ candidacies }: { candidacies: readonly ElectionForecast[] }) 
   )
 }
 
-/** The panel can be low: the answer may be below what was asked. */
+/** In a short panel, the answer may appear below the visible area. */
 const bringIntoView = (element: Element | null) =>
   element?.closest('.asking-question')?.scrollIntoView({ block: 'nearest' })

@@ -1,7 +1,7 @@
 import { MessageCircleQuestion } from 'lucide-react'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 
-/** Before an audience there are no panels: the questions open over the stage. */
+/** Toolbar button that opens the Ask dialog in lessons and present mode, which have no side panel. */
 export const AskButton = () => (
   <CommandButton command="dialog.ask" look="quiet" iconOnly>
     <MessageCircleQuestion aria-hidden="true" />

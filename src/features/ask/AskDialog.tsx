@@ -2,7 +2,7 @@ import { isPresenting, usePage } from '../../services/ui-state/page.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { AskPanel } from './AskPanel.tsx'
 
-/** The questions of the panel, large enough for the back row. */
+/** The Ask panel in a dialog, with larger text in present mode. */
 export function AskDialog() {
   const presenting = usePage(isPresenting)
   return (

@@ -10,7 +10,10 @@ import { AnswerView } from './AnswerView.tsx'
 import { ask, askingOf, chooseEntry, closeAnswer, type Topic } from './ask.ts'
 import './asking.css'
 
-/** Questions about the moment on the screen. Each is answered by trying what can happen next. */
+/**
+ * Offers questions about the current cluster state, such as who can win an election, and answers them by
+ * simulating possible futures.
+ */
 export function AskPanel() {
   const frame = useCalm((state) => state.frame)
   const chosen = useStore(askingOf(useRun()), ({ entry }) => entry)
@@ -67,7 +70,7 @@ function Question({
   const asking = useStore(askingOf(run))
   const scenario = useCalm((state) => state.scenario)
   const events = useCalm(({ frame }) => frame?.events ?? 0)
-  // Elsewhere in time the answer can be another one.
+  // An answer is valid only at the position where it was computed.
   const isHere = asking.scenario === null || (asking.scenario === scenario && asking.events === events)
   const isOpen = asking.topic === topic && isHere
   return (
@@ -111,14 +114,14 @@ const textOf = ({ command }: Entry): string => {
   return text === '' ? '' : `: ${text}`
 }
 
-/** Each entry once, however many servers store it. */
+/** Returns the distinct entries of all logs, sorted by index and then term. */
 function entriesIn({ servers }: Frame): readonly Entry[] {
   const found = new Map<string, Entry>()
   for (const { entries } of servers) for (const one of entries) found.set(`${one.index} ${one.term}`, one)
   return [...found.values()].sort((a, b) => a.index - b.index || a.term - b.term)
 }
 
-/** The first whose fate is open is the most interesting: it is not committed, and not on every server. */
+/** Picks the first entry that is neither committed nor on every server, or else the last entry. */
 const usualEntry = ({ committed, servers }: Frame, entries: readonly Entry[]): Entry | null =>
   entries.find((one) => one.index > committed && !servers.every((server) => hasIt(server, one))) ??
   entries.at(-1) ??

@@ -10,34 +10,39 @@ import { perRun, positionOf, type Run } from '../../engine/client/run/run.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { activeComparison, isPresenting, page, startComparison } from '../../services/ui-state/page.ts'
 
-/** What can be asked of any cluster, and what can be asked about one of its entries. */
+/**
+ * The questions in the Ask panel. `winners` and `progress` concern the cluster; `loss` and `commit` concern
+ * one log entry.
+ */
 export type Topic = 'winners' | 'progress' | 'loss' | 'commit'
 
+/** The simulation worker's answer to a question in the Ask panel. */
 export type Answer =
   ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
-/** What the viewer asks about the moment on the screen. */
+/** The Ask panel's open question and its answer. */
 export interface Asking {
   readonly topic: Topic | null
-  /** `null` until the viewer chooses one. */
+  /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null
-  /** `null` while futures are tried. */
+  /** `null` while the answer is being computed. */
   readonly answer: Answer | null
-  /** The answer is about this moment: behind so many events of this scenario. */
+  /** The answer applies to this scenario after `events` events. */
   readonly scenario: Scenario | null
   readonly events: number
 }
 
 const NOTHING: Asking = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
 
+/** Returns the Ask panel's store for a run. */
 export const askingOf = perRun(() => createState<Asking>(NOTHING))
 
-/** Whether a click on an entry asks about it. */
+/** Whether the Ask panel is visible, in which case clicking a log entry selects it. */
 export const isAsking = (): boolean => {
   return page.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
-/** Asks about another entry; what was asked about the one before is asked again. */
+/** Selects the log entry to ask about. If a question about an entry is open, answers it again for this one. */
 export function chooseEntry(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
   const asking = askingOf(run)
@@ -48,7 +53,10 @@ export function chooseEntry(run: Run, { index, term }: LogEntryRef): void {
 
 export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: null, answer: null })
 
-/** Stops time, and has the cluster answer. */
+/**
+ * Pauses playback, computes the answer for the current position and stores it, unless another question was
+ * asked meanwhile.
+ */
 export async function ask(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<void> {
   pause(run)
   const asking = askingOf(run)
@@ -76,7 +84,7 @@ async function answerOf(run: Run, topic: Topic, entry: LogEntryRef | null): Prom
 const futures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
   run.ask({ kind: 'futures', position: positionOf(viewNow(run)), asked })
 
-/** Plays a future beside the cluster as it is. */
+/** Plays a simulated future side by side with the current run. */
 export function watch(run: Run, { script, until }: FutureScript, title: string): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
@@ -85,7 +93,7 @@ export function watch(run: Run, { script, until }: FutureScript, title: string):
   startComparison({ scenario: future, title, until })
 }
 
-/** Plays a future in which a server starts an election. */
+/** Plays a future in which `server` starts an election, side by side with the current run. */
 export async function watchElection(run: Run, server: ServerId): Promise<void> {
   const answer = await futures(run, { kind: 'election', server })
   if (answer?.kind === 'election') watch(run, answer.future, `${nameOf(server)} starts an election`)

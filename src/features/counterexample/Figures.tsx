@@ -1,7 +1,7 @@
 import { grouped } from '../../ui/components/format.ts'
 import { useFinder } from './use-finder.ts'
 
-/** What was tried so far. */
+/** Shows the number of scenarios and events searched so far, and the search rate. */
 export function Figures() {
   const kind = useFinder((state) => state.kind)
   const { scenarios, events, seconds } = useFinder((state) => state.tried)

@@ -1,7 +1,7 @@
 import { Radar } from 'lucide-react'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 
-/** The way to the search. */
+/** Opens the "Find a violation" dialog. */
 export function FindButton() {
   return (
     <CommandButton command="dialog.find" small>

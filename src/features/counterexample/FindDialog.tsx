@@ -16,12 +16,15 @@ const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const OTHERS = IDS.filter((id) => !PROMISES.includes(id))
 
-/** Looks for a scenario in which this cluster breaks a promise, and opens it. */
+/**
+ * Dialog that searches for a scenario that violates a safety property under the current settings, and opens
+ * it.
+ */
 export function FindDialog() {
   const run = useRun()
   const [wanted, setWanted] = useState<Wanted>('best')
   const brokenHere = useCalm(brokenNow)
-  // What is said of a search is of the cluster that it began with.
+  // Results refer to the settings with which the search started, which may have changed since.
   const subject = useFinder((state) => state.subject)
   const broken = subject?.broken ?? brokenHere
   const sessions = useCalm(({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions)
@@ -75,7 +78,7 @@ export function FindDialog() {
 
 const wantsSessions = (wanted: Wanted): boolean => wanted === 'ExactlyOnce' || wanted === 'Linearizability'
 
-/** How many broken rules have a line of their own. */
+/** In a long list of broken rules, those after this many are summarized in one line. */
 const SHOWN = 4
 
 function Broken({ names }: { names: string }) {

@@ -5,7 +5,7 @@ import type { Finder } from './find.ts'
 import { useFinder } from './use-finder.ts'
 import { counted, triedText } from './words.ts'
 
-/** What came of the search so far, in words. */
+/** Describes the search's progress or result, and any worker failure. */
 export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
   const state = useFinder((now) => now)
   return (
@@ -23,7 +23,7 @@ export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boo
   )
 }
 
-/** Where a rule is broken, what is looked for is what comes of it. */
+/** Names the safety properties that the broken rules are expected to violate. */
 function LooksFor({ kind, looksFor }: Finder) {
   if (kind === 'idle' || looksFor === null) return null
   const names = looksFor.map((one) =>

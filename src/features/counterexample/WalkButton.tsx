@@ -4,7 +4,7 @@ import { explain } from '../../services/tour/tour.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-/** The way to how what was broken in an event came about, step by step. */
+/** Starts a step-by-step explanation of the violation at the event with index `event`. */
 export function WalkButton({ event }: { event: number }) {
   const run = useRun()
   const [untold, setUntold] = useState(false)

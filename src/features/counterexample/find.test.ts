@@ -18,7 +18,7 @@ async function crash(index: number, message: string): Promise<void> {
   await Promise.resolve()
 }
 
-/** The words that what was found begins with. */
+/** Returns the text of the opened counterexample's first step. */
 const opening = () => run.state.getState().scenario.stops[0]?.text
 
 let workers: FakeSearcher[]
@@ -67,8 +67,8 @@ beforeEach(() => {
   openDialog('find')
 })
 
-describe('a search of the page', () => {
-  test('is shared out among workers, with the settings on the screen', () => {
+describe('counterexample search', () => {
+  test('splits the work among workers, using the current settings', () => {
     startFinding(run, 'best')
     expect(workers).toHaveLength(3)
     expect(workers.map(({ requests }) => requests[0])).toEqual(
@@ -85,7 +85,7 @@ describe('a search of the page', () => {
     expect(finderOf(run).getState()).toMatchObject({ kind: 'searching', workers: 3 })
   })
 
-  test('tells what all of them together have tried', () => {
+  test('sums the progress of all workers', () => {
     startFinding(run, 'any')
     worker(0).respond({ kind: 'begun', looksFor: ['OneVote'] })
     worker(0).respond({ kind: 'tried', scenarios: 100, events: 9000 })
@@ -98,7 +98,7 @@ describe('a search of the page', () => {
     })
   })
 
-  test('stops at once, and what was tried stays told', () => {
+  test('stops immediately and keeps its statistics', () => {
     startFinding(run, 'best')
     worker(1).respond({ kind: 'tried', scenarios: 10, events: 900 })
     stopFinding(run)
@@ -109,7 +109,7 @@ describe('a search of the page', () => {
     expect(finderOf(run).getState().tried.scenarios).toBe(10)
   })
 
-  test('started twice, the first is given up, and the second tries other scenarios', () => {
+  test('cancels the previous search and uses a new seed when restarted', () => {
     startFinding(run, 'best')
     const [first] = worker(0).requests
     startFinding(run, 'best')
@@ -120,7 +120,7 @@ describe('a search of the page', () => {
     expect(second?.kind === 'search' && first?.kind === 'search' && second.seed !== first.seed).toBe(true)
   })
 
-  test('what a find has other than the cluster on the screen is told', () => {
+  test('reports how the counterexample differs from the current cluster', () => {
     run.state.setState(({ scenario }) => ({ scenario: { ...scenario, servers: 5 } }))
     startFinding(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 3, size: 4 })
@@ -131,7 +131,7 @@ describe('a search of the page', () => {
     expect(opening()).toContain('Unlike the cluster before: no-op off, 3 servers.')
   })
 
-  test('of several finds the one in the lowest scenario counts', () => {
+  test('picks the counterexample with the lowest scenario index', () => {
     startFinding(run, 'best')
     worker(2).respond({ kind: 'found', scenario: 80, size: 20 })
     for (const who of [0, 1]) expect(worker(who).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 80 })
@@ -145,7 +145,7 @@ describe('a search of the page', () => {
     expect(finderOf(run).getState().found).toEqual({ from: 12, to: 7 })
   })
 
-  test('to stop then opens what was found, as simple as it is', () => {
+  test('opens a partly shrunk counterexample when stopped', () => {
     startFinding(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 30, size: 12 })
     expect(finderOf(run).getState().kind).toBe('searching')
@@ -158,7 +158,7 @@ describe('a search of the page', () => {
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
-  test('what is found opens at its start, with its steps, and its link in the address', () => {
+  test('opens the counterexample at time 0, with its tour and its link in the URL', () => {
     cores(2)
     startFinding(run, 'best')
     worker(0).respond({ kind: 'tried', scenarios: 500, events: 50_000 })
@@ -181,7 +181,7 @@ describe('a search of the page', () => {
     expect(worker(0).isTerminated).toBe(true)
   })
 
-  test('left while it searches, it searches no more, and nothing opens', () => {
+  test('terminates the workers and opens nothing after a reset', () => {
     startFinding(run, 'best')
     const before = run.state.getState().scenario
     leaveFinder(run)
@@ -192,8 +192,8 @@ describe('a search of the page', () => {
   })
 })
 
-describe('workers that are lost', () => {
-  test('are told of, and the others go on', async () => {
+describe('worker failures', () => {
+  test('are reported while the other workers continue', async () => {
     startFinding(run, 'best')
     await crash(1, 'no memory')
     expect(finderOf(run).getState()).toMatchObject({
@@ -205,7 +205,7 @@ describe('workers that are lost', () => {
     expect(finderOf(run).getState().kind).toBe('shrinking')
   })
 
-  test('with the find: the next best counts', async () => {
+  test('fall back to the next counterexample if the best one is lost', async () => {
     startFinding(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 9, size: 4 })
     worker(1).respond({ kind: 'found', scenario: 4, size: 4 })
@@ -215,7 +215,7 @@ describe('workers that are lost', () => {
     expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
   })
 
-  test('all of them: the search is over, and says so', async () => {
+  test('fail the search when no worker is left', async () => {
     cores(3)
     startFinding(run, 'best')
     await crash(0, 'no memory')
@@ -223,7 +223,7 @@ describe('workers that are lost', () => {
     expect(finderOf(run).getState().kind).toBe('failed')
   })
 
-  test('where no worker can be made, that is told', async () => {
+  test('are reported when a worker cannot be created', async () => {
     stubWorkers(new Error('forbidden here'))
     startFinding(run, 'best')
     await Promise.resolve()

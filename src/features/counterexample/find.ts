@@ -16,39 +16,44 @@ import { openAnother } from '../../services/persistence/current.ts'
 import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
+/**
+ * What to search for: one kind of violation, the clearest effect of the broken rules (`best`), or any
+ * violation (`any`).
+ */
 export type Wanted = SearchFindingKind | 'best' | 'any'
 
-/** What a search has tried so far. */
+/** Totals over all workers of a counterexample search. `seconds` is wall-clock time. */
 export interface Tried {
   readonly scenarios: number
   readonly events: number
   readonly seconds: number
 }
 
-/** What was found, and how many interventions it takes. */
+/** The number of interventions in a counterexample before (`from`) and after (`to`) shrinking. */
 export interface Found {
   readonly from: number
   readonly to: number
 }
 
-/** What is searched, as it was at the start. */
+/** The search target and cluster configuration, captured when the search starts. */
 export interface Subject {
   readonly wanted: Wanted
   readonly servers: number
   readonly settings: Settings
   readonly clocks: readonly number[]
-  /** What the broken rules are called, a line each; empty if none is. */
+  /** The names of the broken rules, one per line. Empty if there are none. */
   readonly broken: string
 }
 
+/** The status and progress of a counterexample search, as shown in its dialog. */
 export interface Finder {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
   readonly subject: Subject | null
-  /** What it looks for; `null` for anything that is promised. */
+  /** The kinds of violation being searched for, or `null` for all of them. */
   readonly looksFor: readonly SearchFindingKind[] | null
   readonly tried: Tried
   readonly found: Found | null
-  /** How many workers were started, and why some are lost. */
+  /** The number of workers started. */
   readonly workers: number
   readonly lost: string | null
 }
@@ -64,20 +69,20 @@ const IDLE: Finder = {
   lost: null,
 }
 
-/** With it the trap of Figure 8 is found soon, and small. */
+/** Chosen because it quickly finds a small counterexample for Figure 8 of the paper. */
 const FIRST_SEED = 6
 
-/** The search that begins with a run, and what is known of it. */
+/** Per-run search state: the store, the active coordinator and the next seed. */
 const searchOf = perRun(() => ({
   state: createStore<Finder>()(() => IDLE),
   hunt: null as Hunt | null,
-  /** The first search of a visit tries the same scenarios everywhere; each further one tries others. */
+  /** Incremented for each search, so the first is reproducible and later ones try new scenarios. */
   seed: FIRST_SEED,
 }))
 
+/** Returns the store with the state of a run's counterexample search. */
 export const finderOf = (run: Run) => searchOf(run).state
 
-/** How often the figures are told anew. */
 const TELL_MS = 150
 
 interface Candidate {
@@ -86,19 +91,22 @@ interface Candidate {
   readonly size: number
 }
 
-/** One search, shared out among workers. The find in the lowest scenario counts, however many there are. */
+/**
+ * Runs one search on a worker pool. The counterexample with the lowest scenario index wins, so the result
+ * does not depend on the number of workers.
+ */
 class Hunt {
   private readonly run: Run
   private readonly finder: ReturnType<typeof finderOf>
   private readonly pool: WorkerPool<SearchJob>
   private readonly tried = new Map<number, { scenarios: number; events: number }>()
   private readonly atWork = new Set<number>()
-  /** What searches before this one have tried in the same. */
+  /** Totals of the stopped searches that this one continues. */
   private readonly before: Tried
   private candidates: Candidate[] = []
   private winner: Candidate | null = null
   private readonly startedAt = performance.now()
-  /** When the search was over, and what was left was to make the find simple. */
+  /** Duration of the search phase, excluding shrinking. `null` until that phase ends. */
   private seconds: number | null = null
   private readonly timer: ReturnType<typeof setInterval>
 
@@ -120,7 +128,7 @@ class Hunt {
       size,
       job: (first, stride) => ({ kind: 'search', settings, clocks, wanted, seed, first, stride }),
       onReport: (report, who) => this.hear(report, who),
-      // A worker that cannot be made is told of before the pool is there.
+      // Deferred, because a failure to create a worker is reported before `this.pool` is assigned.
       onFail: (message, who) => queueMicrotask(() => this.lose(who, message)),
     })
   }
@@ -132,7 +140,7 @@ class Hunt {
     this.tell()
   }
 
-  /** What was found is opened as simple as it is by now. False if nothing was found yet. */
+  /** Opens the best counterexample so far without further shrinking. Returns false if there is none. */
   settle(): boolean {
     const best = this.winner ?? this.best()
     if (best === undefined) return false
@@ -191,7 +199,7 @@ class Hunt {
     this.rest(who)
   }
 
-  /** The lowest find counts once no worker is still at a lower one. */
+  /** Starts shrinking the best candidate once no worker can still find one with a lower index. */
   private decide(): void {
     const best = this.best()
     if (best === undefined) {
@@ -222,7 +230,7 @@ function end(run: Run): void {
   search.hunt = null
 }
 
-/** Begins a search in the cluster as it is set up at the moment on the screen; one that runs is given up. */
+/** Starts a counterexample search with the settings at the current position, canceling any running search. */
 export function startFinding(run: Run, wanted: Wanted): void {
   end(run)
   const subject = subjectNow(run, wanted)
@@ -240,7 +248,7 @@ function subjectNow(run: Run, wanted: Wanted): Subject {
   return { wanted, servers: scenario.servers, settings, clocks, broken: brokenNow(state) }
 }
 
-/** `no-op off, 3 servers` */
+/** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */
 function differenceText({ servers, settings }: Subject, found: CounterexampleScenario['scenario']): string {
   const other = diffSettings(settings, found.settings)
   const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
@@ -248,7 +256,7 @@ function differenceText({ servers, settings }: Subject, found: CounterexampleSce
   return [...changed, ...(found.servers === servers ? [] : [size])].join(', ')
 }
 
-/** Nothing more is tried. What was found is opened as it is; if nothing was, what was tried stays told. */
+/** Stops the search and opens the best counterexample so far. If there is none, the statistics stay visible. */
 export function stopFinding(run: Run): void {
   const { hunt } = searchOf(run)
   if (hunt === null || hunt.settle()) return
@@ -256,13 +264,13 @@ export function stopFinding(run: Run): void {
   finderOf(run).setState({ kind: 'stopped' })
 }
 
-/** The dialog was closed: then the search stops, too. */
+/** Cancels any running counterexample search and clears its results. */
 export function leaveFinder(run: Run): void {
   end(run)
   finderOf(run).setState(IDLE, true)
 }
 
-/** Opens what was found, at its start, with a stop at each step. The viewer's own work is kept. */
+/** Opens a counterexample paused at time 0, with an introductory step added to its tour. */
 function open(run: Run, { scenario }: CounterexampleScenario, link: string | null): Promise<void> {
   const { tried, found, subject } = finderOf(run).getState()
   const differs = subject === null ? '' : differenceText(subject, scenario)

@@ -8,7 +8,10 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { attemptOf, leaveChallenge, showHint } from './state/challenge.ts'
 import './challenge-bar.css'
 
-/** What is to be brought about; hints, one by one; and once it is done, the ways on. */
+/**
+ * Shows the active challenge's task and hints, or a success message once it is solved. Renders nothing
+ * without a challenge.
+ */
 export function ChallengeBar() {
   const run = useRun()
   const { challenge, isSolved, hints } = useStore(attemptOf(run))

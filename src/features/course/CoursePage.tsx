@@ -15,7 +15,7 @@ interface Props {
   readonly onTry: (challenge: Challenge) => void
 }
 
-/** All there is to learn by: lessons by chapter, challenges, and an answer to what somebody asks. */
+/** The course overview: either the lessons by chapter with a question search, or the list of challenges. */
 export function CoursePage({ part, onTry }: Props) {
   const done = useStore(progress, (state) => state.done)
   const isLessons = part === 'lessons'
@@ -144,7 +144,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
   )
 }
 
-/** The questions that have all the words, each with the stop that answers it. */
+/** Lists the questions that contain every word of the query, each linked to the lesson step that answers it. */
 function Answers({ wanted }: { wanted: string }) {
   const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
   const found = RAFT_FAQ.filter(({ text, lesson }) => {

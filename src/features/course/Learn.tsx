@@ -6,7 +6,7 @@ import { CoursePage } from './CoursePage.tsx'
 import { LessonPage } from './LessonPage.tsx'
 import { tryChallenge } from './state/challenge.ts'
 
-/** The course, or one lesson of it. The viewer's own run waits meanwhile. */
+/** Renders the course overview or a single lesson, depending on the route. */
 export function Learn({ route }: { route: RouteOf<'course' | 'lesson'> }) {
   const own = useRun()
   if (route.kind === 'lesson') return <LessonPage id={route.id} stop={route.stop} />

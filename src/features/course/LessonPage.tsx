@@ -13,7 +13,7 @@ interface Props {
   readonly stop: number
 }
 
-/** One lesson: the cluster, what there is to say at this stop, and the way on. */
+/** Plays the lesson `id` from the given 1-based step, or shows a not-found page. */
 export function LessonPage({ id, stop }: Props) {
   const lesson = findLesson(id)
   return lesson === undefined ? <NoLesson /> : <Taught key={id} lesson={lesson} stop={stop} />

@@ -15,7 +15,7 @@ import { useIsSeen } from './use-is-seen.ts'
 import { usePlayWhileSeen } from './use-play-while-seen.ts'
 import './embed.css'
 
-/** A cluster in a frame of another page. Nothing is simulated before somebody sees it. */
+/** Root component of the embed iframe. The simulation starts only when the iframe first becomes visible. */
 export function EmbedPage() {
   const options = useMemo(() => embedOptions(location.search), [])
   const { theme } = options
@@ -23,7 +23,7 @@ export function EmbedPage() {
   const [wasSeen, setWasSeen] = useState(false)
   if (isSeen && !wasSeen) setWasSeen(true)
   useEffect(() => {
-    // For this frame alone: nothing is kept.
+    // Applies to this iframe only and is not saved.
     if (theme !== null) preferences.setState({ theme })
   }, [theme])
   return wasSeen ? <Open options={options} isSeen={isSeen} /> : null

@@ -16,11 +16,13 @@ import type { EmbedOptions } from './options.ts'
 interface Props {
   readonly told: Told
   readonly options: EmbedOptions
-  /** Where all of it can be seen, and changed. */
+  /** URL of the same content in the full application. */
   readonly address: string
 }
 
-/** The cluster, its logs, what happens in words, and the little that it takes to follow it. */
+/**
+ * The compact player in the embed iframe: the stage and a caption, with optional logs and playback controls.
+ */
 export function Embedded({ told, options, address }: Props) {
   const hasStory = useTour((tour) => tour.legs.length > 0)
   if (told.other !== null && isSlotFilled('comparisonView'))

@@ -7,18 +7,18 @@ import type { ActWithScenes } from '../../services/tour/tour.ts'
 import type { Comparison } from '../../services/ui-state/page.ts'
 import type { EmbedOptions } from './options.ts'
 
-/** What a frame shows. */
+/** The scenario, lesson or comparison shown in an embed iframe. */
 export interface Told {
   readonly scenario: Scenario
-  /** A lesson, and where in it to begin, from 0 on; `null` for a scenario, whose story comes with it. */
+  /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
   readonly lesson: { readonly acts: readonly ActWithScenes[]; readonly stop: number } | null
-  /** Shown beside the scenario. */
+  /** A second scenario to show side by side, if any. */
   readonly other: Comparison | null
 }
 
 const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Share dialog.'
 
-/** What the fragment of an address leads to, or a sentence about what is wrong with it. */
+/** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
 export async function findTold(fragment: string, { from }: EmbedOptions): Promise<Told | string> {
   const route = parseRoute(fragment)
   if (route.kind !== 'lesson' && scenarioLinkOf(route) === null) return NO_SCENARIO

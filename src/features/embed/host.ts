@@ -1,16 +1,19 @@
-/** A message of the page around the frame. */
+/** A message from the embedding page. `whitewater` is the command's name. */
 export type Order = Readonly<Record<string, unknown>> & { readonly whitewater: string }
 
-/** The page around the frame, as far as it has named itself in the frame's address. */
+/** A `postMessage` connection from the iframe to the page that embeds it. */
 export interface Host {
   readonly tell: (what: string, about?: Readonly<Record<string, unknown>>) => void
   readonly onOrder: (listener: (order: Order) => void) => () => void
 }
 
-/** A page opened from disk has no origin of its own: it is called this, and cannot be named as a target. */
+/** The origin of a page opened from disk. It is not a valid `postMessage` target. */
 const NO_ORIGIN = 'null'
 
-/** Nobody else is listened to, and nobody else is told anything. `null` if the origin is none. */
+/**
+ * Connects to the parent window, exchanging messages only with `origin`. Returns `null` outside an iframe or
+ * if the origin is missing or invalid.
+ */
 export function hostAt(origin: string | null): Host | null {
   if (window.parent === window || origin === null || !isOrigin(origin)) return null
   const { parent } = window

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { embedOptions } from './options.ts'
 
-describe('the options of a frame', () => {
-  test('can be left out', () => {
+describe('parseEmbedOptions', () => {
+  test('returns the defaults for an empty query', () => {
     expect(embedOptions('')).toEqual({
       theme: null,
       hasControls: true,
@@ -15,7 +15,7 @@ describe('the options of a frame', () => {
     })
   })
 
-  test('are read from its address', () => {
+  test('reads every option', () => {
     const query =
       '?theme=dark&controls=no&logs=no&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
     expect(embedOptions(query)).toEqual({
@@ -31,7 +31,7 @@ describe('the options of a frame', () => {
   })
 
   test.each(['?from=-1&to=x', '?from=&to=', '?from=1e99&to=Infinity', '?from=20&to=10', '?theme=pink'])(
-    'are left out where they make no sense: %s',
+    'ignores invalid values: %s',
     (query) => {
       const { theme, to } = embedOptions(query)
       expect({ theme, to }).toEqual({ theme: null, to: null })

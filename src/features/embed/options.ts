@@ -1,21 +1,23 @@
-/** How a cluster within another page looks and behaves: what the address of the frame asks for. */
+/** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {
-  /** `null` follows the viewer's system. */
+  /** `null` follows the system theme. */
   readonly theme: 'light' | 'dark' | null
   readonly hasControls: boolean
   readonly hasLogs: boolean
-  /** Plays as soon as it is seen, and goes on when it is seen again. */
+  /** Starts playback when the iframe first becomes visible. */
   readonly autoplay: boolean
-  /** The part that is played, in ms; `null` leaves it open. */
+  /** Start and end of playback in simulated milliseconds. `null` means no limit. */
   readonly from: number | null
   readonly to: number | null
-  /** The page around the frame: only it is listened to, and told anything. `null` is nobody. */
+  /**
+   * Origin of the embedding page, the only one with which messages are exchanged. `null` disables messaging.
+   */
   readonly host: string | null
-  /** It stands on a slide, and waits until it is told that the slide is shown. */
+  /** Whether the iframe is on a reveal.js slide and must wait for `slide:start`. */
   readonly isOnSlide: boolean
 }
 
-/** Reads the query of an address. What makes no sense is as if it were not there. */
+/** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
 export function embedOptions(query: string): EmbedOptions {
   const asked = new URLSearchParams(query)
   const theme = asked.get('theme')
@@ -38,5 +40,5 @@ function msIn(asked: URLSearchParams, name: string): number | null {
   return ms >= 0 && ms <= LATEST_MS ? ms : null
 }
 
-/** An hour of simulated time: nobody waits for more in a frame. */
+/** Upper limit for `from` and `to`: one hour of simulated time. */
 const LATEST_MS = 3_600_000

@@ -8,13 +8,16 @@ import type { Frame } from '../../engine/protocol/protocol.ts'
 import { pause, play, stepEvent } from '../../services/actions/navigate.ts'
 import { isAtStop, tourOf } from '../../services/tour/tour.ts'
 
-/** What the page around a frame is told. docs/embed.md describes every message. */
+/** Posts a message to the embedding page. docs/embed.md lists the message types. */
 type Tell = (what: string, about?: Readonly<Record<string, unknown>>) => void
 
-/** Of a leap over more events than anybody reads, the last ones are told. */
+/** After a long seek, only this many of the most recent events are posted. */
 const MOST_EVENTS = 200
 
-/** Tells the page around the frame what happens in a run. Returns how to end that. */
+/**
+ * Posts a run's events, playback changes and tour steps to the embedding page. Returns an unsubscribe
+ * function.
+ */
 export function report(run: Run, tell: Tell): () => void {
   const tour = tourOf(run)
   let isReady = false
@@ -58,7 +61,7 @@ function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: T
   if (frame.end !== null && before.end === null) say('ended', { ms: frame.end.at / 1000 })
 }
 
-/** Does what the page around the frame asks for. Returns what is wrong with it, or `null`. */
+/** Executes a command from the embedding page. Returns an error message, or `null` on success. */
 export function obey(run: Run, order: Readonly<Record<string, unknown>>, tell: Tell): string | null {
   switch (order['whitewater']) {
     case 'play':

@@ -10,7 +10,10 @@ export interface Shown {
   readonly told: Told
 }
 
-/** A run of its own for what the address names, at rest; a sentence if that is nothing; `null` until it is known. */
+/**
+ * Creates a paused run for the content at a URL fragment. Returns `null` while loading and an error message
+ * on failure.
+ */
 export function useEmbeddedRun(fragment: string, options: EmbedOptions): Shown | string | null {
   const [shown, setShown] = useState<Shown | string | null>(null)
   useEffect(() => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { hostAt } from './host.ts'
 import type { EmbedOptions } from './options.ts'
 
-/** Whether the frame is in view: not scrolled away, and not on another slide of a reveal.js deck, which tells its frames. */
+/** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */
 export function useIsSeen(options: EmbedOptions): boolean {
   const [isInView, setInView] = useState(false)
   const [isSlideShown, setSlideShown] = useState(!options.isOnSlide)

@@ -4,7 +4,9 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { pause, play } from '../../services/actions/navigate.ts'
 import type { EmbedOptions } from './options.ts'
 
-/** Time stands while nobody sees the frame, and goes on afterwards; at the end of the part that is shown, it rests. */
+/**
+ * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the `to` option's time.
+ */
 export function usePlayWhileSeen(run: Run | null, isSeen: boolean, { autoplay, to }: EmbedOptions): void {
   const goesOn = useRef(autoplay)
   useEffect(() => {

@@ -6,7 +6,7 @@ interface Props<T extends string | number> {
   readonly names: Readonly<Record<T, string>>
 }
 
-/** One of several. */
+/** A labeled group of radio buttons, styled as a segmented control. */
 export function Choice<T extends string | number>({
   title,
   all,
@@ -30,7 +30,7 @@ export function Choice<T extends string | number>({
   )
 }
 
-/** Any of several, in their order. */
+/** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
 export function Choices<T extends string | number>({
   title,
   all,

@@ -12,12 +12,12 @@ const TOP = 24
 const PITCH = 42
 const CELL = 32
 const KEY = 20
-/** Between two cells. */
 const GAP = 3
 const LETTER = 6.9
 const NARROWEST = 47
 const WIDEST = 92
 
+/** The pixel size and column layout of the logs in an exported image. */
 export interface LogsLayout {
   readonly width: number
   readonly height: number
@@ -25,13 +25,13 @@ export interface LogsLayout {
   readonly columns: number
 }
 
-/** The part of the logs that is shown. */
+/** The visible range of log indexes. */
 interface View extends Pick<LogsLayout, 'column' | 'columns'> {
-  /** The index in the first column. */
+  /** The log index in the first column. */
   readonly first: number
 }
 
-/** Room for the ends of the logs, as much of them as there is room for. */
+/** Chooses a column width and count that fit the logs into `maxWidth` pixels. */
 export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
   const longest = Math.max(0, ...servers.map(({ lastIndex }) => lastIndex))
   const letters = Math.max(
@@ -40,7 +40,7 @@ export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
   )
   const column = Math.min(WIDEST, Math.max(NARROWEST, Math.ceil(letters * LETTER + 14)))
   const most = Math.max(1, Math.floor((room - NAMES) / column))
-  // Free columns say that logs can grow.
+  // Leave empty columns to suggest that the logs can grow.
   const columns = Math.min(most, Math.max(longest + 1, 6))
   return { width: NAMES + columns * column, height: TOP + servers.length * PITCH + KEY, column, columns }
 }
@@ -48,7 +48,7 @@ export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
 const wordsOf = ({ command }: Entry): string =>
   command.kind === 'Configuration' ? formatCompactConfiguration(command.configuration) : commandText(command)
 
-/** The logs as on the page, with nothing that scrolls. */
+/** Renders the last entries of every server's log as a static SVG for export. */
 export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayout }) {
   const { servers } = frame
   const { column, columns, width, height } = layout
@@ -164,7 +164,7 @@ function Cell({ server: { commitIndex, doomedFrom, writing, lastIndex }, entry, 
   )
 }
 
-/** The commit index as a bar behind its column, and what the leader knows below the row. */
+/** Draws the commitIndex bar, and the leader's nextIndex and matchIndex markers below the row. */
 function Marks({ server, peer, view }: { server: ServerFrame; peer: PeerFrame | null; view: View }) {
   const { first, columns, column } = view
   const isIn = (index: number) => index >= first && index < first + columns

@@ -28,17 +28,16 @@ interface Wanted {
   readonly parts: readonly Part[]
   readonly ink: Ink
   readonly form: (typeof FORMS)[number]
-  /** Pixels of a PNG to each of the picture's own. */
+  /** PNG pixels per SVG unit. */
   readonly scale: (typeof SCALES)[number]
 }
 
-/** Pictures for one text are made alike. */
+/** Remembered between openings of the dialog, so that a series of exports looks consistent. */
 let last: Wanted = { parts: ['stage', 'logs'], ink: 'light', form: 'svg', scale: 2 }
 
-/** As many entries as a picture has room for. */
 const COLUMNS = 24
 
-/** The moment on the screen as a picture, or the way to it as a film: for slides, papers and bug reports. */
+/** Dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
 export function PictureDialog() {
   const run = useRun()
   const moment = useMoment(run)
@@ -59,7 +58,7 @@ export function PictureDialog() {
     if (isFilm) void make({ ...span, parts, ink, form }, name)
     else void savePicture(picture, `${name}.${form}`, form === 'png' ? scale : null)
   }
-  // The focus stays on the one button that starts a film and cancels it.
+  // One button both starts and cancels a video export, so that it keeps the focus.
   const ways = (
     <div className="picture-ways">
       {making !== null && <progress value={making.done} aria-label="Making the film" />}
@@ -132,14 +131,14 @@ const sizesOf = ({ width, height }: Picture): Readonly<Record<(typeof SCALES)[nu
   return { 1: size(1), 2: size(2), 4: size(4) }
 }
 
-/** The film as far as it is. */
+/** Shows the video frame that is being encoded. */
 function Unfinished({ canvas }: { canvas: HTMLCanvasElement }) {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => box.current?.replaceChildren(canvas), [canvas])
   return <div ref={box} className="picture-unfinished" />
 }
 
-/** As SVG, or in pixels at a scale. */
+/** Downloads the image as a PNG at `scale`, or as SVG if `scale` is `null`. */
 async function savePicture(picture: Picture, name: string, scale: number | null): Promise<void> {
   try {
     if (scale === null) download(name, picture.svg, 'image/svg+xml')
@@ -150,7 +149,10 @@ async function savePicture(picture: Picture, name: string, scale: number | null)
   }
 }
 
-/** The moment on the screen, which rests meanwhile, with more of its logs than the page has room for. */
+/**
+ * Pauses playback and fetches the current frame with enough log entries for export. Returns `null` while
+ * loading.
+ */
 function useMoment(run: Run): Moment | null {
   const [moment, setMoment] = useState<Moment | null>(null)
   useEffect(() => {
@@ -176,7 +178,7 @@ function usePicture(run: Run, moment: Moment | null, parts: readonly Part[], ink
   const [picture, setPicture] = useState<Picture | null>(null)
   useEffect(() => {
     if (moment === null) return
-    // React can draw this only when it has drawn the page.
+    // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const easel = new Easel(run, ink)
       const title = `${titleOf(run.state.getState().scenario.name)}, ${msText(moment.now)} ms`

@@ -4,18 +4,20 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { speedText } from '../../ui/components/format.ts'
 import { lengthOf } from './film.ts'
 
-/** What a film shows, in µs, at 1/slowdown of its speed. */
+/** The range of simulated time to export, in µs, played at 1/slowdown of real speed. */
 export interface Span {
   readonly from: number
   readonly to: number
   readonly slowdown: number
 }
 
-/** A film that is made without further ado takes so many seconds at most. */
 const USUAL = 8
 const LONGEST = 180
 
-/** What led to the moment on the screen, no further back than the last stop; at the start of a run, what comes next. */
+/**
+ * Returns a video range that ends at `now` (µs) and starts no earlier than the previous tour step. If that
+ * would be very short, the range starts at `now` instead.
+ */
 export function usualSpan(run: Run, now: number): Span {
   const { scenario, slowdown } = run.state.getState()
   const usual = (USUAL * 1e6) / slowdown
@@ -25,7 +27,7 @@ export function usualSpan(run: Run, now: number): Span {
   return { from: now, to: Math.min(now + usual, ...times.filter((at) => at > now)), slowdown }
 }
 
-/** Why there can be no film of a span; `null` if there can. */
+/** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
 export function whyNoFilm({ from, to, slowdown }: Span): string | null {
   if (!(from >= 0 && to > from)) return 'The film must end after it starts.'
   if (lengthOf({ from, to, slowdown }) > LONGEST)
@@ -33,6 +35,7 @@ export function whyNoFilm({ from, to, slowdown }: Span): string | null {
   return null
 }
 
+/** Form fields for a video's start, end and speed, with the resulting duration or a validation error. */
 export function SpanFields({ span, onChange }: { span: Span; onChange: (span: Span) => void }) {
   const id = useId()
   const why = whyNoFilm(span)

@@ -10,12 +10,15 @@ import { LeadershipTransferArrow } from '../../ui/cluster/stage/Transfer.tsx'
 interface Props {
   readonly frame: Frame
   readonly layout: StageLayout
-  /** What `clientWords` tells of them. */
+  /** The clients' state, serialized as the stage's client markers expect it. */
   readonly clients: string
   readonly isBlack: boolean
 }
 
-/** The servers as on the page, without what is selected or pointed at. What moves between them comes before the roles. */
+/**
+ * Renders the servers and their role labels as two SVG layers, so that messages can be drawn in between.
+ * Omits selection and highlights.
+ */
 export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlack }: Props) {
   const speaker = findConfigurationSource(servers)
   return (

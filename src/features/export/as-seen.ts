@@ -2,12 +2,12 @@ import { painted } from './ink.ts'
 import { number } from './numbers.ts'
 import { escaped, textAsSvg } from './text.ts'
 
-/** What says where a shape is; its look is in the page's style sheets. */
+/** Attributes copied from the element. Appearance comes from its computed style instead. */
 const PLACES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2', 'd']
 
 /**
- * An SVG element of the page as it is seen there, without the page's style sheets, scripts and fonts: any program that knows
- * SVG draws it in the same way.
+ * Serializes a mounted SVG element as standalone markup, with computed styles inlined and text converted to
+ * outlines. Returns an empty string if the element is hidden.
  */
 export function asSeen(element: Element, isUsed = false): string {
   const style = getComputedStyle(element)
@@ -25,7 +25,7 @@ export function asSeen(element: Element, isUsed = false): string {
       return used === null ? '' : group(element, style, asSeen(used, true))
     }
     case 'text':
-      // What has a name is drawn where it is used, over all else.
+      // Text with an ID is drawn only where a `<use>` in the top layer references it.
       return element.id !== '' && !isUsed ? '' : text(element, style)
     default:
       return shape(element, style)
@@ -94,6 +94,6 @@ function line({ strokeWidth, strokeDasharray, strokeLinecap, strokeLinejoin }: C
   ].join('')
 }
 
-/** With no more digits than a picture needs. */
+/** Rounds every number in an attribute value to two decimals. */
 const shortened = (numbers: string): string =>
   numbers.replace(/-?\d+\.\d{3,}/g, (found) => number(Number(found)))

@@ -17,32 +17,36 @@ import { escaped } from './text.ts'
 import { TimelinePicture, timelineHeight, viewUpTo } from './timeline-picture.ts'
 import './picture.css'
 
-/** What there is to see, from top to bottom. */
+/** The views that an exported image can include, in layout order. */
 export const PARTS = ['stage', 'logs', 'timeline'] as const
 export type Part = (typeof PARTS)[number]
-/** Black is for paper: it says with shapes, numbers and words what colours say elsewhere. */
+/** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
 export const INKS = ['light', 'dark', 'black'] as const
 export type Ink = (typeof INKS)[number]
 
+/** A standalone SVG document and its size in pixels. */
 export interface Picture {
   readonly svg: string
   readonly width: number
   readonly height: number
 }
 
+/** The simulation state and time that an exported image shows. */
 export interface Moment {
   readonly frame: Frame
-  /** In µs. */
+  /** Simulated time in µs. */
   readonly now: number
-  /** Simulated time runs at 1/slowdown of real time; what is lost bursts as long as it is seen to. */
+  /**
+   * Playback runs at 1/slowdown of real speed. Determines how long the animation of a dropped message lasts.
+   */
   readonly slowdown?: number
 }
 
 const EDGE = 16
-/** The width of a part that stands alone. */
+/** Width of a section that has its row to itself. */
 const ALONE = 904
 const STAGE = 560
-/** The size of the stage beside the logs, and the room that they have. */
+/** The stage's size and the logs' maximum width when they share a row. */
 const BESIDE = { width: 640, height: 460, logs: 670 }
 const INSETS = { top: 14, bottom: 14 }
 
@@ -54,7 +58,7 @@ interface Place {
   readonly height: number
 }
 
-/** Where the parts of a picture are: in a film, all through it. */
+/** The size of an exported image and the positions of its sections, in pixels. Constant throughout a video. */
 export interface Arrangement {
   readonly places: readonly Place[]
   readonly logs: LogsLayout
@@ -62,7 +66,7 @@ export interface Arrangement {
   readonly height: number
 }
 
-/** Draws moments of a run as pictures that need nothing of this page. */
+/** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
 export class Easel {
   private readonly run: Run
   private readonly ink: Ink
@@ -159,7 +163,10 @@ export class Easel {
   }
 }
 
-/** The stage and the logs side by side, with time below. */
+/**
+ * Lays out the selected sections of an exported image: the stage and logs side by side, with the timeline
+ * below.
+ */
 export function arrange(parts: readonly Part[], frame: Frame): Arrangement {
   const has = (part: Part) => parts.includes(part)
   const isBeside = has('stage') && has('logs')

@@ -1,10 +1,10 @@
 import { say } from '../../services/ui-state/page.ts'
 import type { Picture } from './draw.tsx'
 
-/** The address of a picture that is not saved anywhere. The page's policy allows pictures as text, and no others. */
+/** Encodes SVG markup as a `data:` URL. The content security policy does not allow `blob:` images. */
 export const addressOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`
 
-/** The picture in pixels, so many to each of its own. */
+/** Rasterizes an image at `scale` pixels per SVG unit. Rejects if the browser cannot encode the PNG. */
 export async function asPng(picture: Picture, scale: number): Promise<Blob> {
   const canvas = document.createElement('canvas')
   canvas.width = picture.width * scale
@@ -15,10 +15,11 @@ export async function asPng(picture: Picture, scale: number): Promise<Blob> {
   return blob
 }
 
-/** Copies the picture in pixels: that is what slides and texts take. */
+/** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */
 export async function copyPicture(picture: Picture, scale: number): Promise<void> {
   try {
-    // Safari lets a page copy only straight from the click, so it is given the promise.
+    // Safari allows clipboard writes only synchronously in the click handler, so pass the promise without
+    // awaiting it.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': asPng(picture, scale) })])
     say('Picture copied')
   } catch {
@@ -26,7 +27,7 @@ export async function copyPicture(picture: Picture, scale: number): Promise<void
   }
 }
 
-/** Draws a picture on a canvas, which it fills. */
+/** Draws an SVG image, scaled to fill the canvas. */
 export async function paint(canvas: HTMLCanvasElement, { svg }: Picture): Promise<void> {
   const image = new Image()
   image.src = addressOf(svg)

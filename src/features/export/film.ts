@@ -6,9 +6,9 @@ import { paint } from './files.ts'
 import { type FilmForm, gifReel, RATES, videoReel } from './reels.ts'
 import { viewBetween } from './timeline-picture.ts'
 
-/** A span of time as a film. */
+/** The time range, content and file format of a video export. */
 export interface Film {
-  /** In µs. */
+  /** Start and end in simulated µs. */
   readonly from: number
   readonly to: number
   /** Simulated time runs at 1/slowdown of real time. */
@@ -18,26 +18,29 @@ export interface Film {
   readonly form: FilmForm
 }
 
-/** About as wide a film is, in pixels. A GIF grows much faster than a video. */
+/** Output width in pixels. GIFs are narrower because they compress much worse. */
 const WIDTHS = { video: 1440, gif: 900 } as const
-/** The last frame stays so long, in real seconds: time enough to look at where it has come to. */
+/** How long the last frame is held. */
 const REST = 1
 
-/** How long it takes to watch, in seconds. */
+/** Returns a video's duration in seconds, including the hold on its last frame. */
 export const lengthOf = ({ from, to, slowdown }: Pick<Film, 'from' | 'to' | 'slowdown'>): number =>
   ((to - from) * slowdown) / 1e6 + REST
 
 export interface Making {
-  /** As many entries as there is room for. */
+  /** The maximum number of log entries to show per server. */
   readonly columns: number
-  /** Each frame is drawn on it first. */
+  /** Each frame is drawn here before it is encoded. */
   readonly canvas: HTMLCanvasElement
   readonly signal: AbortSignal
-  /** Told which part is done, from 0 to 1. */
+  /** Called after each frame with the completed fraction, from 0 to 1. */
   onProgress(done: number): void
 }
 
-/** Draws a film frame by frame. It asks for moments that are not shown: the page stays as it is. `null` if it was cancelled. */
+/**
+ * Renders and encodes a video frame by frame without moving the playhead. Resolves to `null` if aborted, and
+ * rejects if the simulation or the encoder fails.
+ */
 export async function makeFilm(
   run: Run,
   film: Film,
@@ -53,11 +56,11 @@ export async function makeFilm(
   const last = await at(to)
   const arrangement = arrange(parts, last)
   const view = viewBetween(from, to, arrangement.width)
-  // Videos have an even number of pixels each way.
+  // Video codecs require even dimensions.
   const scale = WIDTHS[form] / arrangement.width
   canvas.width = 2 * Math.round((arrangement.width * scale) / 2)
   canvas.height = 2 * Math.round((arrangement.height * scale) / 2)
-  // Of a GIF, each pixel is read.
+  // The GIF encoder reads back every frame's pixels.
   canvas.getContext('2d', { willReadFrequently: form === 'gif' })
   const reel = await (form === 'gif' ? gifReel : videoReel)(canvas)
   const easel = new Easel(run, ink)
@@ -76,7 +79,7 @@ export async function makeFilm(
   } finally {
     if (signal.aborted) reel.cancel()
     easel.remove()
-    // Of a long run, only what is around one moment is on record: that of the page is again.
+    // A long run keeps records only around the last requested position, so request the playhead's again.
     await at(run.player.now).catch(() => undefined)
   }
 }

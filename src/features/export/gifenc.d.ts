@@ -1,4 +1,4 @@
-/** What is used of the package, which comes without types. */
+/** Types for the parts of gifenc that we use. The package ships none. */
 declare module 'gifenc' {
   type Palette = number[][]
 

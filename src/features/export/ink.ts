@@ -3,7 +3,7 @@ import { number } from './numbers.ts'
 const known = new Map<string, readonly [color: string, opacity: number]>()
 let pen: CanvasRenderingContext2D | null = null
 
-/** A colour as every program reads it, and how much it covers: style sheets have many other ways to say it. */
+/** Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. */
 export function inkOf(color: string): readonly [color: string, opacity: number] {
   const found = known.get(color)
   if (found !== undefined) return found
@@ -19,7 +19,10 @@ export function inkOf(color: string): readonly [color: string, opacity: number] 
   return ink
 }
 
-/** `fill` or `stroke` with a colour that may let something through; nothing is written of what cannot be seen. */
+/**
+ * Returns the SVG `fill` or `stroke` attribute for a CSS color, with a leading space and an opacity attribute
+ * if needed. An invisible stroke yields an empty string.
+ */
 export function painted(how: 'fill' | 'stroke', color: string, alpha = 1): string {
   const [ink, opacity] = color === 'none' ? ['none', 1] : inkOf(color)
   if (opacity === 0 || ink === 'none') return how === 'fill' ? ' fill="none"' : ''

@@ -1,7 +1,7 @@
 import OUTLINES from '../../ui/fonts/outlines.json'
 import { number } from './numbers.ts'
 
-/** How a text looks, as style sheets have it. */
+/** CSS font properties. `size` is in pixels. */
 export interface Type {
   readonly family: string
   readonly weight: number
@@ -9,13 +9,12 @@ export interface Type {
 }
 
 export interface Written {
-  /** An SVG path around the point at the left of the base line, in units of which `UNITS` make the type's size. */
+  /** SVG path data in font units, with the origin at the left end of the baseline. */
   readonly path: string
-  /** In the same units. */
+  /** Advance width in font units. */
   readonly width: number
 }
 
-/** What an outline's numbers count. */
 export const UNITS = 1000
 
 type Outline = readonly (number | string)[]
@@ -24,12 +23,12 @@ const FACES: Readonly<Record<string, Readonly<Record<string, Outline>>>> = OUTLI
 const written = new Map<string, Written | null>()
 
 /**
- * A text as shapes, so that it looks the same in programs that have none of the page's fonts. `null` if it has a letter that
- * is not in them.
+ * Converts text to glyph outlines, so that it looks the same without our fonts. Returns `null` if a glyph is
+ * missing.
  */
 export function write(text: string, { family, weight }: Omit<Type, 'size'>): Written | null {
   const name = family.includes('Mono') ? 'JetBrains Mono' : 'Inter'
-  // Only these were drawn (src/tooling/fonts/outline-fonts.mjs).
+  // Outlines exist only for these weights (see src/tooling/fonts/outline-fonts.mjs).
   const drawn = name === 'Inter' ? (weight < 575 ? 500 : 650) : weight < 600 ? 500 : 700
   const key = `${drawn} ${name} ${text}`
   const known = written.get(key)
@@ -50,7 +49,7 @@ function draw(text: string, font: string, letters: (typeof FACES)[string]): Writ
     if (letter.trim() === '') continue
     const outline = letters[letter]
     if (outline === undefined) return null
-    // Measured with what stands before it: some pairs of letters stand closer.
+    // Measure together with the preceding text to include kerning.
     const left = widthOf(before) - widthOf(letter)
     for (let i = 0; i < outline.length; i += 3)
       path += `M${number(Number(outline[i]) + left, 0)} ${outline[i + 1]}${outline[i + 2]}`
@@ -66,7 +65,7 @@ function measuring(): CanvasRenderingContext2D {
   return pen
 }
 
-/** Resolves when texts can be measured as the page writes them. */
+/** Loads the fonts needed to measure text in exported images. Await it before rendering one. */
 export const fontsAreHere = (): Promise<unknown> =>
   Promise.all(
     ['500 9px Inter', '650 9px Inter', '500 9px "JetBrains Mono"'].map((font) => document.fonts.load(font)),

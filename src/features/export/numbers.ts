@@ -1,2 +1,2 @@
-/** A number as short as a picture needs it. */
+/** Formats a number with at most `digits` decimals and no trailing zeros. */
 export const number = (value: number, digits = 2): string => `${Number(value.toFixed(digits))}`

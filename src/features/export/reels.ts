@@ -1,21 +1,24 @@
-/** Takes the frames of a film one by one, each as it stands on the canvas, and makes a file of them. */
+/** Encodes successive contents of a canvas into a video or GIF file. */
 export interface Reel {
-  /** Of the file's name. */
+  /** The file extension, including the dot. */
   readonly ending: string
   add(frame: number): Promise<void>
   finish(): Promise<Blob>
-  /** Nothing more comes of it. */
+  /** Discards the output and releases the encoder. */
   cancel(): void
 }
 
-/** Frames a second. */
+/** Frames per second for each output format. */
 export const RATES = { video: 30, gif: 12.5 } as const
 export type FilmForm = keyof typeof RATES
 
-/** Few browsers can do it in a page that did not come over a safe connection. */
+/** Whether WebCodecs video encoding is available. Most browsers require a secure context. */
 export const canMakeVideo = (): boolean => 'VideoEncoder' in globalThis
 
-/** H.264 in MP4 plays in every program for slides; where the browser cannot write it, there is WebM. */
+/**
+ * Creates an encoder for H.264 in MP4, which presentation software supports best, falling back to WebM.
+ * Rejects if no codec is available.
+ */
 export async function videoReel(canvas: HTMLCanvasElement): Promise<Reel> {
   const {
     BufferTarget,
@@ -33,7 +36,7 @@ export async function videoReel(canvas: HTMLCanvasElement): Promise<Reel> {
   const target = new BufferTarget()
   const format = isMp4 ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat()
   const output = new Output({ format, target })
-  // With less, there are traces of what has moved on.
+  // Lower quality leaves ghost trails behind moving messages.
   const source = new CanvasSource(canvas, { codec, quality: QUALITY_VERY_HIGH })
   output.addVideoTrack(source, { frameRate: RATES.video })
   await output.start()
@@ -48,7 +51,7 @@ export async function videoReel(canvas: HTMLCanvasElement): Promise<Reel> {
   }
 }
 
-/** One of a GIF's colours lets through what was there before. */
+/** One of a GIF's 256 palette entries is reserved for transparency. */
 const COLORS = 255
 
 export async function gifReel(canvas: HTMLCanvasElement): Promise<Reel> {
@@ -64,7 +67,7 @@ export async function gifReel(canvas: HTMLCanvasElement): Promise<Reel> {
       const palette = quantize(pixels, COLORS)
       const indexes = applyPalette(pixels, palette)
       const now = new Uint32Array(pixels.buffer)
-      // What has not changed takes no room in the file.
+      // Unchanged pixels become transparent, which compresses well.
       if (before !== null)
         for (let i = 0; i < now.length; i++) if (now[i] === before[i]) indexes[i] = palette.length
       encoder.writeFrame(indexes, width, height, {

@@ -3,10 +3,10 @@ import { painted } from './ink.ts'
 import { number } from './numbers.ts'
 import { textAsSvg } from './text.ts'
 
-/** Where the middle of a line of text is above its base line, as a part of its size. */
+/** Distance from the alphabetic baseline to the `middle` baseline. */
 const MIDDLE = 0.364
 
-/** What `save` keeps, as a canvas has it. */
+/** The initial drawing state. `save` and `restore` copy these properties. */
 const STYLE = {
   fillStyle: '#000',
   strokeStyle: '#000',
@@ -23,7 +23,10 @@ const STYLE = {
 }
 type Style = typeof STYLE
 
-/** Has what the page's canvases are drawn with, and makes SVG of it: one drawing serves the screen and pictures. */
+/**
+ * Implements the subset of the Canvas 2D API that our renderers use and records it as SVG, so that the screen
+ * and exports share drawing code.
+ */
 class SvgPen {
   readonly parts: string[] = []
   private readonly saved: Style[] = []
@@ -82,7 +85,7 @@ class SvgPen {
       `${number(x + radius * Math.cos(angle))} ${number(y + radius * Math.sin(angle))}`
     const half = (from + to) / 2
     const way = `A${number(radius)} ${number(radius)} 0 0 1`
-    // In two parts: the ends of a whole circle are one point.
+    // Two halves, because a single SVG arc cannot draw a full circle.
     this.path += `M${point(from)}${way} ${point(half)}${way} ${point(to)}`
   }
 
@@ -172,7 +175,7 @@ class SvgPen {
   }
 }
 
-/** What a drawing for a canvas looks like, as SVG. */
+/** Runs Canvas 2D drawing code against a recording context and returns the equivalent SVG elements. */
 export function drawn(draw: (pen: Pen) => void): string {
   const pen = new SvgPen()
   draw(pen as unknown as Pen)

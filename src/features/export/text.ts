@@ -9,14 +9,17 @@ export interface Text extends Type {
   readonly anchor: string
   readonly fill: string
   readonly alpha?: number
-  /** A rim around the letters, which keeps them apart from what is behind them. */
+  /** An outline around the glyphs that separates them from the background. */
   readonly rim?: { readonly color: string; readonly width: number } | undefined
 }
 
-/** How much of a text's width is to the left of its place. */
+/** For each text alignment, the fraction of the width that lies left of the anchor point. */
 const BEFORE: Readonly<Record<string, number>> = { middle: 0.5, center: 0.5, end: 1, right: 1 }
 
-/** A text as SVG. */
+/**
+ * Returns SVG markup for a line of text: outline paths if all glyphs are available, or else a `<text>`
+ * element.
+ */
 export function textAsSvg({ text, x, y, anchor, fill, alpha = 1, rim, ...type }: Text): string {
   const written = write(text, type)
   if (written === null) return fill === 'none' ? '' : asWords({ text, x, y, anchor, fill, ...type })
@@ -32,12 +35,13 @@ export function textAsSvg({ text, x, y, anchor, fill, alpha = 1, rim, ...type }:
     : `${around}<path ${place} d="${written.path}"${painted('fill', fill, alpha)}/>`
 }
 
-/** With letters that the page's fonts do not have: whoever opens the picture has some font for them. */
+/** Fallback for glyphs that our fonts lack. Relies on the fonts of the SVG viewer. */
 function asWords({ text, x, y, anchor, fill, family, weight, size }: Omit<Text, 'rim'>): string {
   const at = BEFORE[anchor] === 0.5 ? 'middle' : BEFORE[anchor] === 1 ? 'end' : 'start'
   const font = family.includes('Mono') ? 'monospace' : 'sans-serif'
   return `<text x="${number(x)}" y="${number(y)}" text-anchor="${at}" font-family="${font}" font-weight="${weight}" font-size="${number(size)}"${painted('fill', fill)}>${escaped(text)}</text>`
 }
 
+/** Escapes text for use in XML content or a double-quoted attribute. */
 export const escaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')

@@ -18,32 +18,35 @@ import { serverName } from '../../ui/components/format.ts'
 import { number } from './numbers.ts'
 import { drawn } from './svg-pen.ts'
 
-/** The width of the servers' names. */
+/** Width of the column of server names. */
 const NAMES = 46
-/** Free space before the start of a run and behind the present, as a part of the time that is shown. */
+/** Padding at each end of the time axis, as a fraction of the visible duration. */
 const SPARE = 0.02
-/** The least time that is shown, in µs. */
 const SHORTEST = 100_000
-/** The number of a tick is not nearer to an edge than this. */
+/** Minimum distance between a tick label and either edge. */
 const INSET = 65
 
-/** High enough for lanes that can be told apart. */
+/** Returns the height in pixels of an exported timeline with one lane per server. */
 export const timelineHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
-/** The time that a timeline shows up to a moment: as much as the page's own, which may be looking elsewhere. */
+/**
+ * Returns a viewport `width` pixels wide that ends at `now` (µs). It starts where the on-screen timeline
+ * does, or has the same duration if `now` is scrolled out of view.
+ */
 export function viewUpTo(now: number, width: number): TimelineViewport {
   const { start, span } = timelineCamera
   const isInView = now > start && now <= start + span
   return viewBetween(Math.max(0, isInView ? start : now - span), now, width)
 }
 
+/** Returns a viewport that fits the time from `from` to `to` (µs) into a timeline `width` pixels wide. */
 export function viewBetween(from: number, to: number, width: number): TimelineViewport {
   const length = Math.max(SHORTEST, to - from)
   const plot = width - NAMES
   return { start: from - SPARE * length, perPixel: ((1 + 2 * SPARE) * length) / plot, width: plot }
 }
 
-/** Draws what is on record, up to a moment. */
+/** Renders a run's timeline, up to a given time, as SVG markup. */
 export class TimelinePicture {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
@@ -71,7 +74,7 @@ export class TimelinePicture {
     const { lanes, termStarts } = this.conditions.within(view.start, end, servers)
     const part = {
       lanes,
-      // A term that began before is named where the picture begins.
+      // A term that began before the viewport is labeled at its left edge.
       reigns: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
       signs: this.signs.within(view.start, Math.min(end, now)),
     }

@@ -5,14 +5,17 @@ import { say } from '../../services/ui-state/page.ts'
 import { type Film, makeFilm } from './film.ts'
 
 export interface InTheMaking {
-  /** Which part of it is done, from 0 to 1. */
+  /** The completed fraction, from 0 to 1. */
   readonly done: number
-  /** What it looks like now. */
+  /** Holds the frame that is being encoded. */
   readonly canvas: HTMLCanvasElement
   cancel(): void
 }
 
-/** Makes films, one at a time, and saves them. One that is not done when the view goes is cancelled. */
+/**
+ * Returns a function that renders and downloads a video, and its progress (`null` when idle). Unmounting
+ * cancels the export.
+ */
 export function useFilm(run: Run, columns: number) {
   const [making, setMaking] = useState<InTheMaking | null>(null)
   const control = useRef<AbortController | null>(null)

@@ -10,7 +10,7 @@ import { type Handout, Sheets } from './Sheets.tsx'
 import { type Pictured, takePictures } from './take-pictures.ts'
 import './handout.css'
 
-/** What is told at an address, as sheets to print. */
+/** Shows a printable handout for the lesson, lecture or scenario at a URL fragment. */
 export function HandoutPage({ of }: { of: string }) {
   const handout = useHandout(of)
   const isReady = handout !== null && typeof handout !== 'string'
@@ -38,7 +38,10 @@ export function HandoutPage({ of }: { of: string }) {
   )
 }
 
-/** All pictures at once, so that nothing is missing if somebody prints early; `null` until they are there. */
+/**
+ * Returns the handout, an error message, or `null` while loading. It appears all at once, so that it cannot
+ * be printed incomplete.
+ */
 function useHandout(of: string): Handout | string | null {
   const own = useRun()
   const [handout, setHandout] = useState<Handout | string | null>(null)

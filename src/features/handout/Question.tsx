@@ -8,7 +8,7 @@ interface Props {
   readonly servers: readonly ServerFrame[]
 }
 
-/** A question on paper: boxes to tick, and room to say why. */
+/** A printed question, with checkboxes and space for an explanation. */
 export function QuestionOnPaper({ question, servers }: Props) {
   if (question.kind === 'do')
     return (

@@ -6,19 +6,19 @@ import { Solution } from './Solution.tsx'
 import { Still } from './Still.tsx'
 import type { Pictured } from './take-pictures.ts'
 
-/** What goes on paper. */
+/** The content of a printable handout, with one part per lesson or scenario. */
 export interface Handout {
   readonly parts: readonly { readonly title: string; readonly pictures: readonly Pictured[] }[]
-  /** Where it can be seen on a screen. */
+  /** URL fragment of the interactive version. */
   readonly address: string
 }
 
-/** The stops with their questions, and the solutions on a page of their own. */
+/** Renders a handout's steps and questions, followed by the solutions on a separate page. */
 export function Sheets({ parts, address }: Handout) {
   const numbered = number(parts)
   const asked = numbered.flatMap(({ stops }) => stops.filter(({ picture }) => isAsked(picture)))
   return (
-    // Paper is light.
+    // Always printed in the light theme.
     <article className="handout-paper" data-theme="light">
       {numbered.map(({ title, stops }, i) => (
         <section key={i}>
@@ -53,7 +53,7 @@ export function Sheets({ parts, address }: Handout) {
 
 const isAsked = ({ stop: { question } }: Pictured): boolean => question !== null && question.kind !== 'do'
 
-/** Stops are counted through all parts. */
+/** Numbers the steps consecutively across all parts. */
 function number(parts: Handout['parts']) {
   let last = 0
   return parts.map(({ title, pictures }) => ({
@@ -77,7 +77,7 @@ function Stop({ number, stop, still, hasLogs }: Pictured & { number: number }) {
   )
 }
 
-/** With a phone, the paper leads to the running cluster. */
+/** A QR code for the interactive version. Omitted for local files and links too long to scan reliably. */
 function Code({ to }: { to: string }) {
   const code = location.protocol === 'file:' ? null : qrCode(invitationAddress(to))
   if (code === null || !isForHalls(code)) return null

@@ -6,7 +6,7 @@ import { Marked } from '../../ui/tour/Marked.tsx'
 import { Still } from './Still.tsx'
 import type { Pictured } from './take-pictures.ts'
 
-/** What is right, and why. */
+/** Shows the correct answer to a step's question and explains it. */
 export function Solution({ stop: { question }, candidacies, tried }: Pictured) {
   if (question === null || question.kind === 'do') return null
   const right = rightIn(question, candidacies ?? [])
@@ -58,7 +58,9 @@ const namesOf = (servers: readonly number[]): string =>
 
 type Choice = Extract<TourQuestion, { readonly kind: 'choice' }>
 
-/** Where an answer stays open, all options have the same reply. */
+/**
+ * Returns the explanation of the correct answer. If there is no correct option, all options share one reply.
+ */
 const reasonIn = (question: TourQuestion): string =>
   question.kind === 'choice'
     ? (question.options[question.right ?? 0]?.reply ?? '')
@@ -66,7 +68,7 @@ const reasonIn = (question: TourQuestion): string =>
       ? question.reply
       : ''
 
-/** The reasons against wrong options, each with those that it speaks of. */
+/** Groups the wrong options by their explanation. */
 function mistakesIn({ options, right }: Choice): readonly (readonly [reply: string, texts: string[]])[] {
   const texts = new Map<string, string[]>()
   for (const { text, reply } of options) texts.set(reply, [...(texts.get(reply) ?? []), text])

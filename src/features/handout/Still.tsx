@@ -12,18 +12,18 @@ import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 interface Props {
   readonly still: Run
   readonly hasLogs: boolean
-  /** Below the logs. */
+  /** Rendered below the logs. */
   readonly children?: ReactNode
 }
 
-/** One moment of a run as it goes on paper: the cluster, and its logs beside it. */
+/** A static, printable figure of a run's current frame: the stage, optionally with the logs next to it. */
 export function Still({ still, hasLogs, children }: Props) {
   const { frame } = still.state.getState()
   const layout = computeStageLayout(frame?.servers.length ?? 0, RING.width, RING.height, RING.free)
   return (
     <RunContext value={still}>
       <div className="handout-still">
-        {/* These are pictures, in which nothing can be pressed. */}
+        {/* Inert, because the controls inside are only illustrations. */}
         <div className="stage" style={{ width: RING.width, height: RING.height }} inert>
           <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson beside={null} />
           <Flights layout={layout} />
@@ -41,12 +41,12 @@ export function Still({ still, hasLogs, children }: Props) {
   )
 }
 
-/** In CSS pixels, of which paper has 96 to an inch. */
+/** Size and insets in CSS pixels (96 per printed inch). */
 const RING = { width: 320, height: 226, free: { top: 2, bottom: 10 } }
-/** Printers have more dots to an inch than screens. */
+/** Canvas pixels per CSS pixel, high enough for print. */
 const DOTS = 4
 
-/** The messages on their way, and the timers. */
+/** Draws the in-flight messages and timers. */
 function Flights({ layout }: { layout: StageLayout }) {
   const run = useRun()
   const canvas = useRef<HTMLCanvasElement>(null)

@@ -6,14 +6,17 @@ import { meetAt } from '../../services/sharing/join.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
 import type { ActWithScenes } from '../../services/tour/tour.ts'
 
-/** What is told at an address. */
+/** The tour from which a handout is built. */
 export interface Told {
   readonly acts: readonly ActWithScenes[]
-  /** Where it can be seen on a screen. */
+  /** URL fragment of the interactive version. */
   readonly address: string
 }
 
-/** What to print; or a sentence about why there is nothing. `own` is the viewer's cluster, which has no address. */
+/**
+ * Loads the tour at a URL fragment, or resolves to an error message. The plain simulator route refers to the
+ * scenario in `mainRun`.
+ */
 export async function findTold(address: string, own: Run): Promise<Told | string> {
   const route = parseRoute(address)
   if (route.kind === 'cluster' && route.link === null) return ofOwn(own)
@@ -26,7 +29,7 @@ export async function findTold(address: string, own: Run): Promise<Told | string
 
 async function ofOwn(own: Run): Promise<Told | string> {
   const { frame } = own.state.getState()
-  // After a reload, it has yet to be opened.
+  // After a reload, the scenario may still be loading.
   if (frame === null || !own.isPresent(frame))
     await new Promise<void>((resolve) => own.afterLastEdit(resolve))
   const acts = ofScenario(own.state.getState().scenario)

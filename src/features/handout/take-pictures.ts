@@ -6,21 +6,22 @@ import { Run } from '../../engine/client/run/run.ts'
 import { act } from '../../services/actions/edit.ts'
 import { positionOf } from '../../services/tour/tour.ts'
 
-/** A stop as it goes on paper. */
+/** A tour step with the simulation results needed to print it. */
 export interface Pictured {
   readonly stop: TourStep
-  /** The moment, at rest, for the views that draw a run. */
+  /** A run frozen at this step, for components that read from `RunContext`. */
   readonly still: Run
   readonly hasLogs: boolean
-  /** Who can win an election, where that is asked. */
+  /** Each server's election outcome for a `winners` question, otherwise `null`. */
   readonly candidacies: readonly ElectionForecast[] | null
-  /** What comes of what the question wants to be done. */
+  /** The frozen outcome of a `what if` question's intervention, otherwise `null`. */
   readonly tried: Run | null
 }
 
-/** Simulates a scenario up to each of its stops, one after the other. */
+/** Simulates a scenario and captures its state at each tour step. Rejects if the simulation fails. */
 export async function takePictures(scenario: Scenario): Promise<readonly Pictured[]> {
-  // As before an audience: a story of the library does not say what it shows, and has its logs. A lesson has no name.
+  // As in present mode, show the logs unless the tour chooses its views. Lessons, whose scenarios are
+  // unnamed, always choose.
   const isSaid = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
   const run = new Run(scenario)
   run.player.setWindow({ first: logIndex(1), columns: MOST_COLUMNS })
@@ -43,7 +44,6 @@ export async function takePictures(scenario: Scenario): Promise<readonly Picture
   }
 }
 
-/** Paper has no room for more. */
 const MOST_COLUMNS = 40
 
 async function tryOut(run: Run, scenario: Scenario, question: WhatIf): Promise<Run> {
@@ -57,7 +57,7 @@ async function tryOut(run: Run, scenario: Scenario, question: WhatIf): Promise<R
 
 type WhatIf = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
 
-/** A run that is only looked at: it has no worker, and the one moment. */
+/** Copies the current frame into a read-only run without a worker. */
 function stillOf({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
   const { frame } = state.getState()
   if (frame === null) throw new Error('the simulation has failed')

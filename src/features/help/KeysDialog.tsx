@@ -10,7 +10,7 @@ import './keys-dialog.css'
 interface Row {
   readonly group: string
   readonly does: string
-  /** Every way to press it, key by key. */
+  /** The alternative shortcuts, each as a list of key labels. */
   readonly ways: readonly (readonly string[])[]
 }
 
@@ -23,7 +23,7 @@ function allRows(): readonly Row[] {
     )
 }
 
-/** What each key does, and the switch for those that act alone. */
+/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
 export function KeysDialog() {
   const rows = allRows()
   const groups = [...new Set(rows.map(({ group }) => group))]

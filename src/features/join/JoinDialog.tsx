@@ -13,17 +13,17 @@ import { TooLong } from './TooLong.tsx'
 import { useInvitation } from './use-invitation.ts'
 import './join-dialog.css'
 
-/** In characters: a longer address is not read, and nobody types it. */
+/** Longer URLs are not shown as text, because nobody would type them. */
 const LONGEST_TYPED = 100
-/** A clicker has no Escape: each of its keys takes the code away, and the next one goes on. */
+/** Presentation remotes have no Escape key, so their navigation keys also close the dialog. */
 const CLOSING = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
 
 const close = () => closeDialog()
 
-/** A QR code of where one is, as large as the screen allows. */
+/** Full-screen dialog with a QR code that links to the current page and position. */
 export function JoinDialog() {
   const meeting = useMeeting()
-  // What the viewer chose where the code would be too fine.
+  // The user's fallback choice when the QR code is too dense.
   const [instead, setInstead] = useState<string | null>(null)
   const [isWanted, setWanted] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
@@ -44,7 +44,7 @@ export function JoinDialog() {
           className="join"
           ref={popup}
           initialFocus={popup}
-          // The page gives it back when this is gone.
+          // `useFocusRecovery` restores the focus.
           finalFocus={false}
           onKeyDown={onKeyDown}
         >
@@ -73,7 +73,7 @@ export function JoinDialog() {
   )
 }
 
-/** Where the viewer is. Time stands still while the code is shown. */
+/** Pauses playback and returns the link to the current position, or `null` while it is being built. */
 function useMeeting(): Meeting | null {
   const run = useRun()
   const [meeting, setMeeting] = useState<Meeting | null>(null)
@@ -87,7 +87,7 @@ function useMeeting(): Meeting | null {
         sayMissing()
       },
     )
-    // Back leads to another page, to which the code does not belong.
+    // The QR code would be stale on another page.
     const unsubscribe = onNavigation(close)
     return () => {
       gone = true

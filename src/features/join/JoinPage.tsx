@@ -8,7 +8,7 @@ import './join-page.css'
 
 const FIRST_LESSON = lessonAddress('raft-in-three-minutes')
 
-/** What people see who scan the code: what it is, and one button that leads there. */
+/** Landing page for a scanned QR code. Summarizes the content at the URL fragment `to` and links to it. */
 export function JoinPage({ to }: { to: string }) {
   const invitation = useInvitation(to)
   const title = typeof invitation === 'string' ? 'This address does not work' : invitation?.title

@@ -2,7 +2,7 @@ import { closeDialog, usePage } from '../../services/ui-state/page.ts'
 import { Part } from '../../ui/errors/Part.tsx'
 import { JoinDialog } from './JoinDialog.tsx'
 
-/** The code, on a page that has none of the other dialogs. */
+/** Renders the QR code dialog while it is open, for pages that do not render `ActiveDialog`. */
 export function Joining() {
   const isOpen = usePage(({ dialog }) => dialog === 'join')
   return <Part onMissing={closeDialog}>{isOpen && <JoinDialog />}</Part>

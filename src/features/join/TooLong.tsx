@@ -4,15 +4,15 @@ import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 interface Props {
-  /** Of the link, in characters. */
+  /** The link's length in characters. */
   readonly length: number
-  /** Shows the code of the scenario that this one began as; `null` if there is none. */
+  /** Shows the QR code of the unedited scenario. `null` if there is none. */
   readonly onOriginal: (() => void) | null
-  /** Shows the code all the same; `null` if no code can hold the link. */
+  /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
   readonly onAnyway: (() => void) | null
 }
 
-/** Said instead of a code that could not be read from the back rows. */
+/** Offers alternatives when the QR code would be too dense to scan from a distance. */
 export function TooLong({ length, onOriginal, onAnyway }: Props) {
   const run = useRun()
   return (

@@ -10,7 +10,7 @@ const invited = async (address: string): Promise<Invitation> => {
   return invitation
 }
 
-test('to a stop of a lesson', async () => {
+test('previews a lesson step', async () => {
   expect(await invited('#/learn/is-a-majority-enough/5')).toMatchObject({
     title: 'Is a majority enough?',
     step: { at: 5, of: 7 },
@@ -19,7 +19,7 @@ test('to a stop of a lesson', async () => {
   expect((await invited('#/learn/is-a-majority-enough/99')).step).toEqual({ at: 7, of: 7 })
 })
 
-test('to a stop of the library', async () => {
+test('previews a step of a library scenario', async () => {
   const { about, ...others } = await invited('#/scenario/leader-crash/3')
   expect(others).toMatchObject({
     title: 'The leader crashes',
@@ -29,7 +29,7 @@ test('to a stop of the library', async () => {
   expect(about[1]).toBe('S3 leads, then crashes. A follower notices the silence and takes over.')
 })
 
-test('to a scenario’s link, with a story and without', async () => {
+test('previews a shared scenario with and without a tour', async () => {
   const told = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario ?? DEFAULT_SCENARIO
   expect(await invited(await encodeScenarioLink({ ...told, name: 'My talk' }, null))).toMatchObject({
     title: 'My talk',
@@ -41,7 +41,7 @@ test('to a scenario’s link, with a story and without', async () => {
   expect(plain.about[1]).toContain('cluster of 5 servers')
 })
 
-test('the words are plain: no marks, no sections of the paper, and short', async () => {
+test('keeps descriptions short and free of markup and citations', async () => {
   for (const { id } of SCENARIO_LIBRARY) {
     const words = (await invited(`#/scenario/${id}`)).about.join(' ')
     expect(words).not.toMatch(/\*\*|§|\bD \d/)
@@ -55,6 +55,6 @@ test.for([
   ['#/learn/no-such-lesson/2', /no lesson/],
   ['#/scenario/no-such-one', /no scenario/],
   ['#w1.abc', /cut short/],
-] as const)('%s: a sentence', async ([address, words]) => {
+] as const)('returns an error message for %s', async ([address, words]) => {
   expect(await invitationTo(address)).toMatch(words)
 })

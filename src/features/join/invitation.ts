@@ -6,22 +6,25 @@ import { parseRoute, type ScenarioSource, scenarioAddress } from '../../services
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
 import { count } from '../../ui/components/format.ts'
 
-/** What an address leads to, in words for people who may never have heard of Raft. */
+/** A summary of a link's content, written for people who are new to Raft. */
 export interface Invitation {
   readonly title: string
-  /** A paragraph or two: what this is at all, and what happens in it. */
+  /** One or two introductory paragraphs. */
   readonly about: readonly string[]
-  /** A small picture of the cluster, as lessons have it. */
+  /** The thumbnail, in the notation of `ClusterThumbnail`. */
   readonly picture: string
-  /** Where in it the address leads, counted from 1; `null` if it has no steps. */
+  /** The linked step (1-based) and the step count, or `null` if there is no tour. */
   readonly step: { readonly at: number; readonly of: number } | null
-  /** The address at which it begins; `null` where that is not known. */
+  /** URL fragment of the first step, or `null` if unknown. */
   readonly start: string | null
 }
 
 const RAFT = 'Raft keeps the same list on several servers, even when some of them crash.'
 
-/** What an address leads to, or a sentence about what is wrong with it. */
+/**
+ * Loads and summarizes the content at a URL fragment. Resolves to a user-facing error message if the fragment
+ * is invalid.
+ */
 export async function invitationTo(address: string): Promise<Invitation | string> {
   const route = parseRoute(address)
   if (route.kind === 'board') return TO_BOARD
@@ -73,7 +76,7 @@ function toScenario({ name, servers, stops, view }: Scenario, source: ScenarioSo
   }
 }
 
-/** The first two sentences of a stop's words, without their marks and the sections of the paper. */
+/** Returns the first two sentences of a step's text, without bold markup or citations. */
 const opening = (text: string): string =>
   text
     .replace(/\*\*| \([^)]*(§|D )\d[^)]*\)/g, '')

@@ -3,7 +3,7 @@ import { type Invitation, invitationTo } from './invitation.ts'
 
 const MISSING = 'It could not be loaded. Check the connection, then reload the page.'
 
-/** What an address leads to, or what is wrong with it; `null` until that is known. */
+/** Returns the preview for the URL fragment `to`, an error message, or `null` while loading. */
 export function useInvitation(to: string | null): Invitation | string | null {
   const [known, setKnown] = useState<{ readonly to: string; readonly it: Invitation | string } | null>(null)
   useEffect(() => {

@@ -16,7 +16,7 @@ interface Props {
 type Source = 'Lessons' | 'Scenarios' | 'Your own'
 const SOURCES: readonly Source[] = ['Lessons', 'Scenarios', 'Your own']
 
-/** All that can be put into a lecture, by where it comes from. */
+/** Lists the lessons, library scenarios and saved scenarios that can be added to a lecture. */
 export function AddParts({ lecture, parts }: Props) {
   const [source, setSource] = useState<Source>('Lessons')
   return (
@@ -54,7 +54,6 @@ const SCENARIOS = libraryGroups.flatMap(({ entries }) =>
     .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
 )
 
-/** What the viewer has made: the cluster on the screen first, then earlier work. */
 function Own({ lecture }: { lecture: string }) {
   const run = useRun()
   const [own, setOwn] = useState<readonly OwnScenario[] | null>(null)

@@ -6,7 +6,7 @@ import { talkAddress } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-/** Shows a lecture on the whole screen, from its first stop. */
+/** Starts a lecture in present mode at its first step. Disabled if the lecture is empty. */
 export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
   const isEmpty = programmeOf(lecture).every((act) => stopsIn(act) === 0)
   const give = () => {

@@ -21,7 +21,7 @@ import { StorageStatus } from './StorageStatus.tsx'
 import '../../ui/components/field.css'
 import './lectures.css'
 
-/** One lecture: what it is called, its parts in order, and beside them all that can be added. */
+/** Page for editing the title, description and parts of the saved lecture `id`. */
 export function LectureEditor({ id }: { id: string }) {
   const { all, isPartial, unreadable } = useStore(lectures)
   const kept = all?.find((one) => one.id === id)
@@ -112,7 +112,7 @@ function HistoryButtons({ kept: { id, undo, redo } }: { kept: KeptLecture }) {
   )
 }
 
-/** Every letter is kept at once. */
+/** The title and description fields. Every keystroke is saved. */
 function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture }) {
   const field = useId()
   return (

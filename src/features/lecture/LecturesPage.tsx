@@ -21,7 +21,7 @@ import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
 import { StorageStatus } from './StorageStatus.tsx'
 import './lectures.css'
 
-/** The lectures made in this browser, and the ways to a new one. */
+/** Lists the lectures saved in this browser, with buttons to create or import one. */
 export function LecturesPage() {
   const pickFile = useFilePicker()
   const { all, deleted } = useStore(lectures)

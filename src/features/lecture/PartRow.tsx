@@ -8,15 +8,14 @@ import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
 
 interface Props {
-  /** The lecture's id. */
   readonly lecture: string
   readonly index: number
   readonly part: LecturePart
-  /** How many parts there are. */
+  /** The number of parts in the lecture. */
   readonly count: number
 }
 
-/** One part of a lecture: its place in the order, and what the speaker wants to remember. */
+/** One part in the lecture editor, with its speaker notes and buttons to move or remove it. */
 export function PartRow({ lecture, index, part, count: all }: Props) {
   const [isNoting, setNoting] = useState(false)
   const field = useId()

@@ -3,7 +3,6 @@ import type { Lecture } from '../../core/scenario/lecture.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { copyLecture } from './state/share-lecture.ts'
 
-/** Copies a link to the whole lecture, for those who want to follow it or to look at it again. */
 export const ShareLecture = ({ lecture }: { lecture: Lecture }) => (
   <Button onClick={() => void copyLecture(lecture)}>
     <Link aria-hidden="true" /> Copy link

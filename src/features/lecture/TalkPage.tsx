@@ -10,12 +10,12 @@ import { TourPage } from '../../ui/tour/TourPage.tsx'
 import { useLecture } from './use-lecture.ts'
 
 interface Props {
-  /** A lecture's id, or the lecture itself as links hold it. */
+  /** The ID of a saved lecture, or an encoded lecture from a link. */
   readonly of: string
   readonly stop: number
 }
 
-/** A lecture as it is given, or followed. */
+/** Loads a lecture and plays it from the given 1-based step. */
 export function TalkPage({ of, stop }: Props) {
   const found = useLecture(of)
   if (found === null) return <div className="lesson" aria-busy="true" />

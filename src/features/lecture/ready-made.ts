@@ -4,7 +4,7 @@ export const EMPTY: Lecture = { name: '', about: '', parts: [] }
 
 const lesson = (id: string, notes = '') => ({ kind: 'lesson', id, notes }) as const
 
-/** A first lecture about Raft, to be given as it is or changed. */
+/** An introductory lecture that users can present as is or use as a template. */
 export const RAFT_IN_45: Lecture = {
   name: 'Raft in 45 minutes',
   about: 'How several servers keep the same list, even when some of them crash.',

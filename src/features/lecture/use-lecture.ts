@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { findLecture } from '../../services/lectures/find-lecture.ts'
 
-/** A lecture by its id or link; why it cannot be had, in a sentence; `null` until that is known. */
+/**
+ * Loads a lecture by ID or from its encoded form. Returns `null` while loading and an error message on
+ * failure.
+ */
 export function useLecture(of: string): Lecture | string | null {
   const [found, setFound] = useState<Lecture | string | null>(null)
   useEffect(() => {

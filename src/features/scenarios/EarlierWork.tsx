@@ -11,10 +11,9 @@ import { count } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 const NOTHING: Contents<Work> = { works: [], unreadable: [], isPartial: false }
-/** So many are shown at first. */
 const LATEST = 5
 
-/** What the viewer changed before and then left for another scenario. */
+/** Lists the user's saved scenarios other than the open one, with buttons to open or delete them. */
 export function EarlierWork() {
   const run = useRun()
   const [{ works, unreadable, isPartial }, setContents] = useState(NOTHING)
@@ -86,7 +85,7 @@ function EarlierRow({ work }: { work: Work }) {
   )
 }
 
-/** Of a newer version of the program, or damaged: the page deletes none of it. */
+/** Offers a download of records that are corrupt or from a newer version. They are never deleted. */
 function UnreadableRow({ unreadable }: { unreadable: readonly Unreadable[] }) {
   return (
     <div className="earlier-unreadable">

@@ -10,7 +10,7 @@ import { Ring } from './Ring.tsx'
 
 const SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
 
-/** A cluster from nothing: how many servers, and the seed that all its chance comes from. */
+/** Form that creates an empty scenario from a server count and a random seed. */
 export function NewCluster({ onStart }: { onStart: (scenario: Scenario) => void }) {
   const run = useRun()
   const id = useId()

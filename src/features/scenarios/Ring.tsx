@@ -1,4 +1,4 @@
-/** So many servers, as the stage puts them: in a circle, the first at the top. */
+/** An icon with one dot per server, arranged in a circle as on the stage. */
 export function Ring({ servers }: { servers: number }) {
   const places = Array.from({ length: servers }, (_, i) => (i / servers - 0.25) * 2 * Math.PI)
   const radius = servers === 1 ? 0 : 9

@@ -19,14 +19,14 @@ import { ThisScenario } from './ThisScenario.tsx'
 import { UndoneVersions } from './UndoneVersions.tsx'
 import './scenarios-dialog.css'
 
-/** Opens a scenario: at rest where it begins with its story. */
+/** Opens a scenario and plays it, unless it has a tour, which starts paused. */
 function open(run: Run, scenario: Scenario): void {
   closeDialog()
   void openAnother(run, scenario)
   setPlaying(run, scenario.stops.length === 0)
 }
 
-/** Every way to a scenario: the library, a new cluster, a file, and what the viewer made before. */
+/** Dialog for opening a library scenario, a new cluster, a file or a saved scenario. */
 export function ScenariosDialog() {
   const run = useRun()
   return (
@@ -56,7 +56,6 @@ export function ScenariosDialog() {
   )
 }
 
-/** A cluster can also begin with logs that somebody draws. */
 function AnyLogs() {
   const draw = () => {
     closeDialog()
@@ -71,7 +70,7 @@ function AnyLogs() {
   )
 }
 
-/** A scenario, and where it is one of several, the way to see it beside the first of them. */
+/** A library scenario's card. A variant of another scenario also gets a button that compares the two. */
 function Card({ entry }: { entry: LibraryEntry }) {
   const run = useRun()
   const first =

@@ -9,13 +9,13 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 
-/** The scenario that is open: its name, and the ways into a file and out of one. */
+/** Controls to rename the open scenario, save it to a file or open another file. */
 export function ThisScenario() {
   const run = useRun()
   const pickFile = useFilePicker(closeDialog)
   const id = useId()
   const name = useRunState(({ scenario }) => scenario.name)
-  /** What is being typed; `null` while nothing is. */
+  /** The uncommitted name, or `null` if it is not being edited. */
   const [text, setText] = useState<string | null>(null)
   const commit = () => {
     if (text !== null) rename(run, typedName(text))

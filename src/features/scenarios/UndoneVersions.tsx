@@ -5,7 +5,10 @@ import { closeDialog } from '../../services/ui-state/page.ts'
 import { count } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
-/** How this scenario was before the viewer undid changes and made others. Redo no longer leads there. */
+/**
+ * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after
+ * undoing.
+ */
 export function UndoneVersions() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)

@@ -4,7 +4,7 @@ import { copyText } from '../../services/sharing/share.ts'
 import { say } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-/** The code that shows this moment in slides or on a course page, with what it will look like there. */
+/** A collapsible section with the HTML snippet that embeds the scenario, and a live preview. */
 export function EmbedCode({ address }: { address: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
@@ -44,6 +44,6 @@ function Preview({ address }: { address: string }) {
   )
 }
 
-/** Nothing in an address needs to be escaped in an attribute: the browser has already done so. */
+/** The URL needs no attribute escaping, because the browser has already percent-encoded it. */
 const codeFor = (address: string): string =>
   `<script src="${new URL('raft-scenario.js', address)}"></script>\n<raft-scenario src="${address}"></raft-scenario>`

@@ -3,7 +3,7 @@ import { saveHistory } from '../../services/sharing/save-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-/** What has happened up to this moment, for notes, papers and other programs. */
+/** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
 export function HistoryFiles() {
   const run = useRun()
   return (

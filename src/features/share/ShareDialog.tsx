@@ -17,12 +17,12 @@ import { EmbedCode } from './EmbedCode.tsx'
 import { HistoryFiles } from './HistoryFiles.tsx'
 import './share-dialog.css'
 
-/** The link to this moment: what it holds, and how long it is. */
+/** Dialog with a link to the scenario at the current position, and other ways to share or export it. */
 export function ShareDialog() {
   const run = useRun()
   const [link, setLink] = useState<Link | null>(null)
   useEffect(() => {
-    // The link is to this moment, so the moment stays.
+    // Pause, so that the position stays the one in the link.
     pause(run)
     let gone = false
     void makeLink(run).then((made) => {
@@ -38,7 +38,7 @@ export function ShareDialog() {
       {link !== null && !link.fits && <TooLong link={link} />}
       <Contents />
       <HistoryFiles />
-      {/* Other pages cannot show what lies on this disk. */}
+      {/* Other sites cannot embed a local file. */}
       {link !== null && location.protocol !== 'file:' && <EmbedCode address={link.address} />}
     </DialogFrame>
   )
@@ -115,7 +115,7 @@ function TooLong({ link }: { link: Link }) {
   )
 }
 
-/** What the link holds. It is read once: nothing moves while this dialog is open. */
+/** Summarizes what the link contains. It need not subscribe, because playback is paused. */
 function Contents() {
   const run = useRun()
   const { scenario, selection, slowdown } = run.state.getState()

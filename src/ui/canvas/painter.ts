@@ -4,7 +4,7 @@ import type { PainterMessage, Painting, PaintingClass } from './painting.ts'
 
 type PainterPort = WorkerPort<PainterMessage, never>
 
-/** A painting of a canvas, wherever it is painted. */
+/** Sends commands to a canvas renderer, which may run in the render worker or on the main thread. */
 export interface Opened<Order> {
   take(order: Order, transfer?: Transferable[]): void
   close(): void
@@ -13,16 +13,22 @@ export interface Opened<Order> {
 let make: (() => PainterPort) | null = null
 let port: PainterPort | null = null
 let lastId = 0
-/** Rises when canvases have to be made anew: those lent to a worker that has failed are lost. */
+/** Incremented when the worker fails, because the canvases transferred to it are lost. */
 let generation = 0
 const listeners = new Set<() => void>()
 
-/** Lets canvases be painted in a worker, which starts when the first is opened. */
+/**
+ * Makes canvases render in a worker if the browser supports OffscreenCanvas. `start` is called when the first
+ * renderer is attached.
+ */
 export function paintElsewhere(start: () => PainterPort): void {
   if ('transferControlToOffscreen' in HTMLCanvasElement.prototype) make = start
 }
 
-/** Opens a painting on a canvas that has no context yet. Without a worker, it paints on the main thread. */
+/**
+ * Attaches a new renderer to a canvas, which must not have a context yet. Uses the render worker if there is
+ * one, or else the main thread.
+ */
 export function openPainting<Order>(type: PaintingClass<Order>, canvas: HTMLCanvasElement): Opened<Order> {
   if (painterAtWork() === null) return paintedHere(new type(canvas))
   const id = ++lastId
@@ -34,7 +40,7 @@ export function openPainting<Order>(type: PaintingClass<Order>, canvas: HTMLCanv
   }
 }
 
-/** What is to be sent when the present piece of work is done, and what goes over with it. */
+/** Messages and transferables to send as one batch in the next microtask. */
 let outgoing: PainterMessage[] = []
 let transferred: Transferable[] = []
 
@@ -50,7 +56,10 @@ function send(): void {
   transferred = []
 }
 
-/** Another number when canvases have to be made anew. */
+/**
+ * Returns a counter that increases when the render worker fails. Components must then recreate their canvas
+ * elements.
+ */
 export const usePainterGeneration = (): number =>
   useSyncExternalStore(subscribe, currentGeneration, currentGeneration)
 

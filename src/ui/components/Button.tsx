@@ -6,21 +6,21 @@ import { preferences } from '../../services/ui-state/preferences.ts'
 import './kit.css'
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
-  /** How much it stands out. */
+  /** The visual style. Defaults to `plain`. */
   look?: 'plain' | 'quiet' | 'primary' | 'danger'
   small?: boolean
-  /** An icon alone: then `label` is what it is called. */
+  /** Makes this an icon-only button and sets its accessible name and tooltip. */
   label?: string
-  /** The key that does the same. */
+  /** The keyboard shortcut to display. This does not bind the key. */
   hotkey?: string | undefined
-  /** Why it can do nothing now: it tells this instead. */
+  /** Disables the button and explains why, in its tooltip and in a toast on click. */
   whyNot?: string | null
   /** Ignores the second click of a double-click. For buttons that remove something, or take the place of one that did. */
   singleClick?: boolean
   children: ReactNode
 }
 
-/** Every button of the page. One that shows only an icon has a `label`, which is also its tooltip. */
+/** The application's standard button. Icon-only buttons must have a `label`. */
 export function Button({
   look = 'plain',
   small = false,
@@ -47,7 +47,7 @@ export function Button({
       className={classes.filter(Boolean).join(' ')}
       aria-label={label ?? rest['aria-label']}
       title={whyNot ?? title}
-      // A button that is disabled in the browser's sense would lose the focus, and could not say why.
+      // A natively disabled button would lose the focus and could not show its reason on click.
       aria-disabled={disabled || undefined}
       onClick={
         disabled
@@ -63,7 +63,7 @@ export function Button({
   )
 }
 
-/** A key of the keyboard. The name of a control does not include it. */
+/** A shortcut hint, excluded from the button's accessible name. */
 export function Key({ children }: { children: ReactNode }) {
   return (
     <span className="key" aria-hidden="true">

@@ -3,10 +3,13 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { msText } from './format.ts'
 import { setText } from './set-text.ts'
 
-/** How far apart the digits change while time runs: each change has a part of the page laid out and painted anew. */
+/** Minimum time between updates during playback. Each update causes a layout and repaint. */
 const READ_MS = 100
 
-/** The time on display, written by the player's loop. */
+/**
+ * Displays a run's simulated time in milliseconds. Updates the DOM directly on player ticks, without
+ * re-rendering.
+ */
 export function Clock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)
   useEffect(() => {

@@ -10,22 +10,24 @@ interface Props {
   readonly title: string
   /** One sentence under the title. */
   readonly about?: string
-  /** `side` leaves the stage free: the page can be used beside it. */
+  /** `small` and `wide` are modal. `side` is a non-modal drawer that leaves the stage usable. */
   readonly shape: 'small' | 'wide' | 'side'
-  /** Stays in place below what scrolls. */
+  /** Stays visible below the scrolling content. */
   readonly foot?: ReactNode
-  /** Where the focus begins, if not on what scrolls. */
+  /** Returns the element to focus on opening. Defaults to the dialog itself. */
   readonly focus?: () => HTMLElement | null
   readonly children: ReactNode
 }
 
-/** What a `side` lies over: the room of the stage and the logs, wherever they are shown. */
+/** Matches the main area of each layout, into which `side` dialogs are portaled. */
 const ROOM = '.app-main, .what-if-sides, .hall-room, .speaker'
 
-/** What all dialogs have in common: a title, a way out, and the focus. */
+/**
+ * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.
+ */
 export function DialogFrame({ title, about, shape, foot, focus, children }: Props) {
   const side = shape === 'side'
-  // The focus begins on what scrolls, so that keys scroll it.
+  // The scroll container gets the initial focus, so that the keyboard scrolls it.
   const popup = useRef<HTMLDivElement>(null)
   return (
     <Dialog.Root
@@ -40,7 +42,7 @@ export function DialogFrame({ title, about, shape, foot, focus, children }: Prop
           className={`dialog ${shape}`}
           ref={popup}
           initialFocus={() => focus?.() ?? popup.current}
-          // The page gives it back when this is gone.
+          // `useFocusRecovery` restores the focus.
           finalFocus={false}
         >
           <div className="dialog-head">

@@ -3,12 +3,12 @@ import { acceptDrops } from '../../services/persistence/drops.ts'
 import './drop-zone.css'
 
 interface Props {
-  /** Said while a file is above the page. */
+  /** Shown while a file is dragged over the page. */
   readonly text: string
   readonly onFile: (file: File) => void
 }
 
-/** The whole page takes a file. */
+/** Accepts a file dropped anywhere on the page, and shows an overlay during the drag. */
 export function DropZone({ text, onFile }: Props) {
   const [above, setAbove] = useState(false)
   const open = useRef(onFile)

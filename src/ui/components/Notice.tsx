@@ -5,15 +5,15 @@ import { Button } from './Button.tsx'
 import './notice.css'
 
 const STAYS_MS = 6000
-/** How soon it goes when neither pointer nor focus is on it any longer. */
+/** How often to retry dismissing a toast that is hovered or focused. */
 const LINGERS_MS = 1500
 
 const dismiss = () => setNotice(null)
 
-/** What the page has to say. It goes by itself, unless it is bad news, or the pointer or the focus is on it. */
+/** Displays the current toast. It disappears after a few seconds unless it is an error, hovered or focused. */
 export function Notice() {
   const notice = usePage((state) => state.notice)
-  // The live region is there before anything is said in it: else it would not be read out.
+  // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="notice-place" role="status" aria-live="polite">
       {notice !== null && <Toast notice={notice} />}

@@ -1,14 +1,14 @@
 import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
 
 interface Props {
-  /** As sentences name it: `§5.4.2` */
+  /** The citation as displayed, for example `§5.4.2`. */
   readonly rule: string
   readonly className?: string
-  /** −1 where a list is walked through by its rows. */
+  /** Pass -1 inside a list that manages keyboard focus by row. */
   readonly tabIndex?: number
 }
 
-/** A section of the paper or the dissertation: a link to where it can be read. */
+/** A link that opens a section of the Raft paper or thesis in a new tab. */
 export function Section({ rule, className = '', tabIndex }: Props) {
   const title = formatPaperSectionTitle(rule)
   return (

@@ -7,7 +7,7 @@ interface SwitchProps {
   readonly onCommit: (on: boolean) => void
 }
 
-/** An on/off radio group, labeled by the element `labelId` and disabled if `fixed`. */
+/** An on/off radio group, labeled by the element with the ID `labelId`. */
 export function Switch({ labelId, value, fixed, onCommit }: SwitchProps) {
   return (
     <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>

@@ -1,12 +1,13 @@
 import { Tabs as BaseTabs } from '@base-ui/react/tabs'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 
+/** One tab in a `Tabs` list. */
 export interface Tab<Id extends string> {
   readonly id: Id
   readonly label: string
-  /** Where there is little room. */
+  /** Replaces the label where space is tight. */
   readonly short?: string
-  /** Something there wants to be looked at. */
+  /** Adds a warning badge with this text as its tooltip. */
   readonly alarm?: string | undefined
 }
 
@@ -59,7 +60,7 @@ function Label({ label, short }: { label: string; short: string }) {
 
 const tabId = (id: string): string => `tab-${id}`
 
-/** On a phone the row scrolls: the open tab is brought into it without moving the page. */
+/** Scrolls the tab list horizontally to reveal a tab. Unlike `scrollIntoView`, this never scrolls the page. */
 function reveal(list: HTMLElement | null, id: string): void {
   const tab = document.getElementById(id)
   if (list === null || tab === null) return

@@ -1,7 +1,7 @@
 import type { EventSentence } from '../../content/narration/sentence.ts'
 
-/** A sentence with its weighty part in bold. */
+/** Renders a narration sentence with its emphasized parts in bold. */
 export function Telling({ sentence }: { sentence: EventSentence }) {
-  // The parts of one sentence never change places, so their place is their key.
+  // Parts are never reordered, so the index is a stable key.
   return sentence.parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text))
 }

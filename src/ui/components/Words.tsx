@@ -6,16 +6,18 @@ import './words.css'
 const BY_FORM = new Map(
   GLOSSARY.flatMap((one) => one.forms.map((form) => [form.toLowerCase(), one] as const)),
 )
-// The longest first: an election timeout is more than its first word.
+// Longest first, so that "election timeout" matches before "election".
 const FORMS = [...BY_FORM.keys()].sort((a, b) => b.length - a.length)
 const ANY = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
 
-/** A text whose Raft words explain themselves on a tap, each the first time it appears. */
+/** Renders text in which the first occurrence of each glossary term shows its definition on click. */
 export function Words({ text }: { text: string }) {
   return explained(text, new Set())
 }
 
-/** The same for a part of a text; `seen` holds what the parts before it have explained. */
+/**
+ * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
+ */
 export function explained(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
   const parts = text.split(new RegExp(ANY, 'gi'))
   let tail = ''
@@ -25,7 +27,7 @@ export function explained(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
     const found = i % 2 === 1 ? BY_FORM.get(part.toLowerCase()) : undefined
     if (found === undefined || seen.has(found)) return part
     seen.add(found)
-    // A browser may break a line after any button, so what belongs to the word is kept with it: `log.`, `leader’s`.
+    // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
     tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
     return (
       <span key={i} className="word-whole">

@@ -1,6 +1,6 @@
 import { reducedMotionQuery } from '../hooks/media-query.ts'
 
-/** Scrolls to where an element can be seen; at once if the viewer wants little motion. */
+/** Scrolls an element into view smoothly, or instantly if the user prefers reduced motion. Ignores `null`. */
 export function bring(element: Element | null, block: ScrollLogicalPosition): void {
   const isCalm = reducedMotionQuery().matches
   element?.scrollIntoView({ block, behavior: isCalm ? 'instant' : 'smooth' })

@@ -3,25 +3,28 @@ import { isAnimating, onAnimationFrame, requestRedraw } from '../../engine/clien
 
 interface Visit {
   readonly element: Element
-  /** What it was called: the same control may be drawn anew elsewhere. */
+  /** The accessible name, used to find the control again after it is remounted. */
   readonly name: string
 }
 
-/** Far enough back to leave a dialog in which much was done. */
+/** Long enough to reach back to before a dialog was opened. */
 const MOST = 50
 
 const LAST_RESORT = '.stage'
 
-/** What had the focus, the latest last. */
+/** Previously focused elements, most recent last. */
 const visits: Visit[] = []
-/** What has it now; `null` once the viewer clicked on nothing. */
+/** The focused element, or `null` after a click on the background. */
 let holder: Element | null = null
 let clicked = false
 
-/** Whether the focus came by a click or a tap, not by keyboard. */
+/** Whether the focused element got the focus from a click or tap rather than the keyboard. */
 export const isFocusClicked = (): boolean => clicked
 
-/** Keeps the focus on the page: when what has it disappears, it goes back to what had it before. */
+/**
+ * Returns the focus to the previously focused element when the current one is removed, hidden or disabled.
+ * Call once per page.
+ */
 export function useFocus(): void {
   useEffect(() => {
     document.addEventListener('focusin', onFocus)
@@ -62,11 +65,14 @@ function keepFocus(): void {
   const next = isThere(holder) ? null : placeBefore()
   holder = null
   next?.focus({ preventScroll: true })
-  // A click that closes something is still a click, whatever takes the focus after it.
+  // Restoring the focus must not change whether it counts as pointer focus.
   clicked = wasClicked
 }
 
-/** The last that is still there, else one of the same name, else the stage. */
+/**
+ * Returns the most recently focused element that is still available, else one with the same name, else the
+ * stage.
+ */
 function placeBefore(): HTMLElement | null {
   const before = visits.toReversed()
   const kept = before.find(({ element }) => isThere(element))?.element

@@ -1,4 +1,7 @@
-/** Terms 1 to 8 look different, as Figure 7 has them all at once; then the colours repeat. The number is always written too. */
+/**
+ * Names of the CSS color tokens for terms. There are eight because Figure 7 of the paper shows terms 1 to 8
+ * at once.
+ */
 export const TERM_COLORS = [
   'term-1',
   'term-2',
@@ -10,6 +13,6 @@ export const TERM_COLORS = [
   'term-8',
 ] as const
 
-/** The name of a term's colour among the page's; terms count from 1. */
+/** Returns the name of the color token for a term (1 or higher). Colors repeat every eight terms. */
 export const colorName = (term: number): (typeof TERM_COLORS)[number] =>
   TERM_COLORS[(term - 1) % TERM_COLORS.length] ?? 'term-1'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 
-/** Names the page in the browser's tab while it is shown. */
+/** Sets the document title to "`title` — Whitewater" and restores the previous title on unmount. */
 export function useTitle(title: string): void {
   useEffect(() => {
     const before = document.title

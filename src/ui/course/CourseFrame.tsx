@@ -16,7 +16,10 @@ const PARTS = {
   'Check your own Raft': TRACE_ADDRESS,
 } as const
 
-/** What all pages around the course have in common: the way to the cluster, and the ways to each other. */
+/**
+ * Shared layout of the course pages: a header that links to the simulator, the title, and tabs for the other
+ * pages.
+ */
 export function CourseFrame({
   part,
   title,

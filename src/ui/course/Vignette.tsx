@@ -7,8 +7,9 @@ const HEIGHT = 110
 const RADIUS = 10
 
 /**
- * A small picture of a cluster: a word for each server, with its role and term. `L2` leads term 2, `f2` follows, `c3` is
- * a candidate, `x` is down. After `|`, the servers that are cut off from the others.
+ * A decorative thumbnail of a cluster. `picture` has one token per server: `L2` is the leader of term 2, `f2`
+ * a follower, `c3` a candidate and `x` a crashed server. Server numbers after `|` are partitioned from the
+ * rest, as in `L2 f2 c3 | 3`.
  */
 export function Vignette({ picture }: { picture: string }) {
   const [words = '', apart = ''] = picture.split('|')

@@ -4,7 +4,7 @@ import { Guard } from './Guard.tsx'
 import './failure.css'
 
 interface Props {
-  /** What it is called at the beginning of a sentence. */
+  /** The panel's name as it starts the error message, for example "The timeline". */
   readonly name: string
   readonly children: ReactNode
 }

@@ -9,12 +9,12 @@ import { ReloadButton } from './ReloadButton.tsx'
 import './failure.css'
 
 /**
- * The simulation or the page itself has failed: what is known of it, and how to recover. Nothing of the scenario is lost.
- * Whatever failed is not used here: no other view, nothing that has yet to be loaded, and no answer of the worker.
+ * Shows a fatal simulation or rendering error, with buttons to restart, save the scenario or reload. It
+ * avoids other views, lazy chunks and the worker, because any of them may be what failed.
  */
 export function Failure({ message }: { message: string }) {
   const run = useRun()
-  // Its cluster is part of it.
+  // A lesson's scenario cannot be replaced with a new cluster.
   const isLesson = currentRoute().kind === 'lesson'
   useEffect(() => pause(run), [run])
   // Restarting cannot help, because the browser remembers a failed import.

@@ -4,12 +4,12 @@ import { useRunState } from '../hooks/run-context.ts'
 
 interface Props {
   readonly children: ReactNode
-  /** What stands in place of the children once one of them has thrown. */
+  /** Renders the replacement for the children after one of them throws. */
   readonly broken: (error: unknown) => ReactNode
   readonly onBroken?: (error: unknown) => void
 }
 
-/** Keeps what goes wrong in one part of the page from the rest of it, until the run is started again. */
+/** An error boundary that resets whenever the run in context is restarted. */
 export function Guard({ children, broken, onBroken }: Props) {
   const restarts = useRunState((state) => state.restarts)
   return (

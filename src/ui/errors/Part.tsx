@@ -5,7 +5,7 @@ import { Guard } from './Guard.tsx'
 
 interface Props {
   readonly children: ReactNode
-  /** It did not come, or it broke. */
+  /** Called when the children throw or fail to load. */
   readonly onMissing?: () => void
 }
 

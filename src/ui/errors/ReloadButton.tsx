@@ -1,6 +1,6 @@
 import { reloadPage } from '../../services/ui-state/reload.ts'
 
-/** Offered when a file could not be loaded. After a redeploy, only a reload finds its replacement. */
+/** Reloads the page. Offered after a chunk fails to load, because a redeploy may have replaced it. */
 export const ReloadButton = () => (
   <button type="button" className="button" onClick={reloadPage}>
     Reload

@@ -16,7 +16,7 @@ export const commandTable = (): readonly UiCommand[] => [
   ...registeredFeatures().flatMap(({ commands = [] }) => commands),
 ]
 
-/** Returns undefined if the feature that supplies the command is not registered. */
+/** Looks up a command by ID. Returns undefined if the feature that supplies it is not registered. */
 export const findCommand = (id: CommandId): UiCommand | undefined =>
   commandTable().find((command) => command.id === id)
 

@@ -32,7 +32,7 @@ export interface Feature {
 export interface SlotProps {
   /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
   comparisonView: { whatIf: Comparison; onExplore: ((scenario: Scenario) => void) | null }
-  /** Replaces the workspace in present mode. `onward` is offered after the last stop. */
+  /** Replaces the workspace in present mode. `endAction` is offered after the tour's last step. */
   presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */
   remoteControl: object

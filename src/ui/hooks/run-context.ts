@@ -4,9 +4,13 @@ import { pacedOf } from '../../engine/client/run/paced.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 
-/** The run that the views below show, and act on. */
+/** Provides the run that descendant components display and control. */
 export const RunContext = createContext<Run | null>(null)
 
+/**
+ * Returns the run from the nearest `RunContext`.
+ * @throws Error if there is no provider.
+ */
 export function useRun(): Run {
   const run = useContext(RunContext)
   if (run === null) throw new Error('no run is shown here')
@@ -15,11 +19,12 @@ export function useRun(): Run {
 
 type Select<T> = (state: RunState) => T
 
+/** Selects a value from the current run's state and re-renders when it changes. */
 export function useRunState<T>(selector: Select<T>): T {
   return useStore(pacedOf(useRun()).live, selector)
 }
 
-/** As `useRunState`, for what is read rather than watched: new frames come at most ten times a second. */
+/** Like `useRunState`, but delivers new frames at most ten times per second. Use it for text and tables. */
 export function useCalm<T>(selector: Select<T>): T {
   return useStore(pacedOf(useRun()).throttled, selector)
 }

@@ -3,7 +3,7 @@ import { pause, setPlaying } from '../../services/actions/navigate.ts'
 import { toggleBlank } from '../../services/ui-state/page.ts'
 import { useRun } from '../hooks/run-context.ts'
 
-/** Everybody looks at the lecturer: the screen is black and the clock stands still, until any key or click. */
+/** Blacks out the screen and pauses playback until the next key press or click. */
 export function Blank() {
   const run = useRun()
   useEffect(() => {

@@ -4,13 +4,13 @@ import { CommandButton } from '../components/CommandButton.tsx'
 import { useRunState } from '../hooks/run-context.ts'
 
 interface Props {
-  /** What the way on is called. */
+  /** The label of the forward button. Defaults to "Next". */
   readonly wayOn?: string
-  /** What else the lecturer can do. */
+  /** Extra buttons, placed before the exit button. */
   readonly children?: ReactNode
 }
 
-/** The buttons of present mode, which are for the lecturer alone. */
+/** The presenter's buttons in present mode: back, play or pause, next and exit. */
 export function HallWays({ wayOn = 'Next', children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (

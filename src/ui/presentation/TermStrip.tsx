@@ -8,10 +8,10 @@ import { termColor } from '../components/format.ts'
 import { useCalm, useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 
-/** How much of a run without stops is shown from the start, in µs. */
+/** The strip's initial duration for a run without a tour. */
 const USUAL = 300_000
 
-/** The whole run as its terms, each in its colour, up to the present. */
+/** The compact seek bar of present mode. Shows each term up to the playhead as a colored segment. */
 export function TermStrip() {
   const run = useRun()
   const strip = useRef<HTMLDivElement>(null)
@@ -65,10 +65,10 @@ export function TermStrip() {
   )
 }
 
-/** Everything that the stops speak of is on the strip from the start. */
+/** Returns the time of the tour's latest step in µs, or 0 if there is no tour. */
 const lastMoment = ({ legs }: Tour): number => Math.max(0, ...legs.map(({ stop }) => stop.at))
 
-/** A run that goes on beyond that is seen at a smaller scale, in few steps. */
+/** Grows the duration by factors of 1.5 until it includes `now`, so that the strip rarely rescales. */
 function untilOf(planned: number, now: number): number {
   let until = planned
   while (until < now) until *= 1.5

@@ -1,10 +1,13 @@
 import { type RefObject, useLayoutEffect } from 'react'
 
-/** The least part of their usual size at which all words can still be read from the back row. */
+/** The smallest text scale that is still legible on a projector. */
 const LEAST = 0.8
 const STEP = 0.05
 
-/** Makes long texts smaller until they fit: the stage never moves for them. */
+/**
+ * Lowers an element's `--fit` CSS variable from 1 to at least 0.8 until its text fits. Runs again when the
+ * content or size changes.
+ */
 export function useFit(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = box.current

@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react'
 
-/** How long the pointer rests before what is only for the lecturer fades, in ms. */
 const RESTS_MS = 3000
 
-/** Whether the pointer has not moved for a while: an audience needs no tools. */
+/** Whether the pointer has been inactive for three seconds. Present mode then hides its controls. */
 export function useIsIdle(): boolean {
   const [isIdle, setIdle] = useState(false)
   useEffect(() => {

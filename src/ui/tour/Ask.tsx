@@ -7,7 +7,7 @@ import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 import { Marked } from './Marked.tsx'
 
-/** The question of a stop, with what can be chosen, and then the answer with its reason. */
+/** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
 export function Ask({ question }: { question: TourQuestion }) {
   const isAnswered = useTour((tour) => tour.isAnswered)
   const isTried = question.kind === 'winners' && isAnswered
@@ -60,10 +60,10 @@ function Reply({ text }: { text: string }) {
   )
 }
 
-/** On a small screen the answer may be below what was asked. */
+/** On a small screen, the reply may appear below the visible area. */
 const bringIntoView = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
 
-/** A wrong answer is met with its own reason, and then with that of the right one; both may be the same. */
+/** Joins the explanations of the chosen option and the correct one, omitting a duplicate. */
 function replyTo(options: readonly { readonly reply: string }[], chosen: number, right: number | null) {
   const replies = [chosen, right ?? (chosen === -1 ? 0 : -1)].map((i) => options[i]?.reply ?? '')
   return [...new Set(replies)].join(' ').trim()
@@ -116,7 +116,9 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
   )
 }
 
-/** Each server started an election in a future of its own: who wins, with whose votes, and who loses, and why. */
+/**
+ * Lists the outcome of each server's simulated election and highlights those that the user predicted wrongly.
+ */
 function Candidacies() {
   const candidacies = useTour((tour) => tour.candidacies) ?? []
   const chosen = useTour((tour) => tour.chosen)

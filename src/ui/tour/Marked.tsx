@@ -3,12 +3,15 @@ import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import { Section } from '../components/Section.tsx'
 import { explained } from '../components/Words.tsx'
 
-/** `**strong**` with what belongs to it, `_terms_` that do not begin within a word, and sections: `§5.4.2`, `D 9.6`. */
+/**
+ * Matches `**bold**` with any attached suffix, `_italics_` outside words, and citations such as `§5.4.2` or
+ * `D 9.6` (thesis).
+ */
 const MARKS = /(\*\*[^*]+\*\*[^\s*_]*|(?<!\w)_[^_]+_(?!\w)|§\d+(?:\.\d+)*|\bD \d+(?:\.\d+)+)/
 
 /**
- * A stop's text: `**what matters**` is strong, `_the paper's terms_` stand back, sections lead to the paper, and Raft's
- * words explain themselves.
+ * Renders a tour step's markup: `**bold**`, `_italics_`, citations as links to the paper, and glossary terms
+ * with definitions.
  */
 export function Marked({ text }: { text: string }) {
   const seen = new Set<GlossaryEntry>()

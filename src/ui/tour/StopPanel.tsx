@@ -4,14 +4,14 @@ import { useTour } from '../hooks/use-tour.ts'
 import { StopWords } from './StopWords.tsx'
 import { type Onward, Ways } from './Ways.tsx'
 
-/** A stop of a lesson: its words, and the buttons that lead on. */
+/** Shows the current step's content above the navigation buttons. */
 export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () => void }) {
   const isTravelling = useTour((tour) => tour.isTravelling)
   const isAwaited = useTour((tour) => tour.isAwaited)
   return (
     <section className="stop" aria-label="This stop">
       <div className="stop-words" aria-live="polite" data-travelling={isTravelling ? '' : undefined}>
-        {/* The words speak of the picture: they come with it. */}
+        {/* The text refers to the stage, so it waits until the stage has reached the step. */}
         {isAwaited && <p className="stop-awaited">Simulating …</p>}
         {!isAwaited && !isTravelling && (
           <>

@@ -2,13 +2,13 @@ import { useTour } from '../hooks/use-tour.ts'
 import { Ask } from './Ask.tsx'
 import { Marked } from './Marked.tsx'
 
-/** What there is to say at the tour's stop, and its question. */
+/** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
 export function StopWords() {
   const stop = useTour((tour) => tour.legs[tour.index]?.stop)
   const isAnswered = useTour((tour) => tour.isAnswered)
   if (stop === undefined) return null
   const { text, question } = stop
-  // What the cluster tried needs the room, and the next stop goes on from it.
+  // The election results need the space, so they replace the text.
   const isTried = question?.kind === 'winners' && isAnswered
   return (
     <>

@@ -28,12 +28,12 @@ import type { Onward } from './Ways.tsx'
 import './lesson.css'
 
 interface Props {
-  /** What is told, act by act. The same list as long as the same is told. */
+  /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */
   readonly acts: readonly ActWithScenes[]
-  /** Where to begin; from then on `onStop` is told where the viewer is. Both count from 1. */
+  /** The step to start at. This and the step passed to `onStepChange` are 1-based. */
   readonly stop: number
   readonly onStop: (stop: number, isLast: boolean) => void
-  /** Where Back leads, and what is there. */
+  /** The label and URL fragment of the header's back button. */
   readonly home: { readonly label: string; readonly address: string }
   readonly onward: Onward | null
 }
@@ -42,7 +42,10 @@ interface OpenProps extends Props {
   readonly onExplore: (scenario: Scenario) => void
 }
 
-/** A lesson or a lecture: stop by stop, in a run of its own, at a desk or in a hall. */
+/**
+ * Plays a lesson or lecture step by step, in normal or present mode. Uses a separate run, so the user's
+ * scenario is unaffected.
+ */
 export function TourPage(props: Props) {
   const run = useTourRun(props.acts, props.stop)
   const explore = useExplore()
@@ -59,7 +62,7 @@ function Open(props: OpenProps) {
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.legs.length)
   useEffect(() => {
-    // What was tried elsewhere stays there.
+    // Do not carry over a comparison from another page.
     endComparison()
     restoreFeatureSession()
     return () => endComparison()
@@ -92,7 +95,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
   const shows = useTour((tour) => tour.legs[tour.index]?.stop.shows ?? NOTHING)
   const run = useRun()
   useCommands(LESSON_COMMANDS)
-  // Nothing that was tried before an audience changes what is told.
+  // Discard any edits that were made in present mode.
   const isAway = useIsAway()
   useEffect(() => {
     if (isAway) void comeBack(run)

@@ -6,13 +6,13 @@ import { useRun } from '../hooks/run-context.ts'
 import { useIsAtStop, usePlace, useTour } from '../hooks/use-tour.ts'
 import './stop.css'
 
-/** Where the last stop leads. */
+/** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
 export interface Onward {
   readonly label: string
   readonly go: () => void
 }
 
-/** The ways from stop to stop: back, on, and to any of them. */
+/** A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next. */
 export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: string | undefined }) {
   const run = useRun()
   const place = usePlace()
@@ -40,7 +40,7 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
         ))}
       </ol>
       {isOver ? (
-        // A viewer who has left the story is not at its end.
+        // Show "The end" only while the playhead is actually at the last step.
         (isAtStop || onward !== null) && (
           <Button look="primary" disabled={onward === null} onClick={onward?.go}>
             {onward?.label ?? 'The end'}
@@ -55,12 +55,12 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
   )
 }
 
+/** Returns the current label of the tour's forward button, such as "Next", "Show me" or "Skip ahead". */
 export function useWayOn(): string {
   const isAtStop = useIsAtStop()
   return useTour((tour) => wayOn(tour, isAtStop))
 }
 
-/** What the one large button says. */
 function wayOn({ legs, index, isTravelling, isAnswered, chosen }: Tour, isAtStop: boolean): string {
   const question = legs[index]?.stop.question ?? null
   if (isTravelling) return 'Skip ahead'

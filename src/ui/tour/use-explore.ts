@@ -7,7 +7,10 @@ import { useRun } from '../hooks/run-context.ts'
 /** The fragment of the page that the user left to explore a scenario, or null if there is none to return to. */
 export const excursion = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
 
-/** Lets the viewer try what was shown, in their own cluster: a button there leads back to the same stop. */
+/**
+ * Returns a function that opens a scenario in the main simulator and remembers the current page for the
+ * return button.
+ */
 export function useExplore(): (scenario: Scenario) => void {
   const own = useRun()
   return (scenario) => {

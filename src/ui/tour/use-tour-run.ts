@@ -3,10 +3,10 @@ import { Run } from '../../engine/client/run/run.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { type ActWithScenes, startTour } from '../../services/tour/tour.ts'
 
-/** A run of its own for what is told, beside the viewer's. It ends with the page. */
+/** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
 export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
-  // The stop is where to begin; from then on the address follows the viewer.
+  // Later changes to the step must not restart the tour.
   const [first] = useState(stop)
   useEffect(() => {
     const scene = acts.flatMap(({ scenes }) => scenes)[0]

@@ -16,7 +16,7 @@ import { type PanelDefinition, registeredFeatures } from '../extensions/registry
 import { useCalm } from '../hooks/run-context.ts'
 import '../cluster/panels/panels.css'
 
-/** The list of past events. */
+/** The side panel tab that lists past events. */
 export const EVENTS_PANEL: PanelDefinition = {
   id: 'happened',
   label: 'What happened',
@@ -24,7 +24,7 @@ export const EVENTS_PANEL: PanelDefinition = {
   Body: EventListPanel,
 }
 
-/** The status of the safety properties. */
+/** The side panel tab that shows the status of the safety properties. */
 export const SAFETY_PANEL: PanelDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
 
 /** Tabs in display order. The first is the default. */

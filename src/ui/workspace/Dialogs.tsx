@@ -6,7 +6,7 @@ import { registeredFeatures } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
-/** Whichever dialog is open, and the place where files are dropped. */
+/** Renders the active dialog and the page-wide drop zone that opens files. */
 export function Dialogs() {
   const run = useRun()
   const openFile = useContext(FileOpenerContext)
@@ -18,6 +18,10 @@ export function Dialogs() {
   )
 }
 
+/**
+ * Renders the component that a feature registered for the open dialog, if any. Closes the dialog if it
+ * throws.
+ */
 export function OpenDialog() {
   const dialog = usePage((state) => state.dialog)
   const Shown = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]

@@ -2,38 +2,41 @@ import type { SearchFindingKind } from '../../../analysis/search/finding.ts'
 import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
-/** What the page tells a worker that searches. */
+/** A message from the page to a counterexample search worker. */
 export type SearchJob =
   | {
       readonly kind: 'search'
       readonly settings: Settings
-      /** How fast the servers' clocks run, in thousandths. */
+      /** Each server's clock rate, where 1000 is normal speed. */
       readonly clocks: readonly number[]
-      /** `best`: what shows the broken rules best, or anything; `any`: anything, the breaking itself as well. */
+      /**
+       * `best` searches for the clearest effect of the broken rules. `any` also accepts the breach of a rule
+       * itself.
+       */
       readonly wanted: SearchFindingKind | 'best' | 'any'
       readonly seed: number
-      /** Which scenarios are its own: every `stride`th from `first` on. */
+      /** This worker tries the scenarios with index `first`, `first + stride`, and so on. */
       readonly first: number
       readonly stride: number
     }
-  /** Another has found something in this scenario: only what comes before it is still worth a look. */
+  /** Another worker found a violation at this scenario index, so only lower indexes remain to be searched. */
   | { readonly kind: 'upTo'; readonly scenario: number }
-  /** What it has found counts: it is to be made simpler, and told. */
+  /** This worker's counterexample was chosen: shrink it and report the result. */
   | { readonly kind: 'shrink' }
-  /** It is simple enough: it is to be told as it is by now. */
+  /** Stop shrinking and report the current result. */
   | { readonly kind: 'enough' }
 
-/** What it tells the page. Counts are of all it has done. */
+/** A message from a counterexample search worker to the page. Counts are cumulative. */
 export type SearchReport =
-  /** What it looks for; `null` for anything that the cluster promises. */
+  /** The search has started. `looksFor` lists the targeted kinds of violation, or is `null` for all of them. */
   | { readonly kind: 'begun'; readonly looksFor: readonly SearchFindingKind[] | null }
   | { readonly kind: 'tried'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
-  /** It has looked as far as it was asked to, and found nothing. */
+  /** The worker reached the `upTo` limit without finding a violation. */
   | { readonly kind: 'done' }
-  /** How many interventions are left. */
+  /** Shrinking progress. `size` is the number of interventions left. */
   | { readonly kind: 'shrinking'; readonly size: number }
-  /** `link` is the part of it from `#` on; `null` if it could not be made. */
+  /** The final result. `link` is its URL fragment including `#`, or `null` if encoding failed. */
   | {
       readonly kind: 'shrunk'
       readonly found: CounterexampleScenario

@@ -1,10 +1,11 @@
+// Entry point of a counterexample search worker. Each search starts its own pool of them.
+
 import type { SearchJob, SearchReport } from './search-messages.ts'
 import { Searching } from './searching.ts'
 
-/** A worker of those that search for a violation together; each page's search starts its own. */
 const searching = new Searching((report: SearchReport) => self.postMessage(report))
 
-// A message to itself waits behind what the page has sent, and not for a timer.
+// A MessageChannel yields to the page's messages between slices without the minimum delay of a timer.
 const turn = new MessageChannel()
 let isWorking = false
 turn.port1.onmessage = () => {

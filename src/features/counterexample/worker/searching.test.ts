@@ -24,7 +24,9 @@ beforeEach(() => {
   told = []
 })
 
-/** On its clock each look takes half a slice, so that a slice is equally long on every machine. */
+/**
+ * Uses a fake clock that advances half a slice per reading, so that slices do the same work on every machine.
+ */
 function searcher(): Searching {
   let looks = 0
   return new Searching(
@@ -40,7 +42,7 @@ function work(searching: Searching, slices: number): boolean {
 const last = <Kind extends SearchReport['kind']>(kind: Kind) =>
   told.findLast((report) => report.kind === kind) as Extract<SearchReport, { kind: Kind }> | undefined
 
-/** The numbers of the scenario that each of so many workers finds first. */
+/** Returns the index of the first violating scenario found by each of `stride` workers. */
 function findsOf(stride: number, settings: Partial<Settings>): number[] {
   return Array.from({ length: stride }, (_, first) => {
     told = []
@@ -51,8 +53,8 @@ function findsOf(stride: number, settings: Partial<Settings>): number[] {
   })
 }
 
-describe('a worker that searches', { timeout: 60_000 }, () => {
-  test('does nothing until it is told to', () => {
+describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
+  test('is idle until it receives a search request', () => {
     const one = searcher()
     expect(one.slice()).toBe(false)
     one.tell({ kind: 'shrink' })
@@ -60,7 +62,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(told).toEqual([])
   })
 
-  test('tells what it looks for, and after each slice what it has done', () => {
+  test('reports its targets, then its progress after each slice', () => {
     const one = searcher()
     one.tell(task({ forgetVote: true }))
     expect(told).toEqual([{ kind: 'begun', looksFor: ['ElectionSafety'] }])
@@ -87,12 +89,12 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     [{ forgetVote: true }, 'any', null],
     [{ forgetVote: true }, 'OneVote', ['OneVote']],
     [{ sessions: false }, 'best', null],
-  ] as const)('%j, %s: it looks for %j', ([settings, wanted, looksFor]) => {
+  ] as const)('with settings %j and target %s, searches for %j', ([settings, wanted, looksFor]) => {
     searcher().tell(task(settings, { wanted }))
     expect(last('begun')?.looksFor).toEqual(looksFor)
   })
 
-  test('stops at what it finds, shrinks it when told to, and opens it', async () => {
+  test('stops at a violation, shrinks it on request and reports a valid scenario', async () => {
     const one = searcher()
     one.tell(task({ countMinority: true }))
     expect(work(one, 100)).toBe(false)
@@ -116,7 +118,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(await decodeScenarioLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
   })
 
-  test('opens what it has found as it is by then, when told that it is enough', async () => {
+  test('reports the current counterexample when shrinking is cut short', async () => {
     const one = searcher()
     one.tell(task({ countMinority: true }))
     work(one, 100)
@@ -128,7 +130,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(validateScenario(last('shrunk')?.found.scenario)).toMatchObject({ ok: true })
   })
 
-  test('goes only as far as another has found something', () => {
+  test('searches only up to the index of another worker’s result', () => {
     const one = searcher()
     one.tell(task({}, { first: 1, stride: 3 }))
     one.slice()
@@ -139,7 +141,7 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(last('tried')?.scenarios).toBe(33)
   })
 
-  test('one that is ahead of the find is done at once', () => {
+  test('finishes immediately if it is already past that index', () => {
     const one = searcher()
     one.tell(task({}))
     one.slice()
@@ -149,13 +151,13 @@ describe('a worker that searches', { timeout: 60_000 }, () => {
     expect(last('tried')?.scenarios).toBe(20)
   })
 
-  test('however many share the work, the first find is the same', () => {
+  test('finds the same first violation with any number of workers', () => {
     const [alone = 0] = findsOf(1, { forgetVote: true })
     expect(alone).toBeLessThan(5000)
     expect(Math.min(...findsOf(3, { forgetVote: true }))).toBe(alone)
   })
 
-  test('a lease is only searched with drifting clocks where they drift', () => {
+  test('targets stale lease reads only if clocks drift', () => {
     const lease = { reads: 'lease', sessions: true } as const
     searcher().tell(task(lease, { clocks: [1000, 1000, 1000] }))
     expect(last('begun')?.looksFor).toBeNull()

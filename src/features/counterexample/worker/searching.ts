@@ -14,19 +14,21 @@ import type { SearchJob, SearchReport } from './search-messages.ts'
 
 type Task = Extract<SearchJob, { kind: 'search' }>
 
-/** How long it works, in real milliseconds, between two looks at what it is told. */
+/** Wall-clock time to work before yielding to incoming messages. */
 const SLICE = 120
-/** How many scenarios are tried between two looks at the clock. */
 const STEP = 10
 
-/** What a worker does that searches: its share of the scenarios, and what it finds made simple. It works in slices. */
+/**
+ * Searches one worker's share of the scenarios and shrinks the counterexample that it finds. Runs in time
+ * slices, so that it can receive messages in between.
+ */
 export class Searching {
   private readonly post: (report: SearchReport) => void
   private readonly clock: () => number
   private task: Task | null = null
   private search: CounterexampleSearch | null = null
   private breakages: readonly SearchableBug[] = []
-  /** Scenarios from here on are of no use. */
+  /** Exclusive upper bound on the scenario indexes to search. */
   private end = Number.POSITIVE_INFINITY
   private shrinking: Generator<Counterexample, Counterexample> | null = null
   private isOver = false
@@ -44,7 +46,7 @@ export class Searching {
     else this.beginShrinking()
   }
 
-  /** Works for a while. False if there is nothing more to do until it is told something. */
+  /** Runs one time slice. Returns false if there is nothing left to do until the next request. */
   slice(): boolean {
     if (this.shrinking !== null) return this.shrinkFor(this.shrinking)
     const { search, task, isOver } = this

@@ -6,7 +6,7 @@ import { openAnother } from '../../../services/persistence/current.ts'
 import { finish } from '../../../services/persistence/progress.ts'
 import { GOALS } from './goals.ts'
 
-/** The challenge that a run is at. */
+/** The user's progress on the active challenge. `challenge` is `null` if there is none. */
 export interface Attempt {
   readonly challenge: Challenge | null
   readonly isSolved: boolean
@@ -16,6 +16,10 @@ export interface Attempt {
 
 const NONE: Attempt = { challenge: null, isSolved: false, hints: 0 }
 
+/**
+ * Returns a run's challenge store, which checks the goal after every state change and records a solved
+ * challenge.
+ */
 export const attemptOf = perRun((run) => {
   const attempt = createStore<Attempt>()(() => NONE)
   run.state.subscribe(({ frame, scenario }) => {
@@ -32,7 +36,7 @@ export const attemptOf = perRun((run) => {
   return attempt
 })
 
-/** Opens a challenge in place of what is on the screen; the viewer's own work is kept. */
+/** Opens a challenge's scenario and starts playback. Edits to the previous scenario stay saved. */
 export function tryChallenge(run: Run, challenge: Challenge): void {
   void openAnother(run, challenge.scenario)
   attemptOf(run).setState({ challenge, isSolved: false, hints: 0 })

@@ -18,7 +18,10 @@ import { Run } from '../../../engine/client/run/run.ts'
 import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
 import { GOALS } from './goals.ts'
 
-/** One way to solve each, and when it is solved. S3 leads from 183 ms on unless something is done. */
+/**
+ * A solution for each challenge, and a time at which it is solved. Without interventions, S3 leads from 183
+ * ms.
+ */
 const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[]; readonly ms: number }>> = {
   'elect-s4': { script: [atMillis(20, forceElectionTimeout(4))], ms: 120 },
   'two-leaders-at-once': { script: [atMillis(300, isolateServer(3))], ms: 700 },
@@ -78,7 +81,7 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
 }
 
 test.each(CHALLENGES.map((one) => [one.title, one] as const))(
-  '%s can be solved, and is not at first',
+  '%s starts unsolved and can be solved',
   async (_, one) => {
     const { script, ms } = SOLUTIONS[one.id] ?? { script: [], ms: 0 }
     const [run, port] = [new Run(), new SlowPort()]

@@ -9,7 +9,7 @@ import { logIndex, type ServerId } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
-/** What a challenge is checked against. */
+/** The run state against which a challenge's goal is checked. */
 interface Situation {
   readonly frame: Frame
   readonly facts: Run['records']['facts']
@@ -18,7 +18,7 @@ interface Situation {
 
 const HALF_A_SECOND = 500_000
 
-/** For each challenge, whether it is solved at the moment on the screen. */
+/** Maps each challenge ID to a predicate that is true if the current frame solves it. */
 export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
   'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
   'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
@@ -65,7 +65,7 @@ const crashedIn = ({ events }: Frame, facts: Situation['facts']): ReadonlySet<Se
     ),
   )
 
-/** §5.4.2: an entry of an earlier term that a majority has, and that is not committed. */
+/** Whether a majority stores an uncommitted entry from before the leader's term (Raft §5.4.2). */
 function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
   return leader.tail.some((term, i) => {
     const index = leader.lastIndex - leader.tail.length + 1 + i

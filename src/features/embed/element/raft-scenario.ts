@@ -1,16 +1,16 @@
-/** Where this script comes from: the frame stands beside it. */
+/** This script's URL. embed.html is in the same directory. */
 const HERE = new URL(
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href,
 )
 
-/** Slides can stand in stacks. */
+/** Matches hidden reveal.js slides, including those in vertical stacks. */
 const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
   .map((slide) => `.reveal ${slide}:not(.present)`)
   .join()
 
 /**
- * `<raft-scenario src="https://…/#w1.…">` shows a cluster in any page: a frame that is loaded once it comes near the
- * screen. docs/embed.md tells how to use it.
+ * The `<raft-scenario src="https://…/#w1.…">` custom element. Embeds a simulation in any page as a lazily
+ * loaded iframe. See docs/embed.md.
  */
 class RaftScenario extends HTMLElement {
   static readonly observedAttributes = ['src', 'theme', 'controls', 'logs', 'autoplay', 'from', 'to']
@@ -41,22 +41,22 @@ class RaftScenario extends HTMLElement {
     this.order('pause')
   }
 
-  /** One event on, or back with −1. */
+  /** Steps one event forward (1) or backward (-1). */
   step(by: 1 | -1 = 1): void {
     this.order('step', { by })
   }
 
-  /** To a moment, in simulated milliseconds. */
+  /** Seeks to a simulated time in milliseconds. */
   seek(ms: number): void {
     this.order('seek', { ms })
   }
 
-  /** Another scenario, by its address. */
+  /** Loads another scenario from its share URL. */
   load(src: string): void {
     this.order('load', { src })
   }
 
-  /** What the cluster is like now. */
+  /** Resolves to the current time, playback status and server states. */
   state(): Promise<unknown> {
     const id = ++this.lastId
     return new Promise((resolve) => {
@@ -84,12 +84,12 @@ class RaftScenario extends HTMLElement {
     this.append(frame)
   }
 
-  /** Only the end of `src` counts, so it leads nowhere else. */
+  /** Builds the iframe's URL. Only the fragment of `src` is used, so it cannot point to another site. */
   private address(): string {
     const address = new URL('embed.html', HERE)
     for (const name of ['theme', 'controls', 'logs', 'autoplay', 'from', 'to']) {
       const value = this.getAttribute(name)
-      // `autoplay` alone means yes, as with a video.
+      // An attribute without a value means yes, like `autoplay` on a video.
       if (value !== null) address.searchParams.set(name, value || 'yes')
     }
     address.searchParams.set('host', location.origin)
@@ -102,13 +102,13 @@ class RaftScenario extends HTMLElement {
     this.frame?.contentWindow?.postMessage({ ...about, whitewater: what }, HERE.origin)
   }
 
-  /** reveal.js tells a frame when its slide is shown, but not whether it is when the frame begins. */
+  /** reveal.js notifies iframes of slide changes, but not if their slide is already visible when they load. */
   private tellSlide(): void {
     if (this.closest(HIDDEN_SLIDE) === null)
       this.frame?.contentWindow?.postMessage('slide:start', HERE.origin)
   }
 
-  /** What the frame tells becomes an event of this element. */
+  /** Dispatches messages from the iframe as DOM events on this element. */
   private readonly onMessage = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.frame?.contentWindow || origin !== HERE.origin) return
     const { whitewater: what, ...detail } = data ?? {}
@@ -117,5 +117,5 @@ class RaftScenario extends HTMLElement {
   }
 }
 
-// Every slide may name the script.
+// The script may be included more than once.
 if (customElements.get('raft-scenario') === undefined) customElements.define('raft-scenario', RaftScenario)

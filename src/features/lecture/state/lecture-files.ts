@@ -4,7 +4,10 @@ import { navigate } from '../../../services/routing/navigation.ts'
 import { lectureAddress } from '../../../services/routing/routes.ts'
 import { say } from '../../../services/ui-state/page.ts'
 
-/** Keeps the lecture of a file from now on, and shows it; or says why not. */
+/**
+ * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and
+ * returns false.
+ */
 export function openLecture(text: string): boolean {
   const read = parseLectureFile(text)
   if (read.ok) navigate(lectureAddress(addLecture(read.lecture)))

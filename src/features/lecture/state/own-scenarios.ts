@@ -9,7 +9,7 @@ export interface OwnScenario {
   readonly scenario: Scenario
 }
 
-/** The viewer's scenarios that have stops: first what is open, then earlier work. */
+/** Returns the user's scenarios that have a tour: the open one if it was edited, then the saved ones. */
 export async function ownScenarios(run: Run): Promise<readonly OwnScenario[]> {
   const { works } = await earlierWorks(run)
   const earlier = works.flatMap(({ id, journal, view }) => {

@@ -7,7 +7,10 @@ import { talkAddress } from '../../../services/routing/routes.ts'
 import { copyText } from '../../../services/sharing/share.ts'
 import { say } from '../../../services/ui-state/page.ts'
 
-/** A link that holds the whole lecture, but not the speaker's notes. */
+/**
+ * Copies a link that contains the lecture without its speaker notes. Offers a file instead if the link is too
+ * long.
+ */
 export async function copyLecture(lecture: Lecture): Promise<void> {
   const link = encodeLectureLink(lecture).then((text) => fullAddress(talkAddress(text)))
   if (!fitsShareUrlLimit(await link)) {
