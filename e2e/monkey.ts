@@ -1,5 +1,5 @@
 import type { CDPSession, Page } from '@playwright/test'
-import { draw, Purpose } from '../src/core/base/random.ts'
+import { RandomPurpose, randomUint32 } from '../src/core/base/random.ts'
 import { CORE_COMMANDS } from '../src/services/commands/core-commands.ts'
 
 interface Point {
@@ -54,7 +54,7 @@ export class Monkey {
   }
 
   private below(n: number): number {
-    return draw(this.seed, Purpose.Search, 0, this.drawn++) % n
+    return randomUint32(this.seed, RandomPurpose.Search, 0, this.drawn++) % n
   }
 
   private one<T>(list: readonly T[]): T {

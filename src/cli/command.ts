@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { escapeControls } from '../core/base/visible.ts'
+import { escapeControlChars } from '../core/base/visible.ts'
 
 /** Invalid command-line arguments or input. The message is shown to the user without a stack trace. */
 export class UsageError extends Error {}
@@ -28,4 +28,4 @@ export const printOutput = (text: string): void => console.log(escapeLines(text)
 /** Writes lines to stderr, escaping control characters as `printOutput` does. */
 export const printError = (text: string): void => console.error(escapeLines(text))
 
-const escapeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n')
+const escapeLines = (text: string): string => text.split('\n').map(escapeControlChars).join('\n')

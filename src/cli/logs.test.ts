@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '../core/scenario/link.ts'
-import { runTo } from '../core/simulation/position.ts'
+import { advanceWorldTo } from '../core/simulation/position.ts'
 import { World } from '../core/simulation/world.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
@@ -25,7 +25,7 @@ test('--json prints the analysis and a link to a run that produces the logs', as
   const opened = await decodeScenarioLink(link)
   if (!opened.ok) throw new Error(opened.sentence)
   const world = new World(opened.scenario)
-  runTo(world, opened.scenario.view.at, null)
+  advanceWorldTo(world, opened.scenario.view.at, null)
   expect(world.hosts.map(({ server }) => server.log.length)).toEqual([3, 2, 0])
   expect(world.hosts.map(({ up }) => up)).toEqual([true, true, false])
 })

@@ -6,7 +6,7 @@ import type { LogBoardState } from '../analysis/log-board/board.ts'
 import { parseBoard } from '../content/log-board/board-text.ts'
 import { buildBoardHistoryScenario } from '../content/log-board/scenarios.ts'
 import { describeBoardCandidate, describeLogReachability } from '../content/narration/log-board.ts'
-import { nameOf } from '../core/base/ids.ts'
+import { formatNodeName } from '../core/base/ids.ts'
 import { encodeScenarioLink } from '../core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -72,7 +72,7 @@ function formatJson(answer: LogBoardAnalysis, link: string | null): string {
     reachable: REACHABLE[answer.kind],
     why: describeLogReachability(answer),
     link,
-    electable: candidates.filter(({ wins }) => wins).map(({ server }) => nameOf(server)),
+    electable: candidates.filter(({ wins }) => wins).map(({ server }) => formatNodeName(server)),
     committed: fates,
   })
 }
@@ -85,7 +85,7 @@ function formatText(board: LogBoardState, answer: LogBoardAnalysis, link: string
       const log = (board[s]?.log ?? []).map(
         (term, i) => `${term}${COMMIT_MARKERS[answer.fates[s]?.[i] ?? 'maybe']}`,
       )
-      return `${nameOf(one.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(one, board.length)}`
+      return `${formatNodeName(one.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(one, board.length)}`
     }),
     '! is committed, ? may be',
     ...(link === null ? [] : [link]),

@@ -20,7 +20,7 @@ import {
 } from '../content/counterexample/counterexample-scenario.ts'
 import { describeViolation } from '../content/narration/safety/safety.ts'
 import { pluralForm, toPlainText } from '../content/narration/sentence.ts'
-import { defaultSettings, type Settings } from '../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../core/simulation/settings.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
@@ -36,7 +36,7 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
 const BATCH_SIZE = 50
 
 /** Enables sessions, because without them even correct Raft can apply a command twice (Thesis §6.3). */
-const CORRECT_SETTINGS: Settings = { ...defaultSettings, sessions: true }
+const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {
   readonly breakages: readonly SearchableBug[]

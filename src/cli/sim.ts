@@ -11,9 +11,9 @@ import { parseScenarioFile } from '../core/scenario/file.ts'
 import { decodeScenarioLink, describeReplayMismatch, encodeScenarioLink } from '../core/scenario/link.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import type { Fact } from '../core/simulation/facts.ts'
-import { runTo } from '../core/simulation/position.ts'
-import { stateHash } from '../core/simulation/state-hash.ts'
-import type { Happening } from '../core/simulation/trace.ts'
+import { advanceWorldTo } from '../core/simulation/position.ts'
+import { hashWorldState } from '../core/simulation/state-hash.ts'
+import type { EventTrigger } from '../core/simulation/trace.ts'
 import { World } from '../core/simulation/world.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -39,7 +39,7 @@ async function main(args: readonly string[]): Promise<void> {
     if (values.json) printOutput(formatJson(event))
     else for (const line of formatText(event, values.all)) printOutput(line)
   })
-  const end = stateHash(world).toString(16).padStart(8, '0')
+  const end = hashWorldState(world).toString(16).padStart(8, '0')
   if (values.json) printOutput(JSON.stringify({ hash: end }))
   else printOutput(`${(until / 1000).toFixed(3).padStart(10)}  ${world.events} events, state hash ${end}`)
 }
@@ -92,8 +92,8 @@ function readScenarioFile(path: string): string {
 
 function hashAtView(scenario: Scenario): number {
   const world = new World(scenario)
-  runTo(world, scenario.view.at, scenario.view.skip)
-  return stateHash(world)
+  advanceWorldTo(world, scenario.view.at, scenario.view.skip)
+  return hashWorldState(world)
 }
 
 function parseEndTime(given: string | undefined, { view }: Scenario): Micros {
@@ -107,8 +107,8 @@ function parseEndTime(given: string | undefined, { view }: Scenario): Micros {
 function printTrace(scenario: Scenario, until: Micros): void {
   const world = new World(scenario)
   const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
-  world.trace = writer
-  runTo(world, until, null)
+  world.observer = writer
+  advanceWorldTo(world, until, null)
   writer.end()
 }
 
@@ -116,14 +116,14 @@ interface RecordedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
-  readonly what: Happening
+  readonly what: EventTrigger
   readonly facts: Fact[]
 }
 
 function run(scenario: Scenario, until: Micros, onEvent: (event: RecordedEvent) => void): World {
   const world = new World(scenario)
   let current: RecordedEvent | null = null
-  world.trace = {
+  world.observer = {
     event(event, at, cause, what) {
       if (current !== null) onEvent(current)
       current = { event, at, cause, what, facts: [] }
@@ -133,7 +133,7 @@ function run(scenario: Scenario, until: Micros, onEvent: (event: RecordedEvent) 
     ended() {},
     redirected() {},
   }
-  runTo(world, until, null)
+  advanceWorldTo(world, until, null)
   if (current !== null) onEvent(current)
   return world
 }
@@ -142,7 +142,7 @@ const formatJson = ({ what, facts, ...rest }: RecordedEvent): string =>
   JSON.stringify({ ...rest, ...flattenTrigger(what), facts })
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
-function flattenTrigger(what: Happening): object {
+function flattenTrigger(what: EventTrigger): object {
   if (what.kind === 'Arrival' || what.kind === 'Loss') {
     const { name, message, sentAt } = what.flight
     return { kind: what.kind, name, message, sentAt }

@@ -10,7 +10,7 @@ import {
   type TraceProblemSummary,
   type TraceReport,
 } from '../content/narration/trace/report.ts'
-import { escapeControls } from '../core/base/visible.ts'
+import { escapeControlChars } from '../core/base/visible.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--json]
@@ -74,7 +74,7 @@ function formatReport(
   else if (undecided !== undefined) lines.push('', `Undecided. ${undecided}`)
   else if (problems.length === 0) lines.push('Raft allows everything in this trace.')
   // A line break in a server or file name must not forge a line of the report.
-  return lines.map(escapeControls).join('\n')
+  return lines.map(escapeControlChars).join('\n')
 }
 
 const MAX_LISTED_LINES = 10

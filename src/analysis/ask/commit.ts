@@ -1,5 +1,5 @@
 import type { ServerId, Term } from '../../core/base/ids.ts'
-import { rulesBroken } from '../../core/simulation/rules-broken.ts'
+import { hasBrokenRaftAssumptions } from '../../core/simulation/rules-broken.ts'
 import type { World } from '../../core/simulation/world.ts'
 import {
   clusterConfiguration,
@@ -52,7 +52,7 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
     kind: 'commit',
     entry,
     fate,
-    rulesIntact: !rulesBroken({ setup, scriptDone: state.scriptDone }),
+    rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone }),
     knownBy: getCommitKnowledge(cluster, entry.index).knownBy,
     stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
     servers: hosts.length,

@@ -1,5 +1,5 @@
 import { type Micros, millis, type ServerId } from '../../core/base/ids.ts'
-import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { isLeaderHost, listLinkOverrides } from '../queries/world.ts'
@@ -15,7 +15,7 @@ const MAX_EVENTS = 20_000
 
 /** A moment that something is asked about. Its futures have the same luck, and nothing of the script that came later. */
 export class ForkPoint {
-  readonly setup: Setup
+  readonly setup: SimulationConfig
   readonly state: WorldState
   /** The time on the screen, which may be later than the last event. */
   readonly at: Micros
@@ -24,7 +24,7 @@ export class ForkPoint {
   /** How many events they may still take. */
   eventsLeft = MAX_EVENTS
 
-  constructor(setup: Setup, state: WorldState, at: Micros = state.now) {
+  constructor(setup: SimulationConfig, state: WorldState, at: Micros = state.now) {
     this.setup = setup
     this.state = state
     this.at = at

@@ -1,8 +1,8 @@
 import type { ServerId, Term } from '../../core/base/ids.ts'
 import { hasQuorum } from '../../core/raft/configuration.ts'
-import { configuration } from '../../core/raft/server.ts'
+import { currentConfiguration } from '../../core/raft/server.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { rulesBroken } from '../../core/simulation/rules-broken.ts'
+import { hasBrokenRaftAssumptions } from '../../core/simulation/rules-broken.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
   findServersStoringEntry,
@@ -36,7 +36,7 @@ export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLoss
   const { setup, state } = fork
   const { hosts } = state
   const fate = getEntryOutcome(state, entry)
-  const rulesIntact = !rulesBroken({ setup, scriptDone: state.scriptDone })
+  const rulesIntact = !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone })
   const isDecided = fate === 'replaced' || (fate === 'committed' && rulesIntact)
   const found = isDecided ? null : findLoss(fork, entry)
   const holders = findServersStoringEntry(hosts, entry)
@@ -127,7 +127,7 @@ function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const isUp = ({ up, paused }: Host) => up && !paused
   const group = willing.filter((host) => host === candidate || isUp(host))
   const isEnough = () =>
-    hasQuorum(configuration(candidate.server), (id) => group.some((host) => host.id === id))
+    hasQuorum(currentConfiguration(candidate.server), (id) => group.some((host) => host.id === id))
   for (const host of willing) if (!isEnough() && !group.includes(host)) group.push(host)
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
   const others = hosts.filter((host) => !group.includes(host) && host.up)

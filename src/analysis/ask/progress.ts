@@ -1,5 +1,5 @@
 import { logIndex, type ServerId } from '../../core/base/ids.ts'
-import { isSamePayload, type Payload } from '../../core/raft/commands.ts'
+import { type EntryPayload, isSamePayload } from '../../core/raft/commands.ts'
 import { entriesBetween } from '../../core/raft/log.ts'
 import type { World } from '../../core/simulation/world.ts'
 import { currentLeader, isLeaderRuledOut, reachesQuorum } from '../queries/cluster.ts'
@@ -69,7 +69,7 @@ function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
 }
 
 /** Returns a check, to call after each event, for this very command: other entries can get ahead of it in the log. */
-function watchCommit({ hosts }: World, command: Payload): () => boolean {
+function watchCommit({ hosts }: World, command: EntryPayload): () => boolean {
   const checked = hosts.map(({ server }) => server.commitIndex)
   let isCommitted = false
   return () => {

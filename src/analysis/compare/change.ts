@@ -1,9 +1,9 @@
-import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
 /** What is done in one run and not in the other. */
 export function subtractScript(
-  { script }: Pick<Setup, 'script'>,
-  other: Pick<Setup, 'script'>,
+  { script }: Pick<SimulationConfig, 'script'>,
+  other: Pick<SimulationConfig, 'script'>,
 ): readonly ScriptItem[] {
   const rest = other.script.map(comparisonKey)
   return script.filter((item) => {

@@ -1,7 +1,7 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { weightOf } from '../../core/simulation/notable.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import { factImportance } from '../../core/simulation/notable.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { findLags, Milestones, type TimingLag } from './lag.ts'
 
@@ -17,7 +17,7 @@ export interface RunDifferences {
 }
 
 /** Plays two setups up to `until` and compares them. Randomness is keyed, so every difference comes from the setups. */
-export function compareRunsUntil(a: Setup, b: Setup, until: Micros): RunDifferences {
+export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
   const [first, second] = [recordRun(a, until), recordRun(b, until)]
   const [factsA, factsB] = [first.facts, second.facts]
   const times = [...new Set([...factsA.keys(), ...factsB.keys()])].sort((x, y) => x - y)
@@ -25,7 +25,7 @@ export function compareRunsUntil(a: Setup, b: Setup, until: Micros): RunDifferen
   for (const at of times) {
     const [some, others] = [factsA.get(at) ?? [], factsB.get(at) ?? []]
     const differing = [...subtractFacts(some, others), ...subtractFacts(others, some)]
-    if (found.length === 0 ? differing.length > 0 : differing.some((fact) => weightOf(fact) === 'beat'))
+    if (found.length === 0 ? differing.length > 0 : differing.some((fact) => factImportance(fact) === 'beat'))
       found.push(at)
   }
   return { times: found, lags: findLags(first.milestones, second.milestones) }
@@ -33,13 +33,13 @@ export function compareRunsUntil(a: Setup, b: Setup, until: Micros): RunDifferen
 
 /** What happens in a run, by the time. */
 function recordRun(
-  setup: Setup,
+  setup: SimulationConfig,
   until: Micros,
 ): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
   const world = new World(setup)
   const facts = new Map<Micros, Fact[]>()
   const active = new Set(world.hosts.map(({ id }) => id))
-  world.trace = {
+  world.observer = {
     event: () => undefined,
     fact(fact) {
       if ('server' in fact && fact.server !== null) active.add(fact.server)

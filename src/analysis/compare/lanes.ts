@@ -1,5 +1,5 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
-import type { Condition } from '../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../core/simulation/columns.ts'
 
 /** A server was in one condition in one run, and in another in the other. */
 export interface StatusDiffInterval {
@@ -10,8 +10,8 @@ export interface StatusDiffInterval {
 
 /** When each server's role, term or state differed between two runs, up to a time. */
 export function findStatusDiffIntervals(
-  a: readonly Condition[],
-  b: readonly Condition[],
+  a: readonly ServerStatusChange[],
+  b: readonly ServerStatusChange[],
   to: Micros,
 ): readonly StatusDiffInterval[] {
   const all = [

@@ -1,5 +1,5 @@
 import type { Micros, ServerId, Term } from '../../core/base/ids.ts'
-import type { Condition } from '../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../core/simulation/columns.ts'
 import { currentLeader } from '../queries/cluster.ts'
 
 export interface LeaderAndTerm {
@@ -18,7 +18,7 @@ export interface LeadershipSummary {
 
 /** `conditions` has each change of a server's condition, in the order of time. */
 export function summarizeLeadership(
-  statusChanges: readonly Condition[],
+  statusChanges: readonly ServerStatusChange[],
   from: Micros,
   to: Micros,
 ): LeadershipSummary {
@@ -36,8 +36,8 @@ export function summarizeLeadership(
 
 /** Until when two runs last had the same leader, or both had none; `null` if they never had. */
 export function findLeaderDivergenceTime(
-  a: readonly Condition[],
-  b: readonly Condition[],
+  a: readonly ServerStatusChange[],
+  b: readonly ServerStatusChange[],
   to: Micros,
 ): Micros | null {
   const [changesA, changesB] = [listLeaderChanges(a, to), listLeaderChanges(b, to)]
@@ -59,8 +59,11 @@ interface LeaderChange {
 }
 
 /** Who leads from when on. */
-function listLeaderChanges(statusChanges: readonly Condition[], to: Micros): readonly LeaderChange[] {
-  const latest = new Map<ServerId, Condition>()
+function listLeaderChanges(
+  statusChanges: readonly ServerStatusChange[],
+  to: Micros,
+): readonly LeaderChange[] {
+  const latest = new Map<ServerId, ServerStatusChange>()
   const leaderChanges: { at: Micros; leader: LeaderAndTerm | null }[] = []
   for (const condition of statusChanges) {
     if (condition.at > to) break
@@ -78,7 +81,7 @@ function listLeaderChanges(statusChanges: readonly Condition[], to: Micros): rea
   return leaderChanges
 }
 
-function leaderIn(latest: ReadonlyMap<ServerId, Condition>): LeaderAndTerm | null {
+function leaderIn(latest: ReadonlyMap<ServerId, ServerStatusChange>): LeaderAndTerm | null {
   const leader = currentLeader(
     [...latest.values()].map(({ server, role, state, term }) => ({
       id: server,

@@ -1,7 +1,7 @@
 import type { LogIndex, ServerId } from '../../core/base/ids.ts'
-import type { Entry } from '../../core/raft/log.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
-import type { MessageName } from '../../core/simulation/script.ts'
+import type { LogEntry } from '../../core/raft/log.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { MessageId } from '../../core/simulation/script.ts'
 
 /** As much of a server as is compared: the state of Figure 2, and what else is seen of it. */
 export interface ComparedServer {
@@ -26,7 +26,7 @@ export interface ComparedServer {
     readonly vote: string
   }[]
   /** Part of its log, from the same index on for all servers of a run. */
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LogEntry[]
 }
 
 /** In what one server can differ, and what is compared for it. */
@@ -53,7 +53,7 @@ export type ServerDiffField = keyof typeof SERVER_FIELDS | 'presence'
 export interface ComparedClusterState {
   readonly servers: readonly ComparedServer[]
   readonly firstLogIndex: LogIndex
-  readonly flights: readonly Flight[]
+  readonly flights: readonly InFlightMessage[]
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
 }
@@ -64,7 +64,7 @@ export interface ClusterStateDiff {
   /** Places in logs that hold something else, or nothing. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]
   /** Messages in flight on one side, without a like on the other. */
-  readonly messages: readonly [readonly MessageName[], readonly MessageName[]]
+  readonly messages: readonly [readonly MessageId[], readonly MessageId[]]
   /** Links that are cut on one side alone, if only one way. The lower id comes first. */
   readonly links: readonly (readonly [ServerId, ServerId])[]
 }
@@ -126,7 +126,10 @@ const entryKeysByIndex = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, st
   new Map(entries.map(({ index, term, command }) => [index, JSON.stringify([term, command])]))
 
 /** Which of these messages are not among the others: one that says the same at another time is another one. */
-function subtractMessages(these: readonly Flight[], others: readonly Flight[]): readonly MessageName[] {
+function subtractMessages(
+  these: readonly InFlightMessage[],
+  others: readonly InFlightMessage[],
+): readonly MessageId[] {
   const rest = new Map<string, number>()
   for (const flight of others) rest.set(messageKey(flight), (rest.get(messageKey(flight)) ?? 0) + 1)
   return these.flatMap((flight) => {
@@ -137,5 +140,5 @@ function subtractMessages(these: readonly Flight[], others: readonly Flight[]): 
 }
 
 /** Numbers of messages say only how many went before them, so they are not compared. */
-const messageKey = ({ sentAt, at, lost, message }: Flight): string =>
+const messageKey = ({ sentAt, at, lost, message }: InFlightMessage): string =>
   JSON.stringify([sentAt, at, lost !== null, { ...message, rpcId: 0 }])

@@ -1,6 +1,6 @@
 import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
@@ -35,7 +35,7 @@ export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay):
   if (script === replay.setup.script) return replay
   const setup = { ...replay.setup, script }
   const world = new World(setup)
-  runTo(world, replay.end, null)
+  advanceWorldTo(world, replay.end, null)
   return { ...replay, setup, disks: captureDiskStates(world) }
 }
 
@@ -49,12 +49,12 @@ function* checkpointStates(
   const logs = () =>
     world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
   for (const { at, leaderTerm } of termEnds) {
-    runTo(world, at, null)
+    advanceWorldTo(world, at, null)
     const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
     yield JSON.stringify([role, currentTerm, logs()])
   }
   for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
-    runTo(world, at, null)
+    advanceWorldTo(world, at, null)
     const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
       up,
       board[s]?.currentTerm === null || currentTerm,

@@ -1,5 +1,5 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
 import { type BoardElectionResult, predictBoardElections } from './electable.ts'
 import { commonPrefixLength } from './past.ts'
@@ -42,9 +42,9 @@ function hasEntry(board: LogBoardState, server: ServerId, { server: holder, inde
 /** Shows it, from a cluster that begins with these logs. All servers come back, so that the entry is gone everywhere. */
 export function simulateEntryLoss(
   board: LogBoardState,
-  initial: Setup['initial'],
+  initial: SimulationConfig['initial'],
   { winner }: EntryLossPlan,
-): { setup: Setup; end: Micros } {
+): { setup: SimulationConfig; end: Micros } {
   const cluster = new ScriptedCluster(board.length, { initial })
   for (const [s, { up }] of board.entries())
     if (!up) cluster.intervene({ kind: 'Crash', server: serverId(s + 1) })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type Micros, millis } from '../../core/base/ids.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
 import { minimizeReplayScript } from './fewer-steps.ts'
@@ -46,7 +46,7 @@ test('and with the terms and votes that are given, and the same servers down', (
   for (let seed = 101; seed <= 130; seed++) {
     const world = createFaultyWorld(seed)
     for (const time of [700, 1500]) {
-      runTo(world, millis(time), null)
+      advanceWorldTo(world, millis(time), null)
       const board = boardFromWorld(world)
       expect(replayedBoard(board), `seed ${seed} at ${time} ms`).toEqual(board)
       const votes = board.map(({ votedFor }) => votedFor)
@@ -65,9 +65,9 @@ function replayedBoard(board: LogBoardState): LogBoardState {
   if (replay === null) throw new Error('it cannot be played')
   const { setup, end } = minimizeReplayScript(board, replay)
   const world = new World(setup)
-  runTo(world, end, null)
+  advanceWorldTo(world, end, null)
   const reached = boardFromWorld(world)
-  runTo(world, (end + 1_000_000) as Micros, null)
+  advanceWorldTo(world, (end + 1_000_000) as Micros, null)
   expect(boardFromWorld(world)).toEqual(reached)
   return reached
 }

@@ -1,5 +1,5 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { InitialServer, Setup } from '../../core/simulation/script.ts'
+import type { InitialServerState, SimulationConfig } from '../../core/simulation/script.ts'
 import type { LogBoardState } from './board.ts'
 import type { BoardHistory, LeaderTerm } from './reign.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './stage.ts'
@@ -12,12 +12,12 @@ export interface TermEnd {
 }
 
 export interface BoardReplay {
-  readonly setup: Setup
+  readonly setup: SimulationConfig
   /** When the last thing has happened. */
   readonly end: Micros
   readonly termEnds: readonly TermEnd[]
   /** What is on the disks then. */
-  readonly disks: readonly InitialServer[]
+  readonly disks: readonly InitialServerState[]
 }
 
 /**

@@ -1,21 +1,21 @@
 import { logIndex, type Micros, millis, type ServerId, type Term } from '../../core/base/ids.ts'
-import { isCommand } from '../../core/raft/commands.ts'
+import { isKeyValueCommand } from '../../core/raft/commands.ts'
 import { entriesBetween, lastIndex, lastTerm, termAt } from '../../core/raft/log.ts'
 import type { Server } from '../../core/raft/server.ts'
 import type {
-  InitialServer,
+  InitialServerState,
   Intervention,
-  MessageName,
+  MessageId,
   ScriptItem,
-  Setup,
+  SimulationConfig,
 } from '../../core/simulation/script.ts'
-import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
 
 /** A run that the script directs alone: nothing happens by itself, and every message takes the same time. */
 const SCRIPTED_SETTINGS: Settings = {
-  ...section5Defaults,
+  ...BASIC_CLUSTER_SETTINGS,
   electionTimeoutMin: millis(40_000),
   electionTimeoutMax: millis(60_000),
   heartbeatInterval: millis(30_000),
@@ -36,16 +36,19 @@ export class ScriptDivergedError extends Error {}
 
 /** A cluster that runs while its script is written, so that each line comes when the one before it has had its effect. */
 export class ScriptedCluster {
-  readonly setup: Setup
+  readonly setup: SimulationConfig
   readonly ids: readonly ServerId[]
   private readonly script: ScriptItem[] = []
   readonly world: World
   /** The servers that hear each other and the present leader. */
   private connected: readonly ServerId[]
   /** Messages that are on their way until they are released. */
-  private readonly held: MessageName[] = []
+  private readonly held: MessageId[] = []
 
-  constructor(servers: number, { initial = null, ...settings }: Partial<Settings & Pick<Setup, 'initial'>>) {
+  constructor(
+    servers: number,
+    { initial = null, ...settings }: Partial<Settings & Pick<SimulationConfig, 'initial'>>,
+  ) {
     this.setup = {
       seed: 1,
       servers,
@@ -170,11 +173,11 @@ export class ScriptedCluster {
 }
 
 /** What the servers have on their disks. */
-export const captureDiskStates = (world: World): InitialServer[] =>
+export const captureDiskStates = (world: World): InitialServerState[] =>
   world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,
     votedFor,
     log: entriesBetween(log, logIndex(1), lastIndex(log)).flatMap(({ term, command }) =>
-      isCommand(command) ? [{ term, command }] : [],
+      isKeyValueCommand(command) ? [{ term, command }] : [],
     ),
   }))

@@ -1,10 +1,10 @@
 // The one definition of who leads, who the members are, what is committed, and who can be elected.
 // A `Frame` satisfies these types as it is; `clusterOf` in world.ts builds them from a simulation's state.
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
-import { type Configuration, hasQuorum, NO_CONFIGURATION, neededOf } from '../../core/raft/configuration.ts'
+import { type Configuration, hasQuorum, NO_CONFIGURATION, quorumSize } from '../../core/raft/configuration.ts'
 import type { Message } from '../../core/raft/messages.ts'
 import type { Peer, Role } from '../../core/raft/server.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 
 /** A server's process and role. "Running" means `up`: neither crashed nor paused. */
@@ -45,7 +45,7 @@ export interface ClusterSummary {
     readonly settings: LinkSettings
   }[]
   /** Messages in flight; incomplete if there are fewer than `flightCount`. */
-  readonly flights: readonly Flight[]
+  readonly flights: readonly InFlightMessage[]
   readonly flightCount: number
   readonly settings: Settings
 }
@@ -122,7 +122,7 @@ export function countQuorum(
     set,
     size: ids.length,
     count: ids.filter(agrees).length,
-    needed: neededOf(ids, countMinority ? 1 : 0),
+    needed: quorumSize(ids, countMinority ? 1 : 0),
   })
   if (next === null) return countIn('only', voters)
   const [before, after] = [countIn('old', voters), countIn('new', next)]

@@ -1,6 +1,6 @@
 // Adapts a simulation's state to the queries in cluster.ts.
 import type { ServerId } from '../../core/base/ids.ts'
-import type { ConfigurationAt } from '../../core/raft/configuration.ts'
+import type { IndexedConfiguration } from '../../core/raft/configuration.ts'
 import { lastIndex, lastTerm } from '../../core/raft/log.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
@@ -65,7 +65,7 @@ const statusOf = ({ id, up, paused, server }: Host): ServerStatus => ({
 
 function summaryOf(host: Host): ServerSummary {
   const { log, configurations, commitIndex, leaderId, peers } = host.server
-  const { index, configuration } = configurations.at(-1) as ConfigurationAt
+  const { index, configuration } = configurations.at(-1) as IndexedConfiguration
   return {
     ...statusOf(host),
     lastIndex: lastIndex(log),

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { defaultSettings } from '../../core/simulation/settings.ts'
-import type { Trace } from '../../core/simulation/trace.ts'
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
+import type { SimulationObserver } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import { CounterexampleSearch } from './search.ts'
 
-const settings = { ...defaultSettings, sessions: true, reads: 'local' } as const
+const settings = { ...DEFAULT_SETTINGS, sessions: true, reads: 'local' } as const
 
 test.each([156, 214, 285])(
   'a wrong answer is held against the server that gave it, not the one asked last: seed %i',
@@ -16,10 +16,10 @@ test.each([156, 214, 285])(
     const world = new World(setup)
     const answers: number[] = []
     const ignore = () => {}
-    const fact: Trace['fact'] = (it) => {
+    const fact: SimulationObserver['fact'] = (it) => {
       if (it.kind === 'ClientAnswered' && world.event === finding.event) answers.push(it.server)
     }
-    world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
+    world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
     while (world.events <= finding.event) world.advance()
     expect(answers).toEqual(finding.servers)
   },

@@ -3,7 +3,7 @@ import {
   listActiveUnsafeVariants,
   UNSAFE_RAFT_VARIANTS,
 } from '../../core/scenario/unsafe-ways.ts'
-import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { SearchFindingKind } from './finding.ts'
 import { FAST_NETWORK_SETTINGS, type SearchFocus } from './guidance.ts'
 import type { SearchMoveKind } from './moves.ts'
@@ -135,7 +135,7 @@ export const listActiveBugs = (settings: Settings, clocks: readonly number[]): S
 /** A new cluster in which just these are broken. */
 export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
   Object.assign(
-    { ...defaultSettings },
+    { ...DEFAULT_SETTINGS },
     ...bugs.map(({ requiredSettings }) => requiredSettings),
     ...bugs.map(({ settings }) => settings),
   ) as Settings

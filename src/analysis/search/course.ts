@@ -1,7 +1,7 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Setup } from '../../core/simulation/script.ts'
-import type { Happening } from '../../core/simulation/trace.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { EventTrigger } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import { LastEventRecorder } from './last-event.ts'
 import { createOutcomeDetector, type SampledOutcome } from './outcome.ts'
@@ -32,10 +32,14 @@ const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
 }
 
 /** Follows a scenario up to a time, or to the end of its script if that comes later. */
-export function createSamplingPlan(setup: Setup, outcome: SampledOutcome, until: Micros): SamplingPlan {
+export function createSamplingPlan(
+  setup: SimulationConfig,
+  outcome: SampledOutcome,
+  until: Micros,
+): SamplingPlan {
   const world = new World(setup)
   const recorder = new DecisionRecorder()
-  world.trace = recorder
+  world.observer = recorder
   const detector = createOutcomeDetector(outcome, world)
   const end = Math.max(until, setup.script.at(-1)?.at ?? 0)
   const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
@@ -64,7 +68,7 @@ class DecisionRecorder extends LastEventRecorder {
   readonly times: Micros[] = []
   readonly decisions: SamplePosition[] = []
 
-  override event(index: number, at: Micros, cause: number, what: Happening): void {
+  override event(index: number, at: Micros, cause: number, what: EventTrigger): void {
     super.event(index, at, cause, what)
     this.times.push(at)
     if (what.kind === 'Act') this.decide()

@@ -1,4 +1,4 @@
-import { draw, Purpose } from '../../core/base/random.ts'
+import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
 
 /** The draws of one scenario of a search, keyed by the search's seed and the scenario's number. */
 export class SearchRandom {
@@ -13,7 +13,7 @@ export class SearchRandom {
 
   /** A whole number from 0 to 2³² − 1. */
   uint32(): number {
-    return draw(this.seed, Purpose.Search, this.run, this.n++)
+    return randomUint32(this.seed, RandomPurpose.Search, this.run, this.n++)
   }
 
   /** A whole number from 0 to `most` − 1. */

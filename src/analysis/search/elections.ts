@@ -1,11 +1,11 @@
 import { type Micros, NEVER, type ServerId, type Term } from '../../core/base/ids.ts'
 import type { VoteRefusal } from '../../core/raft/election-facts.ts'
 import type { Message } from '../../core/raft/messages.ts'
-import { configuration, peerOf } from '../../core/raft/server.ts'
+import { currentConfiguration, findPeer } from '../../core/raft/server.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { type Host, setWake } from '../../core/simulation/host.ts'
-import type { Setup } from '../../core/simulation/script.ts'
-import type { Trace } from '../../core/simulation/trace.ts'
+import { type Host, updateWakeTime } from '../../core/simulation/host.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { SimulationObserver } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { maxRoundTripMicros } from '../ask/future.ts'
@@ -51,7 +51,7 @@ const MAX_TIMEOUTS = 6
 const MAX_EVENTS = 5_000
 
 /** Makes each server start an election, in a future of its own, and tells how each comes out (§5.2, §5.4.1). */
-export function forecastElections(setup: Setup, from: WorldState): readonly ElectionForecast[] {
+export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
   const cluster = summarizeCluster(from)
   return cluster.servers.map((server) => ({
     ...tryCandidate(setup, from, server),
@@ -61,7 +61,11 @@ export function forecastElections(setup: Setup, from: WorldState): readonly Elec
   }))
 }
 
-function tryCandidate(setup: Setup, from: WorldState, { id, state, role }: ServerStatus): ElectionTrial {
+function tryCandidate(
+  setup: SimulationConfig,
+  from: WorldState,
+  { id, state, role }: ServerStatus,
+): ElectionTrial {
   if (state !== 'up') return abstention(id, state)
   const trial = playElection(setup, from, id, role !== 'leader')
   if (trial.wins) return trial
@@ -71,7 +75,12 @@ function tryCandidate(setup: Setup, from: WorldState, { id, state, role }: Serve
   return ongoing.wins ? ongoing : trial
 }
 
-function playElection(setup: Setup, from: WorldState, id: ServerId, timesOutNow: boolean): ElectionTrial {
+function playElection(
+  setup: SimulationConfig,
+  from: WorldState,
+  id: ServerId,
+  timesOutNow: boolean,
+): ElectionTrial {
   const script = setup.script.slice(0, from.scriptDone)
   if (timesOutNow) script.push({ at: from.now, skip: from.eventsNow, act: { kind: 'TimeOut', server: id } })
   const world = new World({ ...setup, script })
@@ -79,13 +88,14 @@ function playElection(setup: Setup, from: WorldState, id: ServerId, timesOutNow:
   const host = world.hostOf(id) as Host
   const { server } = host
   const { currentTerm, lastRpcId } = server
-  const hasAcknowledged = (peer: ServerId) => peer === id || (peerOf(server, peer)?.ackedRpc ?? 0) > lastRpcId
+  const hasAcknowledged = (peer: ServerId) =>
+    peer === id || (findPeer(server, peer)?.ackedRpc ?? 0) > lastRpcId
   const ballots = new VoteObserver(host)
-  world.trace = ballots
+  world.observer = ballots
   const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
   for (let events = 0; events < MAX_EVENTS && !ballots.isDecided(world); events++) {
     const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
-    if (stillLeads && isQuorum(countQuorum(configuration(server), world.settings, hasAcknowledged)))
+    if (stillLeads && isQuorum(countQuorum(currentConfiguration(server), world.settings, hasAcknowledged)))
       return { ...abstention(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
     if (world.nextAt() > horizon || !world.advance()) break
@@ -108,12 +118,12 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
   for (const host of world.hosts) {
     if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue
     host.server.electionDue = NEVER as Micros
-    setWake(host, world.now)
+    updateWakeTime(host, world.now)
   }
 }
 
 /** Follows what becomes of one server's vote requests. */
-class VoteObserver implements Trace {
+class VoteObserver implements SimulationObserver {
   private readonly id: ServerId
   private readonly host: Host
   private waitedForDisk = false
@@ -182,7 +192,7 @@ class VoteObserver implements Trace {
     if (this.refusals.length === 0) return false
     const mayVote = (id: ServerId) =>
       !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
-    if (isQuorum(countQuorum(configuration(this.host.server), settings, mayVote))) return false
+    if (isQuorum(countQuorum(currentConfiguration(this.host.server), settings, mayVote))) return false
     // A student who compares the logs must find the same servers, so all that are being asked have their say.
     return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
   }

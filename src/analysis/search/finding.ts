@@ -1,10 +1,10 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
-import type { Impossibility } from '../../core/raft/facts.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import type { InvariantViolation } from '../../core/raft/facts.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 
 /** What can go wrong: a promise that is broken, or what a server would have to do and never may. */
-export type SearchFindingKind = SafetyPropertyId | Impossibility['kind']
+export type SearchFindingKind = SafetyPropertyId | InvariantViolation['kind']
 
 /** Every `FoundKind`. Written as a record so that a missing kind does not compile. */
 export const SEARCH_FINDING_KINDS = Object.keys({
@@ -53,7 +53,7 @@ export interface SearchFinding {
 
 /** A run that went wrong, and how. */
 export interface Counterexample {
-  readonly setup: Setup
+  readonly setup: SimulationConfig
   readonly finding: SearchFinding
   /** Just what was found, on the terms on which it was looked for. */
   readonly filter: ViolationFilter

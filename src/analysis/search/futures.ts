@@ -1,7 +1,7 @@
 import type { Micros } from '../../core/base/ids.ts'
-import { draw, Purpose } from '../../core/base/random.ts'
+import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { LastEventRecorder } from './last-event.ts'
@@ -42,13 +42,13 @@ const MAX_CACHED_STARTS = 48
  * been drawn until then stays, timers that run and messages on their way; all that is drawn later is drawn anew.
  */
 export class OutcomeSampler {
-  private readonly setup: Setup
+  private readonly setup: SimulationConfig
   private readonly outcome: SampledOutcome
   /** Up to when each future is followed. */
   private readonly horizon: Micros
   private readonly starts = new Map<number, StartState>()
 
-  constructor(setup: Setup, outcome: SampledOutcome, horizon: Micros) {
+  constructor(setup: SimulationConfig, outcome: SampledOutcome, horizon: Micros) {
     this.setup = setup
     this.outcome = outcome
     this.horizon = horizon
@@ -67,7 +67,7 @@ export class OutcomeSampler {
     const { horizon } = this
     world.restore(snapshot)
     detector.restore(checkpoint, world)
-    world.reseed(draw(this.setup.seed, Purpose.Future, snapshot.events, n))
+    world.reseed(randomUint32(this.setup.seed, RandomPurpose.Future, snapshot.events, n))
     for (let next = world.nextAt(); next <= horizon; next = world.nextAt()) {
       if (detector.occursBy(next)) return true
       world.advance()
@@ -89,9 +89,9 @@ export class OutcomeSampler {
     const world = new World(this.setup)
     const detector = createOutcomeDetector(this.outcome, world)
     const last = new LastEventRecorder()
-    world.trace = last
+    world.observer = last
     while (world.events < events && world.advance()) detector.afterEvent(world)
-    world.trace = null
+    world.observer = null
     return {
       world,
       detector,

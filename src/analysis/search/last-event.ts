@@ -1,12 +1,12 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Happening, Trace } from '../../core/simulation/trace.ts'
+import type { EventTrigger, SimulationObserver } from '../../core/simulation/trace.ts'
 
 /** Keeps what the last event of a run told. */
-export class LastEventRecorder implements Trace {
+export class LastEventRecorder implements SimulationObserver {
   facts: Fact[] = []
 
-  event(_index: number, _at: Micros, _cause: number, _what: Happening): void {
+  event(_index: number, _at: Micros, _cause: number, _what: EventTrigger): void {
     this.facts = []
   }
 

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { type Micros, MOST_SERVERS, millis, type ServerId, serverId } from '../../core/base/ids.ts'
-import { MANUAL_CLIENT } from '../../core/simulation/clients.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import { MAX_SERVERS, type Micros, millis, type ServerId, serverId } from '../../core/base/ids.ts'
+import { MANUAL_CLIENT_ID } from '../../core/simulation/clients.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
@@ -161,14 +161,16 @@ function onClients(kind: ClientsKind, world: World, random: SearchRandom): reado
       if (server === null) return NOTHING
       const key = random.pick(KEYS)
       // Each value is written once, so that what is read tells where it comes from.
-      const value = `${world.client(MANUAL_CLIENT).lastSerial + 1}`
+      const value = `${world.client(MANUAL_CLIENT_ID).lastSerial + 1}`
       const command = kind === 'Get' ? ({ kind, key } as const) : ({ kind: 'Put', key, value } as const)
       return [{ kind: 'Command', server, command }]
     }
     case 'ClientTimeOut': {
-      const { open } = world.client(MANUAL_CLIENT)
+      const { open } = world.client(MANUAL_CLIENT_ID)
       const operation = open[random.below(Math.max(1, open.length))]
-      return operation === undefined ? NOTHING : [{ kind, client: MANUAL_CLIENT, serial: operation.serial }]
+      return operation === undefined
+        ? NOTHING
+        : [{ kind, client: MANUAL_CLIENT_ID, serial: operation.serial }]
     }
     case 'Transfer': {
       const server = pick(world, random, isLeaderHost)
@@ -189,7 +191,7 @@ function randomMembershipChange({ hosts, settings }: World, random: SearchRandom
   const remove: ServerId[] = []
   for (let i = 0; i < several; i++) {
     const next = hosts.length + 1 + i
-    if (random.chance(50) && next <= MOST_SERVERS) add.push(serverId(next))
+    if (random.chance(50) && next <= MAX_SERVERS) add.push(serverId(next))
     const removed = serverId(1 + random.below(hosts.length))
     if ((add.length === 0 || several > 1) && !remove.includes(removed)) remove.push(removed)
   }
@@ -211,12 +213,12 @@ function onMessage(kind: MessageKind, { network }: World, random: SearchRandom):
 }
 
 /** Any; sometimes rather a client's, of which there are few. */
-function pickMessage(flights: readonly Flight[], random: SearchRandom): Flight {
+function pickMessage(flights: readonly InFlightMessage[], random: SearchRandom): InFlightMessage {
   const first = random.below(flights.length)
   const requests = random.chance(35)
   for (let i = 0; requests && i < flights.length; i++) {
-    const flight = flights[(first + i) % flights.length] as Flight
+    const flight = flights[(first + i) % flights.length] as InFlightMessage
     if (flight.message.kind === 'ClientRequest') return flight
   }
-  return flights[first] as Flight
+  return flights[first] as InFlightMessage
 }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { micros, serverId } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/check/client-operation.ts'
 import type { SafetyViolation } from '../../core/check/properties.ts'
-import type { Impossibility } from '../../core/raft/facts.ts'
-import type { Loose } from '../../core/raft/testing/test-kit.ts'
+import type { InvariantViolation } from '../../core/raft/facts.ts'
+import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
 import type { FactRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { SearchFinding } from './finding.ts'
@@ -29,7 +29,7 @@ function relatedEvents(
   return findConflictingEvents(recordsOf([...facts, { kind: 'Applied', server: servers[0] }]), finding).sort()
 }
 
-function relatedEventsOfHalt(facts: readonly PartialFact[], what: Loose<Impossibility>): number[] {
+function relatedEventsOfHalt(facts: readonly PartialFact[], what: Unbranded<InvariantViolation>): number[] {
   const event = facts.length
   const records = recordsOf([...facts, { kind: 'Impossible', server: 1, what }])
   const common = { at: micros(event), event, servers: [serverId(1)] }
@@ -252,7 +252,11 @@ const VIOLATIONS: readonly (readonly [
   ],
 ]
 
-const IMPOSSIBLE: readonly (readonly [readonly PartialFact[], Loose<Impossibility>, readonly number[]])[] = [
+const IMPOSSIBLE: readonly (readonly [
+  readonly PartialFact[],
+  Unbranded<InvariantViolation>,
+  readonly number[],
+])[] = [
   [[voted(3, 2, 1), led(2, 1), voted(3, 1, 1)], { kind: 'TwoLeaders', term: 1, other: 2 }, [0, 1, 2]],
   [[led(1, 1), noOp(1, 2), noOp(1, 3)], { kind: 'LeaderOverwrites', term: 1, index: 2 }, [0, 1]],
   [[learned(1, 1, 3), appended(1, 4)], { kind: 'CommitMovesBack', from: 3, to: 1 }, [0]],

@@ -3,8 +3,8 @@ import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/check/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../core/check/evidence.ts'
 import type { SafetyViolation } from '../../core/check/properties.ts'
-import { isCommand, isSamePayload } from '../../core/raft/commands.ts'
-import type { Impossibility } from '../../core/raft/facts.ts'
+import { isKeyValueCommand, isSamePayload } from '../../core/raft/commands.ts'
+import type { InvariantViolation } from '../../core/raft/facts.ts'
 import type { FactRecord } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { SearchFinding } from './finding.ts'
@@ -86,7 +86,7 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
   }
 }
 
-function eventsForHalt(records: Records, server: ServerId, what: Impossibility): number[] {
+function eventsForHalt(records: Records, server: ServerId, what: InvariantViolation): number[] {
   const latest = (...wanted: readonly FactPredicate[]) =>
     wanted.flatMap((matches) => findLastEvent(records, matches))
   switch (what.kind) {
@@ -294,7 +294,7 @@ function writeEvents(records: Records, { client, command, invoked }: ClientOpera
       event >= invoked.event &&
       fact.kind === 'CommandAppended' &&
       fact.client === client &&
-      isCommand(fact.command) &&
+      isKeyValueCommand(fact.command) &&
       isSamePayload(fact.command, command),
   )
   if (record === undefined || !isLeaderAppend(record.fact)) return []

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { SearchRandom } from './draws.ts'
 import { FAST_NETWORK_SETTINGS } from './guidance.ts'
 import { planSearchRun, type SearchTarget } from './plan.ts'
@@ -11,7 +11,7 @@ function valuesOf<Key extends keyof Settings>(
   preferredSettings: SearchTarget['preferredSettings'],
 ): Set<Settings[Key]> {
   const plans = Array.from({ length: 100 }, (_, i) =>
-    planSearchRun(new SearchRandom(1, i), { ...defaultSettings, ...chosen }, [
+    planSearchRun(new SearchRandom(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
       { focus: 'retries', preferredSettings, extraFaults: [] },
     ]),
   )
@@ -32,7 +32,7 @@ test('what somebody has chosen stays, and the rest is helped all the same', () =
 })
 
 test('what helps only together is left out together', () => {
-  const { latencyMin, latencyMax } = defaultSettings
+  const { latencyMin, latencyMax } = DEFAULT_SETTINGS
   const chosen = { latencyMin: latencyMax }
   expect(valuesOf('latencyMax', chosen, [FAST_NETWORK_SETTINGS])).toEqual(new Set([latencyMax]))
   expect(valuesOf('latencyMax', { latencyMin }, [FAST_NETWORK_SETTINGS])).toEqual(

@@ -1,4 +1,4 @@
-import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { SearchRandom } from './draws.ts'
 import { SEARCH_STRATEGIES, type SearchFocus, type SearchStrategy } from './guidance.ts'
 import type { SearchMoveKind } from './moves.ts'
@@ -78,7 +78,7 @@ function randomizeSettings(
 
 /** The viewer's own choices stay, even if they make a find less likely. */
 const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
-  (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== defaultSettings[key])
+  (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
 function chooseMoves(
   random: SearchRandom,

@@ -1,7 +1,7 @@
 import { RunChecker } from '../../core/check/judges.ts'
 import { type CheckerNote, violatesGuarantee } from '../../core/check/properties.ts'
-import type { Setup } from '../../core/simulation/script.ts'
-import type { Halt } from '../../core/simulation/trace.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { RunHalt } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { Counterexample, SearchFinding, ViolationFilter } from './finding.ts'
 
@@ -13,7 +13,7 @@ export class CheckedSearchRun {
   private readonly checker: RunChecker
   private readonly filter: ViolationFilter
 
-  constructor(setup: Setup, filter: ViolationFilter) {
+  constructor(setup: SimulationConfig, filter: ViolationFilter) {
     this.world = new World(setup)
     this.filter = filter
     this.checker = new RunChecker(this.world)
@@ -63,7 +63,7 @@ export class CheckedSearchRun {
   }
 
   /** Too many messages can end any run: that is no violation. */
-  private recordHalt({ at, event, fact }: Halt): void {
+  private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what } = fact
     this.record({ kind: what.kind, at, event, servers: [server], violation: null })
@@ -72,7 +72,7 @@ export class CheckedSearchRun {
 
 /** Runs a setup again, for at most so many events, to the first thing that is wanted; `null` if none comes. */
 export function reproduceViolation(
-  setup: Setup,
+  setup: SimulationConfig,
   filter: ViolationFilter,
   maxEvents: number,
 ): Counterexample | null {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import type { Intervention, Setup } from '../../core/simulation/script.ts'
-import { defaultSettings } from '../../core/simulation/settings.ts'
+import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { type Counterexample, violationFilterFor } from './finding.ts'
 import { shrinkWithOtherSeeds } from './other-luck.ts'
 import { reproduceViolation } from './run.ts'
@@ -12,9 +12,9 @@ import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
 
 const at = (time: number, act: Intervention) => ({ at: millis(time), skip: 0, act })
 const timeOut = (server: number): Intervention => ({ kind: 'TimeOut', server: serverId(server) })
-const settings = { ...defaultSettings, countMinority: true }
+const settings = { ...DEFAULT_SETTINGS, countMinority: true }
 /** Two servers of three that each take one vote for enough. */
-const setup: Setup = {
+const setup: SimulationConfig = {
   seed: 5,
   servers: 3,
   settings: { ...settings, duplicate: 200_000, maxEntries: 1 },
@@ -35,14 +35,14 @@ function counterexample(): Counterexample {
 
 /** Whether a pass offers nothing better than what `keeps` agrees to; returns what it comes to. */
 function run(
-  pass: Generator<Setup, void, Setup | null>,
-  accepts: (setup: Setup) => boolean,
-  from: Setup,
-): Setup {
+  pass: Generator<SimulationConfig, void, SimulationConfig | null>,
+  accepts: (setup: SimulationConfig) => boolean,
+  from: SimulationConfig,
+): SimulationConfig {
   let best = from
   let next = pass.next()
   while (next.done !== true) {
-    const accepted: Setup | null = accepts(next.value) ? next.value : null
+    const accepted: SimulationConfig | null = accepts(next.value) ? next.value : null
     best = accepted ?? best
     next = pass.next(accepted)
   }
@@ -68,7 +68,7 @@ describe('shrinking', () => {
 })
 
 describe('a pass', () => {
-  const kinds = (one: Setup) => one.script.map(({ act }) => act.kind)
+  const kinds = (one: SimulationConfig) => one.script.map(({ act }) => act.kind)
 
   it('leaves out all interventions that are not needed', () => {
     const needed = run(shrinkByRemovingChunks(setup), (one) => kinds(one).includes('Pause'), setup)
@@ -76,7 +76,7 @@ describe('a pass', () => {
   })
 
   it('leaves out two that need each other', () => {
-    const together = (one: Setup) => kinds(one).includes('Pause') === kinds(one).includes('Heal')
+    const together = (one: SimulationConfig) => kinds(one).includes('Pause') === kinds(one).includes('Heal')
     const pairs = run(shrinkByRemovingPairs(setup), together, setup)
     expect(kinds(pairs)).not.toContain('Pause')
   })
@@ -102,11 +102,11 @@ describe('a pass', () => {
       script,
     })
     expect(fewer.servers).toBe(2)
-    const first = shrinkClusterSize({ ...setup, script }).next().value as Setup
+    const first = shrinkClusterSize({ ...setup, script }).next().value as SimulationConfig
     expect(first.script).toEqual([at(1, timeOut(1)), at(2, timeOut(2))])
     const passes = shrinkClusterSize({ ...setup, script })
     passes.next()
-    const second = passes.next(null).value as Setup
+    const second = passes.next(null).value as SimulationConfig
     expect(second.script).toEqual([at(1, timeOut(1)), at(3, timeOut(2))])
   })
 

@@ -1,4 +1,4 @@
-import type { Setup } from '../../core/simulation/script.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Counterexample } from './finding.ts'
 import { shrinkWithOtherSeeds } from './other-luck.ts'
@@ -9,7 +9,7 @@ import { roundScriptTimes, shortenGaps } from './simpler-times.ts'
 import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
 
 /** Offers simpler setups, one at a time, and is told of each whether it breaks the same promise. */
-type Pass = (setup: Setup) => Generator<Setup, void, Setup | null>
+type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
 
 interface ShrinkOptions {
   /** What settings are to become again where it does not matter. */

@@ -1,8 +1,10 @@
 import type { ServerId } from '../../core/base/ids.ts'
-import type { Intervention, Setup } from '../../core/simulation/script.ts'
+import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
 
 /** Puts something in the place of an intervention that is easier to follow. */
-export function* simplifyInterventions(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* simplifyInterventions(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
     const item = best.script[i]
@@ -10,7 +12,7 @@ export function* simplifyInterventions(setup: Setup): Generator<Setup, void, Set
       const script = best.script.map((other, at) =>
         at === i && item !== undefined ? { ...item, act } : other,
       )
-      const accepted: Setup | null = yield { ...best, script }
+      const accepted: SimulationConfig | null = yield { ...best, script }
       if (accepted === null) continue
       best = accepted
       break

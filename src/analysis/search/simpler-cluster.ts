@@ -1,25 +1,33 @@
 import { isServer, type ServerId, serverId } from '../../core/base/ids.ts'
-import type { Intervention, MessageName, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 
 /** Puts settings back to what they are meant to be: all of them, then one by one. */
-export function* shrinkSettings(setup: Setup, baseline: Settings): Generator<Setup, void, Setup | null> {
-  const all: Setup | null = yield { ...setup, settings: baseline }
+export function* shrinkSettings(
+  setup: SimulationConfig,
+  baseline: Settings,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  const all: SimulationConfig | null = yield { ...setup, settings: baseline }
   if (all !== null) return
   let best = setup
   for (const key of Object.keys(baseline) as (keyof Settings)[]) {
     if (best.settings[key] === baseline[key]) continue
-    const accepted: Setup | null = yield { ...best, settings: { ...best.settings, [key]: baseline[key] } }
+    const accepted: SimulationConfig | null = yield {
+      ...best,
+      settings: { ...best.settings, [key]: baseline[key] },
+    }
     if (accepted !== null) best = accepted
   }
 }
 
 /** Leaves servers out, and with each all that is done to it; those behind it move up. */
-export function* shrinkClusterSize(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* shrinkClusterSize(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (let removed = best.servers; removed >= 1 && best.servers > 1; removed--) {
     const script = best.script.flatMap((item) => withoutServer(item, removed))
-    const accepted: Setup | null = yield { ...best, servers: best.servers - 1, script }
+    const accepted: SimulationConfig | null = yield { ...best, servers: best.servers - 1, script }
     if (accepted !== null) best = accepted
   }
 }
@@ -74,7 +82,7 @@ function renumber<Id extends number>(id: Id, removed: number): Id {
   return (isServer(serverId(id)) && id > removed ? id - 1 : id) as Id
 }
 
-const renumberMessage = (name: MessageName, removed: number): MessageName => ({
+const renumberMessage = (name: MessageId, removed: number): MessageId => ({
   ...name,
   from: renumber(name.from, removed),
   to: renumber(name.to, removed),

@@ -1,5 +1,5 @@
 import type { Micros } from '../../core/base/ids.ts'
-import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
 /** Times are wished to be so round, the roundest first. */
 const ROUNDING_MICROS = [10_000, 5_000, 1_000]
@@ -7,26 +7,30 @@ const ROUNDING_MICROS = [10_000, 5_000, 1_000]
 const SHORT_GAP_MICROS = 20_000
 
 /** Takes out time between two interventions, so that the end comes earlier. */
-export function* shortenGaps(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* shortenGaps(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
     for (const part of [1, 0.5]) {
       const gap = gapBefore(best.script, i)
       if (gap <= SHORT_GAP_MICROS) break
       const by = Math.floor((gap - SHORT_GAP_MICROS / 2) * part)
-      const accepted: Setup | null = yield { ...best, script: shiftedFrom(best.script, i, by) }
+      const accepted: SimulationConfig | null = yield { ...best, script: shiftedFrom(best.script, i, by) }
       if (accepted !== null) best = accepted
     }
   }
 }
 
 /** Puts interventions at round times: all of them, then one by one. */
-export function* roundScriptTimes(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* roundScriptTimes(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (const grid of ROUNDING_MICROS) {
     const script = best.script.map((item) => withTime(item, Math.round(item.at / grid) * grid))
     if (script.every((item, i) => isSameTime(item, best.script[i]))) break
-    const accepted: Setup | null = yield { ...best, script }
+    const accepted: SimulationConfig | null = yield { ...best, script }
     if (accepted === null) continue
     best = accepted
     break
@@ -34,7 +38,7 @@ export function* roundScriptTimes(setup: Setup): Generator<Setup, void, Setup | 
   for (let i = 0; i < best.script.length; i++) {
     for (const at of rounderThan(best.script, i)) {
       const script = best.script.map((item, j) => (i === j ? withTime(item, at) : item))
-      const accepted: Setup | null = yield { ...best, script }
+      const accepted: SimulationConfig | null = yield { ...best, script }
       if (accepted === null) continue
       best = accepted
       break

@@ -1,4 +1,4 @@
-import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { SearchRandom } from './draws.ts'
 import { type Counterexample, type ViolationFilter, violationFilterFor } from './finding.ts'
 import { interventionsForMove, type SearchMoveKind } from './moves.ts'
@@ -17,7 +17,7 @@ export interface PlanResult {
 export function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
   const { seed, servers, settings, moves, maxGap, events } = plan
   const script: ScriptItem[] = []
-  const setup: Setup = { seed, servers, settings, initial: null, script }
+  const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
   const run = new CheckedSearchRun(setup, filter)
   const { world } = run
   const act = (intervention: Intervention): boolean => {

@@ -1,12 +1,17 @@
-import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
 /** Leaves interventions out: first halves of them, then ever fewer, in the end single ones (Zeller's delta debugging). */
-export function* shrinkByRemovingChunks(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* shrinkByRemovingChunks(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (let size = best.script.length; size >= 1; size >>= 1) {
     let from = Math.max(0, best.script.length - size)
     for (;;) {
-      const accepted: Setup | null = yield { ...best, script: removeRange(best.script, from, size) }
+      const accepted: SimulationConfig | null = yield {
+        ...best,
+        script: removeRange(best.script, from, size),
+      }
       if (accepted !== null) best = accepted
       if (from === 0) break
       from = Math.min(Math.max(0, from - size), Math.max(0, best.script.length - size))
@@ -18,13 +23,15 @@ export function* shrinkByRemovingChunks(setup: Setup): Generator<Setup, void, Se
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
 /** Leaves out two interventions at once. */
-export function* shrinkByRemovingPairs(setup: Setup): Generator<Setup, void, Setup | null> {
+export function* shrinkByRemovingPairs(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   if (best.script.length > MAX_SCRIPT_LENGTH_FOR_PAIRS) return
   for (let i = 0; i < best.script.length; i++) {
     for (let j = i + 2; j < best.script.length; j++) {
       const script = best.script.filter((_, at) => at !== i && at !== j)
-      const accepted: Setup | null = yield { ...best, script }
+      const accepted: SimulationConfig | null = yield { ...best, script }
       if (accepted === null) continue
       best = accepted
       j = i + 1

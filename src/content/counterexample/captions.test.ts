@@ -4,17 +4,17 @@ import type { SearchFindingKind } from '../../analysis/search/finding.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { SafetyChecker } from '../../core/check/watch.ts'
-import { History } from '../../core/simulation/history.ts'
-import { defaultSettings } from '../../core/simulation/settings.ts'
+import { SimulationHistory } from '../../core/simulation/history.ts'
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { toPlainText } from '../narration/sentence.ts'
 import { captionCausalChain, captionCounterexample } from './captions.ts'
 
 const history = () =>
-  new History(
+  new SimulationHistory(
     {
       seed: 1,
       servers: 3,
-      settings: defaultSettings,
+      settings: DEFAULT_SETTINGS,
       initial: null,
       script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
     },
@@ -69,7 +69,10 @@ test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   const settings = settingsWithBugs([breakage])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
-  const captions = captionCounterexample(new History(found.setup, () => NULL_CHECKER), found.finding)
+  const captions = captionCounterexample(
+    new SimulationHistory(found.setup, () => NULL_CHECKER),
+    found.finding,
+  )
   expect(captions.map(({ event }) => event)).toEqual(
     captions.map(({ event }) => event).toSorted((a, b) => a - b),
   )

@@ -3,9 +3,9 @@ import { findConflictingEvents } from '../../analysis/search/other-side.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { History } from '../../core/simulation/history.ts'
-import { weightOf } from '../../core/simulation/notable.ts'
-import type { Happened } from '../../core/simulation/past.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
+import { factImportance } from '../../core/simulation/notable.ts'
+import type { ExecutedEvent } from '../../core/simulation/past.ts'
 import { findHighlightTargets } from '../narration/fact-highlights.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import type { EventSentence } from '../narration/sentence.ts'
@@ -27,7 +27,10 @@ export interface EventCaption {
  * Returns captions for `event` and its chain of causes, oldest first. Leaves `history` positioned just after
  * `event`.
  */
-export function captionCausalChain<Verdict>(history: History<Verdict>, event: number): EventCaption[] {
+export function captionCausalChain<Verdict>(
+  history: SimulationHistory<Verdict>,
+  event: number,
+): EventCaption[] {
   const chain: EventCaption[] = []
   for (let at = event; at >= 0; ) {
     const happened = replayEvent(history, at)
@@ -45,7 +48,7 @@ export function captionCausalChain<Verdict>(history: History<Verdict>, event: nu
  * violation.
  */
 export function captionCounterexample<Verdict>(
-  history: History<Verdict>,
+  history: SimulationHistory<Verdict>,
   finding: SearchFinding,
 ): EventCaption[] {
   history.seek(finding.event + 1)
@@ -68,7 +71,7 @@ export function captionCounterexample<Verdict>(
     .sort((a, b) => a.event - b.event)
 }
 
-function replayEvent<Verdict>(history: History<Verdict>, event: number): Happened | null {
+function replayEvent<Verdict>(history: SimulationHistory<Verdict>, event: number): ExecutedEvent | null {
   history.seek(event + 1)
   return history.happened?.event === event ? history.happened : null
 }
@@ -78,7 +81,7 @@ function replayEvent<Verdict>(history: History<Verdict>, event: number): Happene
  * intervention always counts as a tour step.
  */
 export function captionEvent(
-  { event, at, facts }: Pick<Happened, 'event' | 'at' | 'facts'>,
+  { event, at, facts }: Pick<ExecutedEvent, 'event' | 'at' | 'facts'>,
   skip: number,
   isIntervention: boolean,
 ): EventCaption {
@@ -92,7 +95,7 @@ export function captionEvent(
     at,
     skip,
     sentences: nonRoutine.length > 0 ? nonRoutine : sentences.slice(0, 1),
-    targets: facts.filter((fact) => weightOf(fact) === 'beat').flatMap(findHighlightTargets),
+    targets: facts.filter((fact) => factImportance(fact) === 'beat').flatMap(findHighlightTargets),
     isStep,
   }
 }
@@ -112,4 +115,4 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 
 const isTurningPoint = (fact: Fact): boolean =>
-  isReadAnswer(fact) || (weightOf(fact) === 'beat' && !INTERMEDIATE_FACTS.has(fact.kind))
+  isReadAnswer(fact) || (factImportance(fact) === 'beat' && !INTERMEDIATE_FACTS.has(fact.kind))

@@ -7,8 +7,8 @@ import {
   MAX_TOUR_STEPS,
   type TourStep,
 } from '../../core/scenario/stops.ts'
-import { History } from '../../core/simulation/history.ts'
-import { stateHash } from '../../core/simulation/state-hash.ts'
+import { SimulationHistory } from '../../core/simulation/history.ts'
+import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 import { captionCounterexample, type EventCaption } from './captions.ts'
@@ -39,7 +39,7 @@ export function buildCounterexampleScenario(
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFinding(finding))
-  const captions = captionCounterexample(new History(setup, () => NULL_CHECKER), finding)
+  const captions = captionCounterexample(new SimulationHistory(setup, () => NULL_CHECKER), finding)
   const stops = captionsToTourSteps(captions)
   const scenario = {
     engine: ENGINE_VERSION,
@@ -59,7 +59,7 @@ export function buildCounterexampleScenario(
 export const encodeCounterexampleLink = (
   counterexample: Counterexample,
   { scenario }: CounterexampleScenario,
-): Promise<string> => encodeScenarioLink(scenario, stateHash(replayToViolation(counterexample)))
+): Promise<string> => encodeScenarioLink(scenario, hashWorldState(replayToViolation(counterexample)))
 
 function replayToViolation({ setup, finding }: Counterexample): World {
   const world = new World(setup)

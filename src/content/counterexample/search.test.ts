@@ -22,8 +22,8 @@ import { decodeScenarioLink } from '../../core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/unsafe-ways.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
-import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
+import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
   buildCounterexampleScenario,
@@ -67,7 +67,7 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
 }
 
 /** Undoes a breakage by restoring its settings or removing its clock and disk faults. */
-function withRuleRestored({ name, extraFaults }: SearchableBug, setup: Setup): Setup {
+function withRuleRestored({ name, extraFaults }: SearchableBug, setup: SimulationConfig): SimulationConfig {
   const isBeyond = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
   if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
   const way = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
@@ -78,7 +78,7 @@ function withRuleRestored({ name, extraFaults }: SearchableBug, setup: Setup): S
 function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
   const world = new World(setup)
   const last = new LastEventRecorder()
-  world.trace = last
+  world.observer = last
   const reported = new Set<string>()
   while (world.events <= finding.event && world.advance())
     for (const fact of last.facts) if (fact.kind === 'RuleBroken') reported.add(fact.broken)
@@ -154,7 +154,7 @@ describe('the search finds a counterexample for each breakage', { timeout: 120_0
 describe('in a cluster without sessions', { timeout: 120_000 }, () => {
   const searchIn = (settings: Partial<Settings>, seed: number) =>
     new CounterexampleSearch({
-      settings: { ...defaultSettings, ...settings },
+      settings: { ...DEFAULT_SETTINGS, ...settings },
       wanted: ['Linearizability'],
       seed,
     })
@@ -176,7 +176,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     ['read-locally', 3],
     ['read-locally', 4],
   ] as const)('does not blame %s for a duplicate command (seed %i)', ([name, seed]) => {
-    const settings = { ...defaultSettings, ...getBreakage(name).settings }
+    const settings = { ...DEFAULT_SETTINGS, ...getBreakage(name).settings }
     const { found } = searchIn(settings, seed).step(20_000)
     if (found === null) throw new Error('nothing is found')
     expectBlame(getBreakage(name), shrinkCounterexample(found, { settings }))
@@ -189,11 +189,11 @@ describe('the search finds no violation in a correct cluster', () => {
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
     { sessions: true },
-    { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: defaultSettings.latencyMin },
+    { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: DEFAULT_SETTINGS.latencyMin },
     { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
   ])('%j', (settings) => {
     const search = new CounterexampleSearch({
-      settings: { ...defaultSettings, ...settings },
+      settings: { ...DEFAULT_SETTINGS, ...settings },
       wanted: null,
       seed: 1,
     })
@@ -220,14 +220,14 @@ describe('a search', { timeout: 60_000 }, () => {
   })
 
   it('can be split across workers without overlap', () => {
-    const settings = { ...defaultSettings }
+    const settings = { ...DEFAULT_SETTINGS }
     const events = (first: number, stride: number, count: number) =>
       new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).events
     expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
   })
 
   it('looks only for the requested properties', () => {
-    const settings = { ...defaultSettings, forgetVote: true }
+    const settings = { ...DEFAULT_SETTINGS, forgetVote: true }
     const kindFor = (wanted: readonly SearchFindingKind[] | null) =>
       new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
     expect(kindFor(null)).toBe('OneVote')
@@ -236,7 +236,7 @@ describe('a search', { timeout: 60_000 }, () => {
 
   it('reports duplicate commands without sessions only on request (§8)', () => {
     const find = (wanted: readonly SearchFindingKind[] | null) =>
-      new CounterexampleSearch({ settings: defaultSettings, wanted, seed: 1 }).step(600).found?.finding.kind
+      new CounterexampleSearch({ settings: DEFAULT_SETTINGS, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()
     expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
   })

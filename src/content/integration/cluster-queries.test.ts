@@ -9,7 +9,7 @@ import { forecastElections } from '../../analysis/search/elections.ts'
 import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
 import { parseScenarioFile } from '../../core/scenario/file.ts'
 import { atMillis, crashServer } from '../../core/scenario/script-builders.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
@@ -27,7 +27,7 @@ function open(name: string, ms: number, ...more: ScriptItem[]): ForkPoint {
   )
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
-  runTo(world, millis(ms), null)
+  advanceWorldTo(world, millis(ms), null)
   return new ForkPoint(world.setup, world.snapshot(), millis(ms))
 }
 

@@ -5,11 +5,11 @@ import { findStatusDiffIntervals } from '../../analysis/compare/lanes.ts'
 import { findLeaderDivergenceTime, summarizeLeadership } from '../../analysis/compare/leadership.ts'
 import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/moment.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
-import { votersOf } from '../../core/raft/configuration.ts'
+import { listVoters } from '../../core/raft/configuration.ts'
 import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
-import { configuration } from '../../core/raft/server.ts'
+import { currentConfiguration } from '../../core/raft/server.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import type { Intervention, ScriptItem, Setup } from '../../core/simulation/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
@@ -18,10 +18,10 @@ const crash = (server: number, ms: number): ScriptItem => ({
   skip: 0,
   act: { kind: 'Crash', server: serverId(server) },
 })
-const withScript = (...script: ScriptItem[]): Setup => ({ ...DEFAULT_SCENARIO, script })
+const withScript = (...script: ScriptItem[]): SimulationConfig => ({ ...DEFAULT_SCENARIO, script })
 
 /** Runs to `ms` and returns the parts of the state that a comparison uses. */
-function stateAt(setup: Setup, ms: number): ComparedClusterState {
+function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
   const world = new World(setup)
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
@@ -39,7 +39,7 @@ function stateAt(setup: Setup, ms: number): ComparedClusterState {
       clockRate: clock.rate,
       diskLatency: writing.latency,
       state: up ? 'up' : 'down',
-      members: { voters: votersOf(configuration(server)), next: null },
+      members: { voters: listVoters(currentConfiguration(server)), next: null },
       entries: entriesBetween(server.log, logIndex(1), lastIndex(server.log)),
     })),
   }

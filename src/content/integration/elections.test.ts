@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { forecastElections } from '../../analysis/search/elections.ts'
 import { type Micros, millis } from '../../core/base/ids.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
@@ -9,7 +9,7 @@ function at(id: string, ms: number) {
   const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   const world = new World(scenario)
-  runTo(world, millis(ms) as Micros, null)
+  advanceWorldTo(world, millis(ms) as Micros, null)
   return forecastElections(scenario, world.snapshot())
 }
 

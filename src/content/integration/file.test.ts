@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { section5Defaults } from '../../core/simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { figure8dScenario } from '../library/replication.ts'
 
@@ -17,7 +17,9 @@ describe('a scenario file', () => {
   it('lists only non-default settings, and one intervention per line', () => {
     const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
     expect(
-      serializeScenario({ ...scenario, stops: [], settings: { ...section5Defaults, loss: 5 } }).split('\n'),
+      serializeScenario({ ...scenario, stops: [], settings: { ...BASIC_CLUSTER_SETTINGS, loss: 5 } }).split(
+        '\n',
+      ),
     ).toEqual([
       '{',
       '  "whitewater": 1,',
@@ -45,7 +47,7 @@ describe('a scenario file', () => {
     )
     expect(read).toMatchObject({
       ok: true,
-      scenario: { seed: 3, servers: 5, settings: section5Defaults, script: [{ at: 5, skip: 0 }] },
+      scenario: { seed: 3, servers: 5, settings: BASIC_CLUSTER_SETTINGS, script: [{ at: 5, skip: 0 }] },
     })
   })
 

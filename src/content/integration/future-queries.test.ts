@@ -7,22 +7,22 @@ import { analyzeProgress } from '../../analysis/ask/progress.ts'
 import { getEntryOutcome } from '../../analysis/queries/entry.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
 import { crashServer, atMillis as line } from '../../core/scenario/script-builders.ts'
-import { runTo } from '../../core/simulation/position.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { describeEntryLossAnswer } from '../narration/futures/answers.ts'
 
-function scenarioOf(id: string): Setup {
+function scenarioOf(id: string): SimulationConfig {
   const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   return scenario
 }
 
-function forkAt(setup: Setup, ms: number): ForkPoint {
+function forkAt(setup: SimulationConfig, ms: number): ForkPoint {
   const world = new World(setup)
   const at = millis(ms) as Micros
-  runTo(world, at, null)
+  advanceWorldTo(world, at, null)
   return new ForkPoint(setup, world.snapshot(), at)
 }
 
@@ -32,7 +32,7 @@ const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term
 /** Replays a future from time 0 as a complete scenario, as the app does. */
 function replayFuture({ setup, state }: ForkPoint, { script, until }: FutureScript): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
-  runTo(world, until, null)
+  advanceWorldTo(world, until, null)
   return world
 }
 

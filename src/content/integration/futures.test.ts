@@ -5,7 +5,7 @@ import { OutcomeSampler } from '../../analysis/search/futures.ts'
 import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { findTurningPoint } from '../../analysis/search/turn.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
-import { at, firstLeader, setupOf } from '../../core/simulation/testing/test-kit.ts'
+import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {
@@ -91,13 +91,13 @@ describe('sampling futures', { timeout: 60_000 }, () => {
 
   it('finds a second without a leader when a majority is down', () => {
     const script = [
-      ...firstLeader,
-      at(300, { kind: 'Crash', server: 1 }),
-      at(301, { kind: 'Crash', server: 2 }),
+      ...ELECT_S1_SCRIPT,
+      atMillis(300, { kind: 'Crash', server: 1 }),
+      atMillis(301, { kind: 'Crash', server: 2 }),
     ]
     const setup = {
       ...figure8,
-      ...setupOf({ script: [...script, at(1400, { kind: 'Restart', server: 1 })] }),
+      ...createTestConfig({ script: [...script, atMillis(1400, { kind: 'Restart', server: 1 })] }),
     }
     const { course, points } = sampleCurve(setup, 'no leader')
     expect(course.happened?.at).toBeLessThan(1_400_000)

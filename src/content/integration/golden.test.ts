@@ -2,17 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { type Micros, micros, millis, type ServerId, serverId, term } from '../../core/base/ids.ts'
-import { MANUAL_CLIENT } from '../../core/simulation/clients.ts'
+import { MANUAL_CLIENT_ID } from '../../core/simulation/clients.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type {
-  InitialServer,
+  InitialServerState,
   Intervention,
-  MessageName,
+  MessageId,
   ScriptItem,
-  Setup,
+  SimulationConfig,
 } from '../../core/simulation/script.ts'
-import { type Settings, section5Defaults } from '../../core/simulation/settings.ts'
-import type { Trace } from '../../core/simulation/trace.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
+import type { SimulationObserver } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import { parseClientCommand } from '../narration/parse-command.ts'
@@ -63,7 +63,7 @@ interface NarratedLine {
   readonly text: string
 }
 
-function narrateRun(setup: Setup, until: Micros): NarratedLine[] {
+function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
   const world = new World(setup)
   const narration: NarratedLine[] = []
   const fact = (it: Fact) => {
@@ -72,12 +72,18 @@ function narrateRun(setup: Setup, until: Micros): NarratedLine[] {
     if (sentence.weight !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
   }
   const ignore = () => {}
-  world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore } satisfies Trace
+  world.observer = {
+    fact,
+    event: ignore,
+    sent: ignore,
+    ended: ignore,
+    redirected: ignore,
+  } satisfies SimulationObserver
   while (world.nextAt() <= until) world.advance()
   return narration
 }
 
-function readHead(lines: readonly string[]): Omit<Setup, 'script'> {
+function readHead(lines: readonly string[]): Omit<SimulationConfig, 'script'> {
   const line = lines.find((text) => text.startsWith('seed ')) ?? ''
   const pairs = new Map(line.split('; ').map((pair) => pair.split(' ') as [string, string]))
   const take = (name: string) => {
@@ -87,13 +93,13 @@ function readHead(lines: readonly string[]): Omit<Setup, 'script'> {
   }
   const seed = take('seed')
   const servers = take('servers')
-  const settings = { ...section5Defaults, ...readSettings([...pairs]) }
+  const settings = { ...BASIC_CLUSTER_SETTINGS, ...readSettings([...pairs]) }
   const disks = lines.filter((text) => text.startsWith('disk ')).map(readDisk)
   const initial = disks.length === 0 ? null : fill(disks, servers)
   return { seed, servers, settings, initial }
 }
 
-function readDisk(line: string): { id: ServerId; disk: InitialServer } {
+function readDisk(line: string): { id: ServerId; disk: InitialServerState } {
   const match = /^disk S(\d): term (\d+), votedFor (S\d|nobody), log (\d+|empty)$/.exec(line)
   if (match === null) throw new Error(`not a disk: ${line}`)
   const [, id, current, voted, log] = match
@@ -111,15 +117,18 @@ function readDisk(line: string): { id: ServerId; disk: InitialServer } {
   }
 }
 
-function fill(disks: readonly { id: ServerId; disk: InitialServer }[], servers: number): InitialServer[] {
-  const empty: InitialServer = { currentTerm: term(0), votedFor: null, log: [] }
+function fill(
+  disks: readonly { id: ServerId; disk: InitialServerState }[],
+  servers: number,
+): InitialServerState[] {
+  const empty: InitialServerState = { currentTerm: term(0), votedFor: null, log: [] }
   return Array.from({ length: servers }, (_, i) => disks.find(({ id }) => id === i + 1)?.disk ?? empty)
 }
 
 function readSettings(pairs: readonly (readonly [string, string])[]): Partial<Settings> {
   const settings: Record<string, number | string | boolean> = {}
   for (const [name, value] of pairs) {
-    if (!(name in section5Defaults)) throw new Error(`no such setting: ${name}`)
+    if (!(name in BASIC_CLUSTER_SETTINGS)) throw new Error(`no such setting: ${name}`)
     settings[name] = settingOf(value)
   }
   return settings
@@ -215,8 +224,8 @@ function serverOf(word: string | undefined): ServerId {
 }
 
 /** Parses `S1→S2 3`, the third message from S1 to S2. Either end may be C1. */
-function messageOf(link = '', n = ''): MessageName {
-  const [from, to] = link.split('→').map((word) => (word === 'C1' ? MANUAL_CLIENT : serverOf(word)))
+function messageOf(link = '', n = ''): MessageId {
+  const [from, to] = link.split('→').map((word) => (word === 'C1' ? MANUAL_CLIENT_ID : serverOf(word)))
   if (from === undefined || to === undefined) throw new Error(`not a link: ${link}`)
   return { from, to, n: Number(n), copy: 0 }
 }

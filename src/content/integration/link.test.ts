@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
-import { cleanName } from '../../core/base/visible.ts'
+import { sanitizeName } from '../../core/base/visible.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import { toBase64url } from '../../core/scenario/base64url.ts'
 import { ByteWriter } from '../../core/scenario/bytes.ts'
@@ -20,8 +20,12 @@ import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { section5Defaults } from '../../core/simulation/settings.ts'
-import { type FieldMakers, interventionOf, KINDS } from '../../core/simulation/testing/test-kit.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+import {
+  ALL_INTERVENTION_KINDS,
+  buildIntervention,
+  type InterventionFieldFactories,
+} from '../../core/simulation/testing/test-kit.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 const arbitraryWord = (minLength: number) =>
@@ -93,12 +97,12 @@ function arbitraryIntervention(
       servers: () => left.splice(0, 2),
       groups: () => [left.splice(0, 2), left.splice(0, 1), left.splice(0, servers - 4)],
     }
-    return interventionOf(kind, makers as unknown as FieldMakers)
+    return buildIntervention(kind, makers as unknown as InterventionFieldFactories)
   })
 }
 
 const arbitraryScript = (servers: number) => {
-  const act = fc.oneof(...KINDS.map((kind) => arbitraryIntervention(kind, servers)))
+  const act = fc.oneof(...ALL_INTERVENTION_KINDS.map((kind) => arbitraryIntervention(kind, servers)))
   const item = fc.record({ at: times, skip: fc.oneof(fc.constant(0), fc.nat(40)), act })
   return fc
     .array(item, { maxLength: 40 })
@@ -130,7 +134,7 @@ const arbitraryStep = (servers: number) =>
   fc.record({
     at: times,
     skip: fc.option(fc.nat(100)),
-    text: fc.string({ unit: fc.constantFrom(...'Aé →*\n'), maxLength: 200 }).map(cleanName),
+    text: fc.string({ unit: fc.constantFrom(...'Aé →*\n'), maxLength: 200 }).map(sanitizeName),
     targets: fc.array(
       fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
     ),
@@ -143,12 +147,12 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
   fc
     .record({
       engine: fc.constant(ENGINE_VERSION),
-      name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(cleanName),
+      name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(sanitizeName),
       seed: fc.integer({ min: 0, max: 0xffff_ffff }),
       servers: fc.constant(servers),
       settings: fc
         .record(settingValues, { requiredKeys: [] })
-        .map((changed) => ({ ...section5Defaults, ...changed })),
+        .map((changed) => ({ ...BASIC_CLUSTER_SETTINGS, ...changed })),
       initial: fc.option(arbitraryDisks(servers)),
       script: arbitraryScript(servers),
       stops: fc.array(arbitraryStep(servers), { maxLength: 5 }),
@@ -185,7 +189,7 @@ describe('a link', () => {
     )
   })
 
-  it.each(KINDS)('round-trips the %s intervention', async (kind) => {
+  it.each(ALL_INTERVENTION_KINDS)('round-trips the %s intervention', async (kind) => {
     const acts = fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
     const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
     const checked = validateScenario({ ...SCENARIO_LIBRARY[0]?.scenario, script })
@@ -303,7 +307,7 @@ describe('links from the first version', () => {
   it('decode with no rule broken', async () => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
     if (!opened.ok) throw new Error(opened.sentence)
-    expect(opened.scenario.settings).toEqual({ ...section5Defaults, noOp: true })
+    expect(opened.scenario.settings).toEqual({ ...BASIC_CLUSTER_SETTINGS, noOp: true })
     for (const rule of BREAKABLE_RULES) expect(opened.scenario.settings[rule]).toBe(false)
   })
 
@@ -428,7 +432,7 @@ describe('link length in characters', () => {
 })
 
 test('the defaults that links omit never change (bump the link version instead)', () => {
-  expect(section5Defaults).toEqual({
+  expect(BASIC_CLUSTER_SETTINGS).toEqual({
     electionTimeoutMin: 150_000,
     electionTimeoutMax: 300_000,
     heartbeatInterval: 50_000,

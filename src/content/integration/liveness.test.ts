@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis, type ServerId, serverId } from '../../core/base/ids.ts'
-import { hasCommittedOwn } from '../../core/raft/commit.ts'
-import { majorityOf } from '../../core/raft/configuration.ts'
+import { hasCommittedInCurrentTerm } from '../../core/raft/commit.ts'
+import { majoritySize } from '../../core/raft/configuration.ts'
 import type { Server } from '../../core/raft/server.ts'
-import type { ScriptItem, Setup } from '../../core/simulation/script.ts'
-import { defaultSettings, type Settings } from '../../core/simulation/settings.ts'
+import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import { oneWayCutExamples } from '../library/leader-stability.ts'
 
@@ -13,7 +13,7 @@ const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 20_000 : 150
 
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
-const ELECTION_DEADLINE_MICROS = 12 * defaultSettings.electionTimeoutMax
+const ELECTION_DEADLINE_MICROS = 12 * DEFAULT_SETTINGS.electionTimeoutMax
 
 /**
  * Returns each leader with its term. A server wins a term only once, so equal results mean no leader changed.
@@ -21,14 +21,15 @@ const ELECTION_DEADLINE_MICROS = 12 * defaultSettings.electionTimeoutMax
 const leadersOf = ({ hosts }: World): [ServerId, number][] =>
   hosts.filter(({ server }) => isEstablishedLeader(server)).map(({ id, server }) => [id, server.currentTerm])
 
-const isEstablishedLeader = (server: Server): boolean => server.role === 'leader' && hasCommittedOwn(server)
+const isEstablishedLeader = (server: Server): boolean =>
+  server.role === 'leader' && hasCommittedInCurrentTerm(server)
 
 function runUntil(world: World, time: number): void {
   while (world.nextAt() <= time && world.advance());
 }
 
 /** Asserts that one leader emerges within the deadline after the last intervention, and remains leader. */
-function expectLeader(setup: Setup): void {
+function expectLeader(setup: SimulationConfig): void {
   const world = new World(setup)
   const last = setup.script.at(-1)?.at ?? 0
   runUntil(world, last + ELECTION_DEADLINE_MICROS)
@@ -70,10 +71,10 @@ const settings: fc.Arbitrary<Partial<Settings>> = fc.record({
 })
 
 /** Cuts random links several times so that the logs diverge. The last round leaves a majority connected. */
-const setups: fc.Arbitrary<Setup> = fc.integer({ min: 3, max: 7 }).chain((servers) => {
+const setups: fc.Arbitrary<SimulationConfig> = fc.integer({ min: 3, max: 7 }).chain((servers) => {
   const cut = fc.array(fc.boolean(), { minLength: servers ** 2, maxLength: servers ** 2 })
   const time = fc.integer({ min: 0, max: 3_000_000 }) as fc.Arbitrary<Micros>
-  const majority = fc.shuffledSubarray(idsOf(servers), { minLength: majorityOf(idsOf(servers)) })
+  const majority = fc.shuffledSubarray(idsOf(servers), { minLength: majoritySize(idsOf(servers)) })
   return fc
     .record({
       seed: fc.nat(),
@@ -86,7 +87,7 @@ const setups: fc.Arbitrary<Setup> = fc.integer({ min: 3, max: 7 }).chain((server
       const script = inOrder.flatMap((one, i) =>
         cutLinks(one, servers, i === cuts.length - 1 ? majority : []),
       )
-      const all = { ...defaultSettings, ...settings, preVote: true, checkQuorum: true }
+      const all = { ...DEFAULT_SETTINGS, ...settings, preVote: true, checkQuorum: true }
       return { seed, servers, settings: all, initial: null, script }
     })
 })

@@ -9,9 +9,9 @@ import type { SettingKey } from '../../core/scenario/setting-row.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { findSettingsWarnings } from '../../core/scenario/warnings.ts'
 import type { Fact, FactKind } from '../../core/simulation/facts.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { stateHash } from '../../core/simulation/state-hash.ts'
+import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { LIBRARY_CHAPTERS } from './entry.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
@@ -21,14 +21,14 @@ type TimedFact = Fact & { readonly at: Micros }
 function play(scenario: Scenario, until: number): { world: World; facts: readonly TimedFact[] } {
   const world = new World(scenario)
   const facts: TimedFact[] = []
-  world.trace = {
+  world.observer = {
     event() {},
     fact: (fact) => facts.push({ ...fact, at: world.now }),
     sent() {},
     ended() {},
     redirected() {},
   }
-  runTo(world, micros(until * 1000), null)
+  advanceWorldTo(world, micros(until * 1000), null)
   return { world, facts }
 }
 
@@ -69,7 +69,7 @@ function playChecked(scenario: Scenario, until: number) {
   const told: Fact[] = []
   const ignore = () => {}
   const fact = (it: Fact) => told.push(it)
-  world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
+  world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const notes: CheckerNote[] = []
   let violation = checker.initialViolation
   while (violation === null && world.nextAt() <= until && world.events < 20_000 && world.advance()) {
@@ -98,8 +98,8 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
   })
 
   it('is deterministic', () => {
-    expect(stateHash(playChecked(scenario, 3_000_000).world)).toBe(
-      stateHash(playChecked(scenario, 3_000_000).world),
+    expect(hashWorldState(playChecked(scenario, 3_000_000).world)).toBe(
+      hashWorldState(playChecked(scenario, 3_000_000).world),
     )
   })
 

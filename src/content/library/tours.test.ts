@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { MessageName } from '../../core/simulation/script.ts'
+import type { MessageId } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import { toPlainText } from '../narration/sentence.ts'
@@ -26,7 +26,7 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   const fact = (it: Fact) => {
     if (describeFact(it).weight === 'beat') last = { at: world.now, fact: it }
   }
-  world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
+  world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {
     while (world.nextAt() <= at && world.advance());
     const what =
@@ -59,7 +59,7 @@ function missingTargets(
   })
 }
 
-const isSame = (a: MessageName, b: MessageName): boolean =>
+const isSame = (a: MessageId, b: MessageId): boolean =>
   a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
 
 describe.each(entriesWithTours.map((entry) => [entry.id, entry.scenario] as const))('%s', (_, scenario) => {

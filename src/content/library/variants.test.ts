@@ -19,7 +19,7 @@ class LibraryRun {
     const world = new World(entry.scenario)
     const ignore = () => {}
     const fact = (it: Fact) => this.all.push({ ...it, at: world.now })
-    world.trace = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
+    world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
     const checker = new SafetyChecker(world)
     let found: SafetyViolation | null = null
     while (found === null && world.nextAt() <= millis(until) && world.advance())

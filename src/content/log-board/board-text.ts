@@ -1,5 +1,5 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { MOST_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
 /** Maximum number of entries per server on the log board. */
 export const MAX_BOARD_LOG_ENTRIES = 30
@@ -22,12 +22,12 @@ export type BoardParseResult =
 export function parseBoard(text: string): BoardParseResult {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
     return failure(
-      `This text is too long. The board holds at most ${MOST_SERVERS} logs of ${MAX_BOARD_LOG_ENTRIES} entries each.`,
+      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_BOARD_LOG_ENTRIES} entries each.`,
     )
   const lines = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (lines.length === 0) return failure('Type the logs, one line for each server, such as 1 1 2.')
-  if (lines.length > MOST_SERVERS)
-    return failure(`There are ${lines.length} logs, but a cluster has at most ${MOST_SERVERS} servers.`)
+  if (lines.length > MAX_SERVERS)
+    return failure(`There are ${lines.length} logs, but a cluster has at most ${MAX_SERVERS} servers.`)
   const servers: (LogBoardServer | undefined)[] = lines.map(() => undefined)
   for (const [i, line] of lines.entries()) {
     const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/is.exec(line) ?? []

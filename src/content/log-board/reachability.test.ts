@@ -9,7 +9,7 @@ import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/lo
 import { forecastElections } from '../../analysis/search/elections.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
   describeBoardCandidate,
@@ -123,7 +123,7 @@ test('scenarios built from a board are valid, and the simulator agrees on who ca
     expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
     expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)
-    runTo(world, start.view.at, null)
+    advanceWorldTo(world, start.view.at, null)
     const winners = forecastElections(start, world.snapshot()).filter(({ wins }) => wins)
     expect(
       winners.map(({ server }) => server),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Loose } from '../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { findMostImportantFact } from './fact-highlights.ts'
 
@@ -11,7 +11,7 @@ const voted = { ...of, kind: 'VoteGranted', candidate: 5, again: false } as cons
 const applied = { ...of, kind: 'Applied', first: 1, last: 1 } as const
 const broke = { ...of, kind: 'RuleBroken', broken: 'countMinority' } as const
 
-test.for<[string, readonly Loose<Fact>[], string | undefined]>([
+test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([
   ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],
   ['an election outweighs the candidacy before it', [became, elected, noOp], 'BecameLeader'],
   ['a broken rule outweighs the election it decides', [broke, elected], 'RuleBroken'],

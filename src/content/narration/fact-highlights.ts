@@ -1,7 +1,7 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/base/ids.ts'
 import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { weightOf } from '../../core/simulation/notable.ts'
+import { factImportance } from '../../core/simulation/notable.ts'
 
 /** Among notable facts, these kinds take precedence, in this order. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
@@ -40,7 +40,7 @@ export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
 
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
-  const weight = weightOf(fact)
+  const weight = factImportance(fact)
   if (weight !== 'beat') return PRIORITY_ORDER.length + (weight === 'minor' ? 1 : 2)
   const index = PRIORITY_ORDER.indexOf(fact.kind)
   return index === -1 ? PRIORITY_ORDER.length : index

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import type { Loose } from '../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { describeIntervention, formatInterventionLabel } from './interventions.ts'
 
 const message = { from: 1, to: 2, n: 7, copy: 0 }
 
-it.each<[Loose<Intervention>, string]>([
+it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Crash', server: 4 }, 'S4 crashed'],
   [{ kind: 'Restart', server: 4 }, 'S4 restarted'],
   [{ kind: 'Pause', server: 4 }, 'S4 paused'],
@@ -45,7 +45,7 @@ it.each<[Loose<Intervention>, string]>([
   expect(text.length).toBeLessThanOrEqual(20)
 })
 
-it.each<[Loose<Intervention>, string]>([
+it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Crash', server: 4 }, 'S4 crashes'],
   [{ kind: 'RestartWithout', server: 4, loses: 'disk' }, 'S4 restarts with an empty disk'],
   [{ kind: 'Transfer', server: 4, to: 2 }, 'S4 hands leadership over to S2'],

@@ -1,6 +1,6 @@
-import { type Address, nameOf } from '../../core/base/ids.ts'
-import { commandWords } from '../../core/raft/format-command.ts'
-import type { Intervention, MessageName } from '../../core/simulation/script.ts'
+import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
+import { formatClientCommand } from '../../core/raft/format-command.ts'
+import type { Intervention, MessageId } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { formatPartitionGroups } from './sentence.ts'
 import { describeDiskLatency, describeSettingsChange, formatClockRate } from './settings.ts'
@@ -26,50 +26,56 @@ const FORMATTERS: {
     intervention: Extract<Intervention, { kind: Kind }>,
   ) => InterventionTexts
 } = {
-  Crash: ({ server }) => [`${nameOf(server)} crashed`, `${nameOf(server)} crashes`],
-  Restart: ({ server }) => [`${nameOf(server)} restarted`, `${nameOf(server)} restarts`],
+  Crash: ({ server }) => [`${formatNodeName(server)} crashed`, `${formatNodeName(server)} crashes`],
+  Restart: ({ server }) => [`${formatNodeName(server)} restarted`, `${formatNodeName(server)} restarts`],
   RestartWithout: ({ server, loses }) =>
     loses === 'vote'
-      ? [`${nameOf(server)} lost its vote`, `${nameOf(server)} restarts without its vote`]
-      : [`${nameOf(server)} disk emptied`, `${nameOf(server)} restarts with an empty disk`],
-  Pause: ({ server }) => [`${nameOf(server)} paused`, `${nameOf(server)} is paused`],
-  Resume: ({ server }) => [`${nameOf(server)} resumed`, `${nameOf(server)} resumes`],
-  TimeOut: ({ server }) => [`${nameOf(server)} timed out`, `${nameOf(server)} times out`],
-  Heartbeat: ({ server }) => [`${nameOf(server)} heartbeats`, `${nameOf(server)} sends heartbeats`],
+      ? [`${formatNodeName(server)} lost its vote`, `${formatNodeName(server)} restarts without its vote`]
+      : [`${formatNodeName(server)} disk emptied`, `${formatNodeName(server)} restarts with an empty disk`],
+  Pause: ({ server }) => [`${formatNodeName(server)} paused`, `${formatNodeName(server)} is paused`],
+  Resume: ({ server }) => [`${formatNodeName(server)} resumed`, `${formatNodeName(server)} resumes`],
+  TimeOut: ({ server }) => [`${formatNodeName(server)} timed out`, `${formatNodeName(server)} times out`],
+  Heartbeat: ({ server }) => [
+    `${formatNodeName(server)} heartbeats`,
+    `${formatNodeName(server)} sends heartbeats`,
+  ],
   Retry: ({ server, peer }) => [
     `${arrow(server, peer)} sent again`,
-    `${nameOf(server)} sends again to ${nameOf(peer)}`,
+    `${formatNodeName(server)} sends again to ${formatNodeName(peer)}`,
   ],
   Transfer: ({ server, to }) => [
     `handover ${arrow(server, to)}`,
-    `${nameOf(server)} hands leadership over to ${nameOf(to)}`,
+    `${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}`,
   ],
   SetClock: ({ server, rate }) => [
-    `${nameOf(server)} clock ${formatClockRate(rate)}`,
-    `${nameOf(server)}’s clock runs at ${formatClockRate(rate)}`,
+    `${formatNodeName(server)} clock ${formatClockRate(rate)}`,
+    `${formatNodeName(server)}’s clock runs at ${formatClockRate(rate)}`,
   ],
   SetDisk: ({ server, latency }) => [
-    `${nameOf(server)} disk${latency === null ? '' : ` ${latency / 1000} ms`}`,
-    `${nameOf(server)}’s disk ${describeDiskLatency(latency)}`,
+    `${formatNodeName(server)} disk${latency === null ? '' : ` ${latency / 1000} ms`}`,
+    `${formatNodeName(server)}’s disk ${describeDiskLatency(latency)}`,
   ],
   ChangeMembers: (intervention) => [
     [
-      ...intervention.add.map((id) => `+${nameOf(id)}`),
-      ...intervention.remove.map((id) => `−${nameOf(id)}`),
+      ...intervention.add.map((id) => `+${formatNodeName(id)}`),
+      ...intervention.remove.map((id) => `−${formatNodeName(id)}`),
     ].join(' '),
-    `C1 asks to ${commandWords(intervention)}`,
+    `C1 asks to ${formatClientCommand(intervention)}`,
   ],
   Partition: ({ groups }) => [
     'Partition',
     // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
     `the network splits: ${formatPartitionGroups(groups)}${groups.length < 2 ? ' | all others' : ''}`,
   ],
-  Isolate: ({ server }) => [`${nameOf(server)} isolated`, `${nameOf(server)} is isolated`],
+  Isolate: ({ server }) => [`${formatNodeName(server)} isolated`, `${formatNodeName(server)} is isolated`],
   Cut: ({ from, to }) => [`${arrow(from, to)} cut`, `the link ${arrow(from, to)} is cut`],
   Mend: ({ from, to }) => [`${arrow(from, to)} repaired`, `the link ${arrow(from, to)} is repaired`],
   Heal: () => ['Healed', 'the network heals'],
-  Command: ({ command }) => [commandWords(command), `C1 sends ${commandWords(command)}`],
-  ClientTimeOut: ({ client }) => [`${nameOf(client)} timed out`, `${nameOf(client)} stops waiting`],
+  Command: ({ command }) => [formatClientCommand(command), `C1 sends ${formatClientCommand(command)}`],
+  ClientTimeOut: ({ client }) => [
+    `${formatNodeName(client)} timed out`,
+    `${formatNodeName(client)} stops waiting`,
+  ],
   Drop: ({ message }) => messageTexts(message, 'dropped'),
   Delay: ({ message }) => messageTexts(message, 'delayed'),
   Duplicate: ({ message }) => messageTexts(message, 'duplicated'),
@@ -81,10 +87,10 @@ const FORMATTERS: {
   ],
 }
 
-const arrow = (from: Address, to: Address): string => `${nameOf(from)}→${nameOf(to)}`
+const arrow = (from: NodeId, to: NodeId): string => `${formatNodeName(from)}→${formatNodeName(to)}`
 
-function messageTexts({ from, to }: MessageName, done: string): InterventionTexts {
-  const link = arrow(from as Address, to as Address)
+function messageTexts({ from, to }: MessageId, done: string): InterventionTexts {
+  const link = arrow(from as NodeId, to as NodeId)
   return [`${link} ${done}`, `a message ${link} is ${done}`]
 }
 

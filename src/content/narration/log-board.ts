@@ -5,8 +5,8 @@ import type { UnreachableBoardReason } from '../../analysis/log-board/impossible
 import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/reign.ts'
 import { unreachable } from '../../core/base/assert.ts'
-import { logIndex, nameOf } from '../../core/base/ids.ts'
-import type { Rule } from '../../core/raft/facts.ts'
+import { formatNodeName, logIndex } from '../../core/base/ids.ts'
+import type { PaperSection } from '../../core/raft/facts.ts'
 import {
   capitalize,
   formatEntryRange,
@@ -22,7 +22,7 @@ import {
 export interface RuleExplanation {
   readonly text: string
   readonly name: string | null
-  readonly rule: Rule
+  readonly rule: PaperSection
 }
 
 /** Explains why no correct Raft cluster can produce the logs on a log board. */
@@ -35,26 +35,26 @@ export function explainUnreachableLogs(why: UnreachableBoardReason): RuleExplana
       return { text, name: null, rule: '§5.3' }
     }
     case 'TermAhead': {
-      const has = `${nameOf(one.server)} has an entry of term ${why.term}`
+      const has = `${formatNodeName(one.server)} has an entry of term ${why.term}`
       const text = `${has}, but it is only in term ${why.currentTerm}. A server reaches a term before it takes entries of it.`
       return { text, name: null, rule: '§5.1' }
     }
     case 'EntriesBefore': {
-      const both = `${nameOf(one.server)} and ${nameOf(other.server)} both have an entry ${one.index} of term ${why.term}`
+      const both = `${formatNodeName(one.server)} and ${formatNodeName(other.server)} both have an entry ${one.index} of term ${why.term}`
       const text = `${both}. So their logs must be equal up to it, but they differ.`
       return { text, name: 'Log Matching', rule: '§5.3' }
     }
     case 'TwoLeaders': {
-      const places = `at entry ${one.index} on ${nameOf(one.server)}, but at entry ${other.index} on ${nameOf(other.server)}`
+      const places = `at entry ${one.index} on ${formatNodeName(one.server)}, but at entry ${other.index} on ${formatNodeName(other.server)}`
       const text = `Term ${why.term} begins ${places}. That takes two leaders, and a term has at most one.`
       return { text, name: 'Election Safety', rule: '§5.2' }
     }
     case 'NoCandidate': {
-      const voted = `${nameOf(one.server)} voted for ${nameOf(other.server)} in term ${why.term}`
+      const voted = `${formatNodeName(one.server)} voted for ${formatNodeName(other.server)} in term ${why.term}`
       const text =
         why.votedFor === null
-          ? `${voted}, but ${nameOf(other.server)} never reached that term.`
-          : `${voted}, but ${nameOf(other.server)} did not vote for itself. A candidate does.`
+          ? `${voted}, but ${formatNodeName(other.server)} never reached that term.`
+          : `${voted}, but ${formatNodeName(other.server)} did not vote for itself. A candidate does.`
       return { text, name: null, rule: '§5.2' }
     }
     case 'WrongVote':
@@ -72,7 +72,7 @@ function explainWrongVote({
   votedFor,
   hasEntries,
 }: UnreachableBoardReason & { kind: 'WrongVote' }): RuleExplanation {
-  const name = nameOf(server)
+  const name = formatNodeName(server)
   if (votedFor === 'nobody')
     return {
       text: `${name} cannot be in term ${term} without a vote. It must have voted.`,
@@ -83,7 +83,7 @@ function explainWrongVote({
     const text = `${name} cannot have voted for itself in term ${term}. The leader of that term needed its vote.`
     return { text, name: null, rule: '§5.2' }
   }
-  const text = `${name} cannot have voted for ${nameOf(votedFor)} in term ${term}. ${hasEntries ? 'Its own log was newer, or another' : 'Another'} candidate needed its vote.`
+  const text = `${name} cannot have voted for ${formatNodeName(votedFor)} in term ${term}. ${hasEntries ? 'Its own log was newer, or another' : 'Another'} candidate needed its vote.`
   return { text, name: null, rule: '§5.4.1' }
 }
 
@@ -98,7 +98,7 @@ function explainNoMajority({
   const servers = newer.map(({ server }) => server)
   const refused = `${log}, and ${formatNodeList(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
   return [
-    `${nameOf(leader)} cannot have won term ${term}.`,
+    `${formatNodeName(leader)} cannot have won term ${term}.`,
     ...(servers.length > 0 ? [refused] : []),
     ...(absent.length > 0 ? [`${formatNodeList(absent)} never reached that term.`] : []),
   ].join(' ')
@@ -111,7 +111,7 @@ export function describeLeaderHistory(past: BoardHistory): string {
   return leaders
     .map((leader) => {
       const terms = past.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
-      return `${nameOf(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
+      return `${formatNodeName(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
     })
     .join(' ')
 }
@@ -128,7 +128,7 @@ export function describeLeaderTerm({ leader, term, from, to, recipients }: Leade
     const part = length === to ? '' : ` up to entry ${length}`
     return ` ${formatNodeList(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
   })
-  return `**${nameOf(leader)} leads term ${term}.**${added}${copied.join('')}`
+  return `**${formatNodeName(leader)} leads term ${term}.**${added}${copied.join('')}`
 }
 
 /**
@@ -164,9 +164,9 @@ export function describeEntrySafety(
   const back = needsOthers
     ? 'If all servers come back, '
     : comesBack
-      ? `If ${nameOf(winner)} comes back, `
+      ? `If ${formatNodeName(winner)} comes back, `
       : ''
-  const subject = comesBack && !needsOthers ? 'it' : nameOf(winner)
+  const subject = comesBack && !needsOthers ? 'it' : formatNodeName(winner)
   const votes = voters.length === 0 ? '' : ` with ${formatNodeList(voters)}`
   return `No. ${count} ${back}${subject} can win${votes} and erase it.`
 }

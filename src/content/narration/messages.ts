@@ -1,6 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { nameOf } from '../../core/base/ids.ts'
-import { commandWords } from '../../core/raft/format-command.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
+import { formatClientCommand } from '../../core/raft/format-command.ts'
 import type { ClientReply, Message, MessageKind } from '../../core/raft/messages.ts'
 import { formatEntryRange } from './sentence.ts'
 
@@ -78,7 +78,7 @@ export function summarizeMessage(message: Message): MessageSynopsis {
         ? { label: 'Acceptance', detail: ` up to ${message.lastVouchedIndex}` }
         : { label: 'Refusal', detail: ` of entries after ${message.prevLogIndex}` }
     case 'ClientRequest':
-      return { label: 'Command', detail: ` ${commandWords(message.command)}` }
+      return { label: 'Command', detail: ` ${formatClientCommand(message.command)}` }
     case 'ClientReply':
       return summarizeClientReply(message)
     default:
@@ -89,6 +89,6 @@ export function summarizeMessage(message: Message): MessageSynopsis {
 function summarizeClientReply({ from, result, leader }: ClientReply): MessageSynopsis {
   if (result !== null) return { label: 'Answer', detail: '' }
   if (leader === from) return { label: 'Answer', detail: ': not now' }
-  if (leader !== null) return { label: 'Redirect', detail: ` to ${nameOf(leader)}` }
+  if (leader !== null) return { label: 'Redirect', detail: ` to ${formatNodeName(leader)}` }
   return { label: 'Redirect', detail: ': no leader known' }
 }

@@ -1,4 +1,4 @@
-import type { Rule } from '../../core/raft/facts.ts'
+import type { PaperSection } from '../../core/raft/facts.ts'
 
 /** URL of the extended version of the Raft paper. Page numbers in this file refer to that version. */
 export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'
@@ -7,7 +7,7 @@ const DISSERTATION_URL = 'https://github.com/ongardie/dissertation/blob/master/s
 type DissertationSection = `D ${string}`
 
 /** The PDF page on which each section or figure starts. */
-const PAGES: Readonly<Record<Exclude<Rule, DissertationSection>, number>> = {
+const PAGES: Readonly<Record<Exclude<PaperSection, DissertationSection>, number>> = {
   '§5.1': 5,
   '§5.2': 5,
   '§5.3': 6,
@@ -20,7 +20,7 @@ const PAGES: Readonly<Record<Exclude<Rule, DissertationSection>, number>> = {
   'Fig. 3': 5,
 }
 
-const TITLES: Readonly<Record<Rule, string>> = {
+const TITLES: Readonly<Record<PaperSection, string>> = {
   '§5.1': 'terms, roles and how servers talk',
   '§5.2': 'electing a leader',
   '§5.3': 'replicating the log',
@@ -50,7 +50,7 @@ const TITLES: Readonly<Record<Rule, string>> = {
  * refers to the dissertation. The title is omitted for an unknown section.
  */
 export function formatPaperSectionTitle(rule: string): string {
-  const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as Rule] : undefined
+  const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as PaperSection] : undefined
   const citation = isInDissertation(rule) ? `Raft dissertation, ${rule.slice(2)}` : `Raft paper, ${rule}`
   return title === undefined ? citation : `${citation}: ${title}`
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { commandWords } from '../../core/raft/format-command.ts'
+import { formatClientCommand } from '../../core/raft/format-command.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { parseClientCommand } from './parse-command.ts'
@@ -27,7 +27,7 @@ describe('parseClientCommand', () => {
     ['put می‌خواهم 👩‍👩‍👧', 'put می‌خواهم 👩‍👩‍👧'],
   ])('parses %s', (text, words) => {
     const parsed = parseClientCommand(text)
-    expect(parsed.ok && commandWords(parsed.command)).toBe(words)
+    expect(parsed.ok && formatClientCommand(parsed.command)).toBe(words)
   })
 
   it.each([

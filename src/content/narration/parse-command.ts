@@ -1,9 +1,9 @@
-import { revealed } from '../../core/base/visible.ts'
-import type { Command } from '../../core/raft/commands.ts'
+import { revealInvisibleChars } from '../../core/base/visible.ts'
+import type { KeyValueCommand } from '../../core/raft/commands.ts'
 
 /** A parsed key-value command, or a user-facing error message in `sentence`. */
 export type CommandParseResult =
-  { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly sentence: string }
+  { readonly ok: true; readonly command: KeyValueCommand } | { readonly ok: false; readonly sentence: string }
 
 const MAX_ARGUMENT_LENGTH = 16
 /** Checked first, because matching `ASSIGNMENT` takes quadratic time and error messages quote the input. */
@@ -62,13 +62,14 @@ function parseArguments(
   words: readonly string[],
   count: number,
   usage: string,
-  make: (words: Arguments) => Command,
+  make: (words: Arguments) => KeyValueCommand,
 ): CommandParseResult {
   if (words.length !== count) return failure(usage)
   for (const word of words) {
     if ([...word].length > MAX_ARGUMENT_LENGTH)
       return failure(`“${word}” has more than ${MAX_ARGUMENT_LENGTH} characters.`)
-    if (revealed(word) !== word) return failure(`“${revealed(word)}” contains an invisible character.`)
+    if (revealInvisibleChars(word) !== word)
+      return failure(`“${revealInvisibleChars(word)}” contains an invisible character.`)
   }
   const [first = '', second = '', third = ''] = words
   return { ok: true, command: make([first, second, third]) }

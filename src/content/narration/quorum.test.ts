@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { summarizeCluster } from '../../analysis/queries/world.ts'
-import { defaultSettings } from '../../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeQuorumLoss } from './quorum.ts'
 
 /** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
 function cluster(states: string, countMinority = false) {
-  const settings = { ...defaultSettings, countMinority }
+  const settings = { ...DEFAULT_SETTINGS, countMinority }
   const world = new World({ seed: 1, servers: states.length, settings, initial: null, script: [] })
   for (const [i, host] of world.hosts.entries()) {
     host.up = states[i] !== 'd'

@@ -1,5 +1,5 @@
-import { type Address, type LogIndex, type Micros, nameOf } from '../../core/base/ids.ts'
-import type { Weight } from '../../core/simulation/notable.ts'
+import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
+import type { FactImportance } from '../../core/simulation/notable.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
 export interface SentencePart {
@@ -21,7 +21,7 @@ export interface EventSentence {
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
   /** How important the event is, which decides whether playback stops at it and whether event lists show it. */
-  readonly weight: Weight
+  readonly weight: FactImportance
 }
 
 /** Renders the technical sentence and its citation as one line without markup: `S1 stepped down: …. §5.1` */
@@ -55,17 +55,18 @@ export const pluralForm = (count: number, one: string, other = `${one}s`): strin
   PLURAL_RULES.select(count) === 'one' ? one : other
 
 /** Formats server or client IDs as `S1, S2 and S3`. */
-export const formatNodeList = (addresses: readonly Address[]): string => formatList(addresses.map(nameOf))
+export const formatNodeList = (addresses: readonly NodeId[]): string =>
+  formatList(addresses.map(formatNodeName))
 
 /** Formats the sides of a network partition as `S1, S2 | S3, S4`, skipping empty groups. */
-export const formatPartitionGroups = (groups: readonly (readonly Address[])[]): string =>
+export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): string =>
   groups
     .filter((group) => group.length > 0)
-    .map((group) => group.map(nameOf).join(', '))
+    .map((group) => group.map(formatNodeName).join(', '))
     .join(' | ')
 
 /** Returns the possessive form of a server's or client's name, such as `S1’s`. */
-export const possessive = (address: Address): string => `${nameOf(address)}’s`
+export const possessive = (address: NodeId): string => `${formatNodeName(address)}’s`
 
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../core/base/ids.ts'
 import type { Message } from '../../core/raft/messages.ts'
-import type { Operation } from '../../core/simulation/clients.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import type { ClientOperation } from '../../core/simulation/clients.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import { toPlainText } from './sentence.ts'
 import { describeUpcomingEvent, formatUpcomingEventLine, type UpcomingEventInfo } from './upcoming.ts'
 
@@ -25,7 +25,7 @@ const append = (...indexes: number[]): Message => ({
   rpcId: 9,
 })
 
-const flight = (message: Message, lost: Flight['lost'] = null): Flight => ({
+const flight = (message: Message, lost: InFlightMessage['lost'] = null): InFlightMessage => ({
   at: 20 as Micros,
   seq: 0,
   name: { from: 3, to: 5, n: 1, copy: 0 },
@@ -41,10 +41,10 @@ const flight = (message: Message, lost: Flight['lost'] = null): Flight => ({
   lost,
 })
 
-const wait = (state: Operation['state']): UpcomingEventInfo => ({
+const wait = (state: ClientOperation['state']): UpcomingEventInfo => ({
   kind: 'ClientWait',
   client: clientId(11),
-  operation: { server: s2, state } as Operation,
+  operation: { server: s2, state } as ClientOperation,
 })
 
 const cases: readonly (readonly [UpcomingEventInfo, string])[] = [

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { type Address, type ClientId, nameOf, type ServerId } from '../../core/base/ids.ts'
-import type { Operation } from '../../core/simulation/clients.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import { type ClientId, formatNodeName, type NodeId, type ServerId } from '../../core/base/ids.ts'
+import type { ClientOperation } from '../../core/simulation/clients.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { describeIntervention } from './interventions.ts'
 import { summarizeMessage } from './messages.ts'
@@ -18,15 +18,15 @@ import {
 
 /** The fields of a scheduled event that are needed to describe it. */
 export type UpcomingEventInfo = { readonly mayWaitForDisk?: boolean } & (
-  | { readonly kind: 'Arrival'; readonly flight: Flight }
-  | { readonly kind: 'Loss'; readonly flight: Flight }
+  | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
+  | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
   | { readonly kind: 'Election'; readonly server: ServerId }
   | { readonly kind: 'Heartbeat'; readonly server: ServerId; readonly to: readonly ServerId[] }
   | { readonly kind: 'Retry'; readonly server: ServerId; readonly peer: ServerId }
   | { readonly kind: 'Written' | 'Snapshot' | 'QuorumCheck' | 'Batch'; readonly server: ServerId }
   | { readonly kind: 'TransferEnd'; readonly server: ServerId; readonly to: ServerId }
   | { readonly kind: 'CatchUpEnd'; readonly server: ServerId; readonly learners: readonly ServerId[] }
-  | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: Operation }
+  | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: ClientOperation }
   | { readonly kind: 'ClientCommand'; readonly client: ClientId }
   | { readonly kind: 'Act'; readonly act: Intervention }
 )
@@ -67,12 +67,12 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
         return upcomingSentence(
           event.server,
           emphasize('will prepare a retry'),
-          ` for ${nameOf(event.peer)}, which may wait for its disk`,
+          ` for ${formatNodeName(event.peer)}, which may wait for its disk`,
         )
       return upcomingSentence(
         event.server,
         emphasize('will send again'),
-        ` to ${nameOf(event.peer)}: no answer yet`,
+        ` to ${formatNodeName(event.peer)}: no answer yet`,
       )
     case 'Written':
       return upcomingSentence(event.server, emphasize('will finish writing'), ' to disk')
@@ -92,7 +92,7 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
       return upcomingSentence(
         event.server,
         emphasize('will abandon the transfer'),
-        `, unless ${nameOf(event.to)} takes over`,
+        `, unless ${formatNodeName(event.to)} takes over`,
       )
     case 'CatchUpEnd': {
       const { server, learners } = event
@@ -103,7 +103,7 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
       const { server, state } = event.operation
       if (state === 'backing off')
         return upcomingSentence(event.client, emphasize('will try again'), ': it was told to wait')
-      const what = state === 'no session' ? 'a session' : nameOf(server)
+      const what = state === 'no session' ? 'a session' : formatNodeName(server)
       return upcomingSentence(event.client, emphasize('will stop waiting'), ` for ${what}`)
     }
     case 'ClientCommand':
@@ -121,16 +121,16 @@ export function formatUpcomingEventLine(event: UpcomingEventInfo): readonly Sent
   return subject === '' ? parts : [emphasize(`${subject} `), ...parts]
 }
 
-const upcomingSentence = (who: Address | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({
+const upcomingSentence = (who: NodeId | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({
   summary: [],
-  subject: who === null ? '' : nameOf(who),
+  subject: who === null ? '' : formatNodeName(who),
   parts: toSentenceParts(pieces),
   rule: null,
   weight: 'minor',
 })
 
 /** Returns a noun phrase such as `S3’s AppendEntries with entries 5–6`. */
-function describeInFlightMessage({ message }: Flight): string {
+function describeInFlightMessage({ message }: InFlightMessage): string {
   const { label, detail } = summarizeMessage(message)
   // Keep the capitalization of RPC names.
   const noun = /[a-z][A-Z]/.test(label) ? label : label.toLowerCase()

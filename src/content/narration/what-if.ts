@@ -1,6 +1,6 @@
 import type { LeadershipSummary } from '../../analysis/compare/leadership.ts'
 import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/moment.ts'
-import { type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
+import { formatNodeName, type Micros, type ServerId } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
@@ -78,13 +78,13 @@ function describeMainDifference({
   if (here !== there)
     return `${capitalize(describeEntryCount(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
   if (deposed !== null)
-    return `${nameOf(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
+    return `${formatNodeName(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
   // Omit "still" for term 0, which a server returns to when its disk is wiped.
   if (term !== null)
-    return `${nameOf(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
-  if (state?.is === 'missing') return `There is no ${nameOf(state.server)}.`
-  if (state !== null) return `${nameOf(state.server)} is ${state.is}.`
-  return log === null ? '' : `${nameOf(log.server)} has ${describeEntryCount(log.here, log.there)}.`
+    return `${formatNodeName(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
+  if (state?.is === 'missing') return `There is no ${formatNodeName(state.server)}.`
+  if (state !== null) return `${formatNodeName(state.server)} is ${state.is}.`
+  return log === null ? '' : `${formatNodeName(log.server)} has ${describeEntryCount(log.here, log.there)}.`
 }
 
 /** Formats an entry count, prefixed with "only" if it is at least 10% below the other run's. */
@@ -126,13 +126,13 @@ function describeLeadership({
 }: ComparedRunOutcome): string {
   if (last === null)
     return first === null ? 'No server leads now.' : `${describeLeaderLoss(first.server, leaderLossCause)}.`
-  const name = nameOf(last.server)
+  const name = formatNodeName(last.server)
   if (first === null) return `${name} becomes leader in term ${last.term}.`
   if (first.server === last.server)
     return first.term === last.term
       ? `${name} goes on leading.`
       : `${name} leads again, in term ${last.term}.`
-  const deposed = nameOf(first.server)
+  const deposed = formatNodeName(first.server)
   if (isOldLeaderUnaware) return `${name} leads in term ${last.term}, and ${deposed} does not know it.`
   if (
     leaderLossCause?.kind === 'TermAdopted' &&
@@ -144,11 +144,11 @@ function describeLeadership({
 }
 
 /** Returns a clause such as `S2 brings term 5, so S1 steps down`. */
-function describeLeaderLoss(server: Parameters<typeof nameOf>[0], why: Fact | null): string {
-  const name = nameOf(server)
+function describeLeaderLoss(server: Parameters<typeof formatNodeName>[0], why: Fact | null): string {
+  const name = formatNodeName(server)
   switch (why?.kind) {
     case 'TermAdopted':
-      return `${nameOf(why.from)} brings term ${why.term}, so ${name} steps down`
+      return `${formatNodeName(why.from)} brings term ${why.term}, so ${name} steps down`
     case 'SteppedDown':
       return `${name} steps down`
     case 'ServerCrashed':

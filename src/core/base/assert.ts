@@ -1,5 +1,5 @@
 /** Something was taken for granted that is not so. */
-export class AssertionFailed extends Error {
+export class AssertionFailedError extends Error {
   readonly assumed: string
 
   constructor(assumed: string) {
@@ -10,7 +10,7 @@ export class AssertionFailed extends Error {
 
 /** Stops the program where the programmer was wrong. Never for input that a person can cause. */
 export function assert(condition: boolean, assumed: string): asserts condition {
-  if (!condition) throw new AssertionFailed(assumed)
+  if (!condition) throw new AssertionFailedError(assumed)
 }
 
 /** Ends every `switch` over a discriminated union: a new kind that is not handled does not compile. */

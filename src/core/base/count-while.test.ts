@@ -5,14 +5,14 @@ import { countWhile } from './count-while.ts'
 test('as many as there are at the start, in few looks', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (numbers, bound) => {
-      const rising = numbers.toSorted((a, b) => a - b)
-      let looks = 0
-      const found = countWhile(rising, (one) => {
-        looks++
+      const sorted = numbers.toSorted((a, b) => a - b)
+      let calls = 0
+      const found = countWhile(sorted, (one) => {
+        calls++
         return one <= bound
       })
-      expect(found).toBe(rising.filter((one) => one <= bound).length)
-      expect(looks).toBeLessThanOrEqual(Math.ceil(Math.log2(rising.length + 1)))
+      expect(found).toBe(sorted.filter((one) => one <= bound).length)
+      expect(calls).toBeLessThanOrEqual(Math.ceil(Math.log2(sorted.length + 1)))
     }),
   )
 })

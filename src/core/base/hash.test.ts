@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { Hash } from './hash.ts'
+import { Hasher } from './hash.ts'
 
-const of = (fill: (hash: Hash) => Hash): number => fill(new Hash()).value()
+const of = (fill: (hash: Hasher) => Hasher): number => fill(new Hasher()).value()
 
 describe('a hash', () => {
   it('of the same values is the same', () => {
-    const fill = (hash: Hash) => hash.number(7).string('x').boolean(true).number(null)
+    const fill = (hash: Hasher) => hash.number(7).string('x').boolean(true).number(null)
     expect(of(fill)).toBe(of(fill))
   })
 

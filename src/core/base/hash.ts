@@ -1,5 +1,5 @@
 /** A running 32-bit hash over whole numbers and strings (FNV-1a over 32-bit words, finished by a mix). */
-export class Hash {
+export class Hasher {
   private h = 0x811c9dc5
 
   /** Takes any whole number up to 2⁵³; `null` and `Infinity` count as values of their own. */

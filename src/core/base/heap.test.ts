@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { Heap, type Timed } from './heap.ts'
-import { drawBetween, Purpose } from './random.ts'
+import { MinHeap, type TimedItem } from './heap.ts'
+import { RandomPurpose, randomIntBetween } from './random.ts'
 
-const some = (count: number, seed: number): Timed[] =>
+const some = (count: number, seed: number): TimedItem[] =>
   Array.from({ length: count }, (_, seq) => ({
-    at: drawBetween(seed, Purpose.Latency, 1, seq, 0, count / 3),
+    at: randomIntBetween(seed, RandomPurpose.Latency, 1, seq, 0, count / 3),
     seq,
   }))
 
-const byTime = (a: Timed, b: Timed) => a.at - b.at || a.seq - b.seq
+const byTime = (a: TimedItem, b: TimedItem) => a.at - b.at || a.seq - b.seq
 
-function drain(heap: Heap<Timed>): Timed[] {
-  const out: Timed[] = []
+function drain(heap: MinHeap<TimedItem>): TimedItem[] {
+  const out: TimedItem[] = []
   for (let item = heap.pop(); item !== undefined; item = heap.pop()) out.push(item)
   return out
 }
@@ -22,7 +22,7 @@ describe('a heap', () => {
     (count) => {
       for (let seed = 1; seed <= 10; seed++) {
         const items = some(count, seed)
-        const heap = new Heap<Timed>()
+        const heap = new MinHeap<TimedItem>()
         for (const item of items) heap.push(item)
         expect(drain(heap)).toEqual(items.sort(byTime))
       }
@@ -30,8 +30,8 @@ describe('a heap', () => {
   )
 
   it('keeps the order while items come and go', () => {
-    const heap = new Heap<Timed>()
-    let kept: Timed[] = []
+    const heap = new MinHeap<TimedItem>()
+    let kept: TimedItem[] = []
     for (const item of some(500, 7)) {
       heap.push(item)
       kept = [...kept, item].sort(byTime)
@@ -42,7 +42,7 @@ describe('a heap', () => {
   })
 
   it('can be rewritten: items change, items go, and the order holds', () => {
-    const heap = new Heap<Timed>()
+    const heap = new MinHeap<TimedItem>()
     for (const item of some(100, 3)) heap.push(item)
     heap.rewrite((item) => (item.seq % 2 === 0 ? { ...item, at: 100 - item.at } : null))
     const all = drain(heap)
@@ -51,7 +51,7 @@ describe('a heap', () => {
   })
 
   it.each([0, 1, 7, 99, 100, 200])('tells the %i earliest, and stays as it is', (count) => {
-    const heap = new Heap<Timed>()
+    const heap = new MinHeap<TimedItem>()
     const items = some(100, 3)
     for (const item of items) heap.push(item)
     expect(heap.first(count)).toEqual([...items].sort(byTime).slice(0, count))
@@ -59,7 +59,7 @@ describe('a heap', () => {
   })
 
   it('and its copy do not disturb each other', () => {
-    const heap = new Heap<Timed>()
+    const heap = new MinHeap<TimedItem>()
     for (const item of some(10, 3)) heap.push(item)
     const copy = heap.copy()
     drain(heap)

@@ -1,11 +1,11 @@
 /** Something that happens at a time; `seq` settles ties, so the order is total. */
-export interface Timed {
+export interface TimedItem {
   readonly at: number
   readonly seq: number
 }
 
 /** A binary heap, earliest first. Plain arrays only, so a copy is one `slice`. */
-export class Heap<T extends Timed> {
+export class MinHeap<T extends TimedItem> {
   private items: T[]
 
   constructor(items: T[] = []) {
@@ -27,7 +27,7 @@ export class Heap<T extends Timed> {
     while (i > 0) {
       const parent = (i - 1) >> 1
       const above = items[parent] as T
-      if (!before(item, above)) break
+      if (!isEarlier(item, above)) break
       items[i] = above
       i = parent
     }
@@ -39,13 +39,13 @@ export class Heap<T extends Timed> {
     const top = items[0]
     const last = items.pop()
     if (top === undefined || last === undefined || items.length === 0) return top
-    this.sink(last)
+    this.siftDown(last)
     return top
   }
 
   /** The `count` earliest, in order. */
   first(count: number): T[] {
-    if (count >= this.items.length) return this.items.slice().sort((a, b) => (before(a, b) ? -1 : 1))
+    if (count >= this.items.length) return this.items.slice().sort((a, b) => (isEarlier(a, b) ? -1 : 1))
     const rest = this.copy()
     return Array.from({ length: count }, () => rest.pop() as T)
   }
@@ -66,12 +66,12 @@ export class Heap<T extends Timed> {
     for (const item of kept) this.push(item)
   }
 
-  copy(): Heap<T> {
-    return new Heap(this.items.slice())
+  copy(): MinHeap<T> {
+    return new MinHeap(this.items.slice())
   }
 
   /** Puts `item` at the root and lets it sink to its place. */
-  private sink(item: T): void {
+  private siftDown(item: T): void {
     const items = this.items
     const size = items.length
     let i = 0
@@ -79,9 +79,9 @@ export class Heap<T extends Timed> {
       let child = 2 * i + 1
       if (child >= size) break
       const right = child + 1
-      if (right < size && before(items[right] as T, items[child] as T)) child = right
+      if (right < size && isEarlier(items[right] as T, items[child] as T)) child = right
       const below = items[child] as T
-      if (!before(below, item)) break
+      if (!isEarlier(below, item)) break
       items[i] = below
       i = child
     }
@@ -89,6 +89,6 @@ export class Heap<T extends Timed> {
   }
 }
 
-function before(a: Timed, b: Timed): boolean {
+function isEarlier(a: TimedItem, b: TimedItem): boolean {
   return a.at < b.at || (a.at === b.at && a.seq < b.seq)
 }

@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest'
-import { clientId, isServer, millis, nameOf, serverId } from './ids.ts'
+import { clientId, formatNodeName, isServer, millis, serverId } from './ids.ts'
 
 it('servers and clients have names, and share one space of addresses', () => {
-  expect([serverId(1), serverId(9), clientId(11), clientId(12)].map(nameOf)).toEqual(['S1', 'S9', 'C1', 'C2'])
+  expect([serverId(1), serverId(9), clientId(11), clientId(12)].map(formatNodeName)).toEqual([
+    'S1',
+    'S9',
+    'C1',
+    'C2',
+  ])
   expect([isServer(serverId(9)), isServer(clientId(11))]).toEqual([true, false])
 })
 

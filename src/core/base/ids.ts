@@ -13,7 +13,7 @@ export type ServerId = Branded<'ServerId'>
 /** A client: 11 for C1, 12 for C2: clients and servers share one space of addresses. */
 export type ClientId = Branded<'ClientId'>
 /** A server or a client: both send and receive messages. */
-export type Address = ServerId | ClientId
+export type NodeId = ServerId | ClientId
 /** Simulated time or a length of it, in whole microseconds. */
 export type Micros = Branded<'Micros'>
 
@@ -26,28 +26,30 @@ export const micros = (n: number): Micros => n as Micros
 export const millis = (n: number): Micros => Math.round(n * 1000) as Micros
 
 /** The largest cluster; clients' addresses begin above it. */
-export const MOST_SERVERS = 9
-const FIRST_CLIENT = 11
+export const MAX_SERVERS = 9
+const FIRST_CLIENT_ID = 11
 /** The most copies a message can have beside itself. */
-export const MOST_COPIES = 31
+export const MAX_MESSAGE_COPIES = 31
 
-export const isServer = (address: Address): address is ServerId => address <= MOST_SERVERS
+export const isServer = (address: NodeId): address is ServerId => address <= MAX_SERVERS
 
 /**
  * Where servers have names of their own: those of another program, while its run is looked at. All sentences, labels and
  * drawings ask `nameOf`, in some 300 places. Only one such run is on the page at a time, so none of them has to be handed
  * the names.
  */
-let ownNames: readonly string[] = []
+let customServerNames: readonly string[] = []
 
 /** From now on the first server has the first of these names, and so on. Those without one are `S1`, `S2` … again. */
-export function callServers(names: readonly string[]): void {
-  ownNames = names
+export function setServerNames(names: readonly string[]): void {
+  customServerNames = names
 }
 
 /** `S3` or `C1`. */
-export function nameOf(address: Address): string {
-  return isServer(address) ? (ownNames[address - 1] ?? `S${address}`) : `C${address - FIRST_CLIENT + 1}`
+export function formatNodeName(address: NodeId): string {
+  return isServer(address)
+    ? (customServerNames[address - 1] ?? `S${address}`)
+    : `C${address - FIRST_CLIENT_ID + 1}`
 }
 
 /** A time that never comes. */

@@ -1,30 +1,36 @@
 import { describe, expect, it } from 'vitest'
-import { draw, drawBetween, drawChance, Purpose } from './random.ts'
+import { RandomPurpose, randomChance, randomIntBetween, randomUint32 } from './random.ts'
 
 const many = Array.from({ length: 100_000 }, (_, n) => n)
 
 describe('draws', () => {
   it('depend on their key alone', () => {
-    expect(draw(7, Purpose.Latency, 3, 5)).toBe(draw(7, Purpose.Latency, 3, 5))
+    expect(randomUint32(7, RandomPurpose.Latency, 3, 5)).toBe(randomUint32(7, RandomPurpose.Latency, 3, 5))
   })
 
   it('stay what they are: shared links depend on them', () => {
     expect([
-      draw(0, Purpose.ElectionTimeout, 1, 0),
-      draw(7, Purpose.Latency, 18, 1),
-      draw(4294967295, 9, 12, 40),
+      randomUint32(0, RandomPurpose.ElectionTimeout, 1, 0),
+      randomUint32(7, RandomPurpose.Latency, 18, 1),
+      randomUint32(4294967295, 9, 12, 40),
     ]).toEqual([4002904712, 3974049045, 2501059484])
   })
 
   it('change with every part of the key', () => {
-    const draws = [draw(7, 2, 3, 5), draw(8, 2, 3, 5), draw(7, 3, 3, 5), draw(7, 2, 4, 5), draw(7, 2, 3, 6)]
+    const draws = [
+      randomUint32(7, 2, 3, 5),
+      randomUint32(8, 2, 3, 5),
+      randomUint32(7, 3, 3, 5),
+      randomUint32(7, 2, 4, 5),
+      randomUint32(7, 2, 3, 6),
+    ]
     expect(new Set(draws).size).toBe(5)
   })
 
   it.each([
-    ['n', (i: number) => draw(7, Purpose.Latency, 3, i)],
-    ['who', (i: number) => draw(7, Purpose.Latency, i, 5)],
-    ['seed', (i: number) => draw(i, Purpose.Latency, 3, 5)],
+    ['n', (i: number) => randomUint32(7, RandomPurpose.Latency, 3, i)],
+    ['who', (i: number) => randomUint32(7, RandomPurpose.Latency, i, 5)],
+    ['seed', (i: number) => randomUint32(i, RandomPurpose.Latency, 3, 5)],
   ])('are whole 32-bit numbers, even over the range, as %s goes up', (_, of) => {
     const parts = new Array<number>(16).fill(0)
     for (const i of many) {
@@ -40,7 +46,8 @@ describe('draws', () => {
   it('of neighbours are not alike: half of the bits differ', () => {
     let bits = 0
     for (const n of many) {
-      let differ = draw(7, Purpose.Latency, 3, n) ^ draw(7, Purpose.Latency, 3, n + 1)
+      let differ =
+        randomUint32(7, RandomPurpose.Latency, 3, n) ^ randomUint32(7, RandomPurpose.Latency, 3, n + 1)
       for (; differ !== 0; differ &= differ - 1) bits++
     }
     expect(Math.abs(bits / many.length - 16)).toBeLessThan(0.1)
@@ -49,18 +56,18 @@ describe('draws', () => {
 
 describe('drawBetween', () => {
   it('reaches both ends and nothing beyond', () => {
-    const values = new Set(many.map((n) => drawBetween(7, Purpose.Latency, 3, n, 10, 14)))
+    const values = new Set(many.map((n) => randomIntBetween(7, RandomPurpose.Latency, 3, n, 10, 14)))
     expect([...values].sort()).toEqual([10, 11, 12, 13, 14])
   })
 
   it('gives the one value of an empty range', () => {
-    expect(drawBetween(7, Purpose.Latency, 3, 1, 10, 10)).toBe(10)
+    expect(randomIntBetween(7, RandomPurpose.Latency, 3, 1, 10, 10)).toBe(10)
   })
 })
 
 describe('drawChance', () => {
   it.each([0, 1000, 250_000, 999_999, 1_000_000])('is true %i times in a million', (parts) => {
-    const hits = many.filter((n) => drawChance(7, Purpose.Loss, 3, n, parts)).length
+    const hits = many.filter((n) => randomChance(7, RandomPurpose.Loss, 3, n, parts)).length
     expect(Math.abs(hits - parts / 10)).toBeLessThan(parts === 0 || parts === 1_000_000 ? 1 : 600)
   })
 })

@@ -8,14 +8,14 @@ const INVISIBLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u2800]|(?<!\P{ASCII
 const BLANK = /^[\s\p{DI}\u2800]*$/u
 
 /** The text with a � for each character that shows nothing or turns the text around it; the same text if it has none. */
-export const revealed = (text: string): string => text.replace(INVISIBLE, '\ufffd')
+export const revealInvisibleChars = (text: string): string => text.replace(INVISIBLE, '\ufffd')
 
 /** A name without control characters and needless space; '' if nothing of it would show. */
-export function cleanName(text: string): string {
+export function sanitizeName(text: string): string {
   const name = text.replace(CONTROLS, ' ').replace(/\s+/g, ' ').trim()
   return BLANK.test(name) ? '' : name
 }
 
 /** Replaces control characters, line breaks and bidi marks with `\uXXXX`. One-line JSON keeps its value. */
-export const escapeControls = (text: string): string =>
+export const escapeControlChars = (text: string): string =>
   text.replace(CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`)

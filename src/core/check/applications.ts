@@ -1,5 +1,5 @@
 import type { ClientId, LogIndex } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 
 /** Which clients' commands have been applied, and where first (§8). A get changes nothing, so it is not counted. */
 export class AppliedCommands {
@@ -7,7 +7,7 @@ export class AppliedCommands {
   private readonly first = new Map<ClientId, Map<number, LogIndex>>()
 
   /** An entry's command takes effect. Where the same one did so before; `null` if it did not. */
-  add(entry: Entry): LogIndex | null {
+  add(entry: LogEntry): LogIndex | null {
     const { request, index } = entry
     if (request === null || !isWrite(entry)) return null
     const ofClient = this.forClient(request.client)
@@ -16,11 +16,11 @@ export class AppliedCommands {
     return before ?? null
   }
 
-  firstOf({ request }: Entry): LogIndex | null {
+  firstOf({ request }: LogEntry): LogIndex | null {
     return request === null ? null : (this.first.get(request.client)?.get(request.serial) ?? null)
   }
 
-  undo(entry: Entry): void {
+  undo(entry: LogEntry): void {
     const { request, index } = entry
     if (request !== null && this.firstOf(entry) === index)
       this.forClient(request.client).delete(request.serial)
@@ -35,5 +35,5 @@ export class AppliedCommands {
   }
 }
 
-const isWrite = ({ command: { kind } }: Entry): boolean =>
+const isWrite = ({ command: { kind } }: LogEntry): boolean =>
   kind === 'Put' || kind === 'Delete' || kind === 'CompareAndSet'

@@ -1,18 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import type { Loose } from '../raft/testing/test-kit.ts'
+import type { Unbranded } from '../raft/testing/test-kit.ts'
 import type { Settings } from '../simulation/settings.ts'
-import { at, firstLeader, put, setupOf } from '../simulation/testing/test-kit.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../simulation/testing/test-kit.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
 import { SafetyChecker } from './watch.ts'
 
 /** All that is found broken, in its order, with what ends the run as the last. */
 function allViolations(
-  settings: Partial<Loose<Settings>>,
-  script: readonly ReturnType<typeof at>[],
+  settings: Partial<Unbranded<Settings>>,
+  script: readonly ReturnType<typeof atMillis>[],
   until: number,
 ): SafetyViolation[] {
-  const world = new World(setupOf({ settings, script }))
+  const world = new World(createTestConfig({ settings, script }))
   const checker = new SafetyChecker(world)
   const found: SafetyViolation[] = []
   while (world.nextAt() <= until * 1000 && world.advance()) {
@@ -25,11 +30,11 @@ function allViolations(
 
 /** The first promise that is broken within so many milliseconds, too few copies aside; `null` if all hold. */
 function firstViolation(
-  settings: Partial<Loose<Settings>>,
-  script: readonly ReturnType<typeof at>[],
+  settings: Partial<Unbranded<Settings>>,
+  script: readonly ReturnType<typeof atMillis>[],
   until = 1000,
 ): SafetyViolation | null {
-  const world = new World(setupOf({ settings, script }))
+  const world = new World(createTestConfig({ settings, script }))
   const checker = new SafetyChecker(world)
   while (world.nextAt() <= until * 1000 && world.advance()) {
     const violation = checker.afterEvent(world)
@@ -39,11 +44,14 @@ function firstViolation(
   return null
 }
 
-const restart = (server: number) => [at(100, { kind: 'Crash', server }), at(110, { kind: 'Restart', server })]
+const restart = (server: number) => [
+  atMillis(100, { kind: 'Crash', server }),
+  atMillis(110, { kind: 'Restart', server }),
+]
 
 describe('what a server forgets on a restart is the server’s doing, not a fault of its disk', () => {
   it('its vote (Figure 2)', () => {
-    const script = [...firstLeader, ...restart(2)]
+    const script = [...ELECT_S1_SCRIPT, ...restart(2)]
     expect(firstViolation({ forgetVote: true }, script)).toMatchObject({
       kind: 'OneVote',
       servers: [2],
@@ -53,14 +61,14 @@ describe('what a server forgets on a restart is the server’s doing, not a faul
   })
 
   it('its term (§5.1)', () => {
-    const script = [...firstLeader, at(60, put('a')), ...restart(3)]
+    const script = [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('a')), ...restart(3)]
     expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
     expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
 
   it('but nothing at its first start, whatever its disk holds', () => {
     const settings = { forgetTerm: true, forgetVote: true }
-    const world = new World(setupOf({ settings, logs: ['11', '11', '1'] }))
+    const world = new World(createTestConfig({ settings, logs: ['11', '11', '1'] }))
     expect(new SafetyChecker(world).initialViolation).toBeNull()
     expect(world.hosts.map(({ server }) => server.currentTerm)).toEqual([1, 1, 1])
   })
@@ -71,15 +79,18 @@ describe('a rule that is broken in mid-run counts from then on', () => {
     [{ applyUncommitted: true }, 'IndexOrder'],
     [{ countMinority: true }, 'LeaderCompleteness'],
   ] as const)('%j', (broken, kind) => {
-    const partition = at(150, { kind: 'Partition', groups: [[1], [2], [3]] })
-    const stand = [at(400, { kind: 'TimeOut', server: 2 }), at(400, { kind: 'TimeOut', server: 3 })]
-    const script = [
-      ...firstLeader,
-      at(100, put('a')),
-      partition,
-      at(300, { kind: 'Change', settings: broken }),
+    const partition = atMillis(150, { kind: 'Partition', groups: [[1], [2], [3]] })
+    const stand = [
+      atMillis(400, { kind: 'TimeOut', server: 2 }),
+      atMillis(400, { kind: 'TimeOut', server: 3 }),
     ]
-    script.push(at(310, put('b')), ...stand)
+    const script = [
+      ...ELECT_S1_SCRIPT,
+      atMillis(100, putIntervention('a')),
+      partition,
+      atMillis(300, { kind: 'Change', settings: broken }),
+    ]
+    script.push(atMillis(310, putIntervention('b')), ...stand)
     const found = firstViolation({}, script)
     expect(found?.kind).toBe(kind)
     expect(found?.at).toBeGreaterThanOrEqual(300_000)
@@ -87,22 +98,22 @@ describe('a rule that is broken in mid-run counts from then on', () => {
   })
 })
 
-const timeOut = (ms: number, server: number) => at(ms, { kind: 'TimeOut', server })
-const isolate = (ms: number, server: number) => at(ms, { kind: 'Isolate', server })
+const timeOut = (ms: number, server: number) => atMillis(ms, { kind: 'TimeOut', server })
+const isolate = (ms: number, server: number) => atMillis(ms, { kind: 'Isolate', server })
 const restoreLink = (ms: number, a: number, b: number) => [
-  at(ms, { kind: 'Mend', from: a, to: b }),
-  at(ms, { kind: 'Mend', from: b, to: a }),
+  atMillis(ms, { kind: 'Mend', from: a, to: b }),
+  atMillis(ms, { kind: 'Mend', from: b, to: a }),
 ]
 const loseDisk = (ms: number, server: number) => [
-  at(ms, { kind: 'Crash', server }),
-  at(ms + 5, { kind: 'RestartWithout', server, loses: 'disk' }),
+  atMillis(ms, { kind: 'Crash', server }),
+  atMillis(ms + 5, { kind: 'RestartWithout', server, loses: 'disk' }),
 ]
 
 describe('what is applied before it is committed', () => {
-  const deposed = [timeOut(10, 1), isolate(60, 1), at(62, put('a')), timeOut(150, 2)]
+  const deposed = [timeOut(10, 1), isolate(60, 1), atMillis(62, putIntervention('a')), timeOut(150, 2)]
 
   it('binds no later leader, as nobody took it for committed (§5.4)', () => {
-    const script = [...deposed, at(210, put('b', 2))]
+    const script = [...deposed, atMillis(210, putIntervention('b', 2))]
     const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
     expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
@@ -112,7 +123,12 @@ describe('what is applied before it is committed', () => {
     expect(allViolations({ applyUncommitted: true }, deposed, 600).map(({ kind }) => kind)).toEqual([
       'IndexOrder',
     ])
-    const lost = [timeOut(10, 1), at(60, put('a')), ...loseDisk(300, 2), ...loseDisk(300, 3)]
+    const lost = [
+      timeOut(10, 1),
+      atMillis(60, putIntervention('a')),
+      ...loseDisk(300, 2),
+      ...loseDisk(300, 3),
+    ]
     lost.splice(2, 0, isolate(200, 2), isolate(200, 3))
     expect(allViolations({ applyUncommitted: true }, lost, 320)).toMatchObject([
       { kind: 'IndexOrder' },
@@ -124,11 +140,11 @@ describe('what is applied before it is committed', () => {
 describe('a term that is entered again', () => {
   it('finds the vote that was given in it (§5.2)', () => {
     const script = [
-      at(1, { kind: 'Cut', from: 1, to: 3 }),
+      atMillis(1, { kind: 'Cut', from: 1, to: 3 }),
       timeOut(10, 1),
       isolate(40, 1),
-      at(60, { kind: 'Crash', server: 2 }),
-      at(65, { kind: 'Restart', server: 2 }),
+      atMillis(60, { kind: 'Crash', server: 2 }),
+      atMillis(65, { kind: 'Restart', server: 2 }),
       timeOut(80, 3),
     ]
     expect(allViolations({ forgetTerm: true }, script, 150)).toMatchObject([
@@ -138,7 +154,7 @@ describe('a term that is entered again', () => {
     ])
     // That it has no vote there any more is the disk's doing, not the server's.
     const faulty = script.map((item) =>
-      item.act.kind === 'Restart' ? at(65, { kind: 'RestartWithout', server: 2, loses: 'vote' }) : item,
+      item.act.kind === 'Restart' ? atMillis(65, { kind: 'RestartWithout', server: 2, loses: 'vote' }) : item,
     )
     expect(allViolations({}, faulty, 150).map(({ kind }) => kind)).toEqual(['ElectionSafety'])
   })
@@ -147,13 +163,13 @@ describe('a term that is entered again', () => {
     const script = [
       isolate(1, 3),
       timeOut(10, 2),
-      at(60, put('a', 2)),
+      atMillis(60, putIntervention('a', 2)),
       timeOut(150, 1),
-      at(195, { kind: 'Crash', server: 2 }),
+      atMillis(195, { kind: 'Crash', server: 2 }),
       ...loseDisk(195, 1),
       ...restoreLink(201, 3, 1),
-      at(202, { kind: 'Crash', server: 3 }),
-      at(203, { kind: 'Restart', server: 3 }),
+      atMillis(202, { kind: 'Crash', server: 3 }),
+      atMillis(203, { kind: 'Restart', server: 3 }),
       timeOut(204, 1),
       timeOut(205, 1),
     ]
@@ -169,20 +185,22 @@ describe('a term that is entered again', () => {
 })
 
 describe('a committed entry on too few disks', () => {
-  const minority = at(400, { kind: 'Change', settings: { countMinority: true } })
-  const few = (script: readonly ReturnType<typeof at>[]) =>
+  const minority = atMillis(400, { kind: 'Change', settings: { countMinority: true } })
+  const few = (script: readonly ReturnType<typeof atMillis>[]) =>
     allViolations({}, script, 700).filter(({ kind }) => kind === 'CommittedStays')
 
   it('is not excused by a disk that had lost something else before', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]
-    expect(few([...script, minority, at(410, put('a'))])).toMatchObject([{ index: 1, outside: false }])
+    expect(few([...script, minority, atMillis(410, putIntervention('a'))])).toMatchObject([
+      { index: 1, outside: false },
+    ])
   })
 
   it('is reported although another was lost by disks before', () => {
-    const script = [timeOut(10, 1), at(60, put('a')), isolate(190, 2), isolate(190, 3)]
+    const script = [timeOut(10, 1), atMillis(60, putIntervention('a')), isolate(190, 2), isolate(190, 3)]
     script.push(...loseDisk(200, 2), ...loseDisk(210, 3))
-    script.push(at(220, { kind: 'Crash', server: 2 }), at(220, { kind: 'Crash', server: 3 }))
-    expect(few([...script, minority, at(410, put('b'))])).toMatchObject([
+    script.push(atMillis(220, { kind: 'Crash', server: 2 }), atMillis(220, { kind: 'Crash', server: 3 }))
+    expect(few([...script, minority, atMillis(410, putIntervention('b'))])).toMatchObject([
       { index: 1, outside: true },
       { index: 2, outside: false, servers: [1] },
     ])

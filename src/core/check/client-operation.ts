@@ -1,6 +1,6 @@
 import { unreachable } from '../base/assert.ts'
 import type { ClientId, Micros } from '../base/ids.ts'
-import type { Command, Result } from '../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 
 /** What a key can hold; `null` where it is not there. */
 export type RegisterValue = string | null
@@ -17,9 +17,9 @@ export interface ClientOperation {
   /** `null` for entries that were in the logs at the start: no client waits for them. */
   readonly client: ClientId | null
   readonly serial: number
-  readonly command: Command
+  readonly command: KeyValueCommand
   readonly invoked: OperationTimestamp
-  readonly answered: (OperationTimestamp & { readonly result: Result }) | null
+  readonly answered: (OperationTimestamp & { readonly result: CommandResult }) | null
 }
 
 /** Stands for a value that a key never holds: for answers that no state can explain. */
@@ -32,7 +32,7 @@ export interface RegisterEffect {
 }
 
 /** With its answer if there is one; otherwise what it does should it take effect. */
-export function getRegisterEffect(command: Command, result: Result | null): RegisterEffect {
+export function getRegisterEffect(command: KeyValueCommand, result: CommandResult | null): RegisterEffect {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':

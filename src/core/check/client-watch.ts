@@ -1,6 +1,6 @@
-import type { Command } from '../raft/commands.ts'
-import { isCommand } from '../raft/commands.ts'
-import type { Client, Operation } from '../simulation/clients.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import { isKeyValueCommand } from '../raft/commands.ts'
+import type { Client, ClientOperation } from '../simulation/clients.ts'
 import type { World } from '../simulation/world.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability-judge.ts'
 import type { CheckerNote } from './properties.ts'
@@ -67,7 +67,7 @@ export class ClientChecker {
 
   private recordInvocations(client: Client, seen: ObservedClient, { event, now }: World): void {
     for (const { serial, command } of client.open)
-      if (serial > seen.lastSerial && isCommand(command))
+      if (serial > seen.lastSerial && isKeyValueCommand(command))
         this.checker.invoke(client.id, serial, command, event, now)
     seen.lastSerial = client.lastSerial
   }
@@ -78,9 +78,9 @@ export class ClientChecker {
     seen.lastDone = lastDoneOf(client)
     const notes: CheckerNote[] = []
     for (let i = from; i < done.length; i++) {
-      const operation = done[i] as Operation
+      const operation = done[i] as ClientOperation
       const { serial, command, result, state } = operation
-      if (!isCommand(command)) continue
+      if (!isKeyValueCommand(command)) continue
       if (state !== 'answered' || result === null) this.checker.abandon(client.id, serial)
       else notes.push(...this.answer(client, operation, command, world))
     }
@@ -89,8 +89,8 @@ export class ClientChecker {
 
   private answer(
     client: Client,
-    operation: Operation,
-    { key }: Command,
+    operation: ClientOperation,
+    { key }: KeyValueCommand,
     { event, now: at }: World,
   ): CheckerNote[] {
     const { serial, result } = operation
@@ -113,4 +113,4 @@ const NONE: readonly CheckerNote[] = []
 
 /** Asked after every event, of clients that mostly have none: an index of −1 would be slow. */
 const lastDoneOf = ({ done }: Client): number =>
-  done.length === 0 ? 0 : (done[done.length - 1] as Operation).serial
+  done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Setup } from '../simulation/script.ts'
-import { stateHash } from '../simulation/state-hash.ts'
+import type { SimulationConfig } from '../simulation/script.ts'
+import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import {
   computeCheckpointHashes,
@@ -20,14 +20,14 @@ const HASH_INTERVAL = 500
 function hashesAlong(world: World, end = END): Map<number, number> {
   const hashes = new Map<number, number>()
   while (world.events < end && world.advance())
-    if (world.events % HASH_INTERVAL === 0) hashes.set(world.events, stateHash(world))
+    if (world.events % HASH_INTERVAL === 0) hashes.set(world.events, hashWorldState(world))
   return hashes
 }
 
-const straightRuns = new Map<Setup, Map<number, number>>()
+const straightRuns = new Map<SimulationConfig, Map<number, number>>()
 
 /** The hashes of a run from its start to its end, which all other ways through it are compared with. */
-function straightHashes(setup: Setup): Map<number, number> {
+function straightHashes(setup: SimulationConfig): Map<number, number> {
   const hashes = straightRuns.get(setup) ?? hashesAlong(new World(setup))
   straightRuns.set(setup, hashes)
   return hashes
@@ -47,7 +47,7 @@ describe('a setup', () => {
   })
 
   it.each(corpus)('gives the same history through JSON: %s', (name, setup) => {
-    const copy = JSON.parse(JSON.stringify(setup)) as Setup
+    const copy = JSON.parse(JSON.stringify(setup)) as SimulationConfig
     expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_HASHES[name])
   })
 
@@ -59,7 +59,7 @@ describe('a setup', () => {
       if (world.events % HASH_INTERVAL === 0) keyframes.push(world.snapshot())
     for (const keyframe of keyframes.reverse()) {
       world.restore(keyframe)
-      if (keyframe.events > 0) expect(stateHash(world)).toBe(straight.get(keyframe.events))
+      if (keyframe.events > 0) expect(hashWorldState(world)).toBe(straight.get(keyframe.events))
       // Whatever a keyframe lacked would show long before the end.
       const again = hashesAlong(world, Math.min(END, keyframe.events + 2 * HASH_INTERVAL))
       expect(again).toEqual(new Map([...again.keys()].map((events) => [events, straight.get(events)])))
@@ -79,7 +79,7 @@ describe('a setup', () => {
 
 it('histories of different seeds differ', () => {
   const hashes = [1, 2, 3, 4].map((seed) =>
-    computeCheckpointHashes({ ...(DETERMINISM_CORPUS['quiet'] as Setup), seed }).at(-1),
+    computeCheckpointHashes({ ...(DETERMINISM_CORPUS['quiet'] as SimulationConfig), seed }).at(-1),
   )
   expect(new Set(hashes).size).toBe(4)
 })

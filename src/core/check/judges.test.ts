@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, type Micros, millis, serverId, term } from '../base/ids.ts'
-import type { Command } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
 import type { Host } from '../simulation/host.ts'
-import type { InitialServer, Intervention, ScriptItem, Setup } from '../simulation/script.ts'
-import { type Settings, section5Defaults } from '../simulation/settings.ts'
+import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
 import { RunChecker } from './judges.ts'
 import type { CheckerNote, SafetyViolation } from './properties.ts'
 
 const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
-const put = (value: string): Command => ({ kind: 'Put', key: 'x', value })
-const get: Command = { kind: 'Get', key: 'x' }
-const tell = (server: number, command: Command): Intervention => ({
+const put = (value: string): KeyValueCommand => ({ kind: 'Put', key: 'x', value })
+const get: KeyValueCommand = { kind: 'Get', key: 'x' }
+const tell = (server: number, command: KeyValueCommand): Intervention => ({
   kind: 'Command',
   server: serverId(server),
   command,
@@ -23,12 +23,18 @@ const setupOf = (
   script: readonly ScriptItem[],
   settings: Partial<Settings> = {},
   servers = 3,
-  initial: readonly InitialServer[] | null = null,
-): Setup => ({ seed: 7, servers, settings: { ...section5Defaults, ...settings }, initial, script })
+  initial: readonly InitialServerState[] | null = null,
+): SimulationConfig => ({
+  seed: 7,
+  servers,
+  settings: { ...BASIC_CLUSTER_SETTINGS, ...settings },
+  initial,
+  script,
+})
 
 /** All that is said of a run, with whether it has ended. */
 function checkRun(
-  setup: Setup,
+  setup: SimulationConfig,
   until = millis(2000),
 ): { notes: CheckerNote[]; end: SafetyViolation | null; world: World } {
   const world = new World(setup)
@@ -143,7 +149,7 @@ describe('linearizability of what clients see', () => {
   })
 
   test('what is in the logs at the start can be read, or not', () => {
-    const disk = (value: string): InitialServer => ({
+    const disk = (value: string): InitialServerState => ({
       currentTerm: term(1),
       votedFor: null,
       log: [{ term: term(1), command: put(value) }],

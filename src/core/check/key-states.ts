@@ -1,4 +1,4 @@
-import type { Command, Result } from '../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 import { getRegisterEffect, type RegisterEffect, type RegisterValue } from './client-operation.ts'
 import {
   ExtensionSearch,
@@ -53,7 +53,12 @@ export class KeyLinearizations {
   }
 
   /** Where the answer is known beforehand, there is less to keep in mind. */
-  invoke(id: number, command: Command, invoked: number, result: Result | null = null): KeyLinearizations {
+  invoke(
+    id: number,
+    command: KeyValueCommand,
+    invoked: number,
+    result: CommandResult | null = null,
+  ): KeyLinearizations {
     if (this.verdict.kind !== 'yes') return this
     const fresh = {
       id,
@@ -83,7 +88,7 @@ export class KeyLinearizations {
     )
   }
 
-  answer(id: number, result: Result, now: number): KeyLinearizations {
+  answer(id: number, result: CommandResult, now: number): KeyLinearizations {
     const answered = this.pending.find((other) => other.id === id)
     if (this.verdict.kind !== 'yes' || answered === undefined) return this
     const { pending, abandoned } = this

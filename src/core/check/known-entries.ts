@@ -1,9 +1,9 @@
 import type { ServerId, Term } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 
 /** An entry that some log has, or had. */
 export interface KnownEntry {
-  readonly entry: Entry
+  readonly entry: LogEntry
   /** The term of the entry before it. */
   readonly before: Term
   /** Whose log it was first seen in. */
@@ -24,7 +24,7 @@ export class LogEntryHistory {
   /** The indexes in the order in which entries were added. */
   private readonly added: number[] = []
 
-  find(entry: Entry): KnownEntry | null {
+  find(entry: LogEntry): KnownEntry | null {
     let known = this.byIndex[entry.index] ?? null
     while (known !== null && known.entry.term !== entry.term) known = known.earlier
     return known

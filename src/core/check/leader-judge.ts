@@ -1,5 +1,5 @@
 import { logIndex } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
 import {
   type CommitRecord,
@@ -55,7 +55,11 @@ export class LeaderChecker {
     }
   }
 
-  private reportIncomplete(leader: ElectedLeader, { index, term: entryTerm }: Entry, by: CommitRecord): void {
+  private reportIncomplete(
+    leader: ElectedLeader,
+    { index, term: entryTerm }: LogEntry,
+    by: CommitRecord,
+  ): void {
     const there = index <= leader.length ? leader.buffer[index - 1 - leader.base] : undefined
     const found = there === undefined ? null : there.term
     const { term } = leader

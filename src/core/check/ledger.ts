@@ -1,5 +1,5 @@
 import type { LogIndex, ServerId, Term } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 import { AppliedCommands } from './applications.ts'
 import type { VoterSets } from './members.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
@@ -14,7 +14,7 @@ export interface CommitRecord {
 
 /** What was settled at one index, committed or applied, and by whom first. */
 export interface CommittedLogSlot {
-  readonly entry: Entry
+  readonly entry: LogEntry
   readonly server: ServerId
   /** `null` while it is merely applied. */
   committed: CommitRecord | null
@@ -58,7 +58,7 @@ export class CommittedLog {
   }
 
   /** Where an entry's command took effect before, if that is what the entry repeats; else `null`. */
-  findEarlierApplication(entry: Entry): LogIndex | null {
+  findEarlierApplication(entry: LogEntry): LogIndex | null {
     const first = this.applications.firstOf(entry)
     return first === null || first >= entry.index ? null : first
   }

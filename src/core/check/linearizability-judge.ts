@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts'
 import type { ClientId, Micros } from '../base/ids.ts'
-import type { Command, Result } from '../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 import type { ClientOperation, OperationTimestamp } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-states.ts'
@@ -49,7 +49,7 @@ export class LinearizabilityChecker {
   private evidence: LinearizabilityEvidence | null = null
 
   /** A client sends a command, for the first time. `null` for one that the run began with in its logs. */
-  invoke(client: ClientId | null, serial: number, command: Command, event: number, at: Micros): void {
+  invoke(client: ClientId | null, serial: number, command: KeyValueCommand, event: number, at: Micros): void {
     const id = this.operations.length
     const invoked = this.nextTimestamp(event, at)
     this.open.push({ client, serial, id })
@@ -61,7 +61,7 @@ export class LinearizabilityChecker {
   answer(
     client: ClientId,
     serial: number,
-    result: Result,
+    result: CommandResult,
     event: number,
     at: Micros,
   ): LinearizabilityEvidence | null {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../base/ids.ts'
-import type { Command, Result } from '../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 import { type ClientOperation, getRegisterEffect } from './client-operation.ts'
 import { ContradictionTester, type LinearizabilityEvidence, truncateOperationHistory } from './evidence.ts'
 import { LinearizabilityChecker } from './linearizability-judge.ts'
@@ -10,23 +10,29 @@ import { findLinearization } from './wing-gong.ts'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 50_000 : 2500
 
-const put = (value: string, key = 'x'): Command => ({ kind: 'Put', key, value })
-const get = (key = 'x'): Command => ({ kind: 'Get', key })
-const del = (key = 'x'): Command => ({ kind: 'Delete', key })
-const cas = (expected: string, value: string, key = 'x'): Command => ({
+const put = (value: string, key = 'x'): KeyValueCommand => ({ kind: 'Put', key, value })
+const get = (key = 'x'): KeyValueCommand => ({ kind: 'Get', key })
+const del = (key = 'x'): KeyValueCommand => ({ kind: 'Delete', key })
+const cas = (expected: string, value: string, key = 'x'): KeyValueCommand => ({
   kind: 'CompareAndSet',
   key,
   expected,
   value,
 })
-const done: Result = { kind: 'Done' }
-const found = (value: string | null): Result => ({ kind: 'Found', value })
-const mismatch = (value: string | null): Result => ({ kind: 'Mismatch', value })
+const done: CommandResult = { kind: 'Done' }
+const found = (value: string | null): CommandResult => ({ kind: 'Found', value })
+const mismatch = (value: string | null): CommandResult => ({ kind: 'Mismatch', value })
 
 const at = (place: number) => ({ place, event: place, at: micros(place) })
 
 /** An operation from one place to another; one without a result stays open. */
-function op(client: number, from: number, to: number, command: Command, result: Result | null = null) {
+function op(
+  client: number,
+  from: number,
+  to: number,
+  command: KeyValueCommand,
+  result: CommandResult | null = null,
+) {
   const answered = result === null ? null : { ...at(to), result }
   return { client: clientId(client), serial: from, command, invoked: at(from), answered }
 }
@@ -46,7 +52,7 @@ function history(...lines: string[]): ClientOperation[] {
 
 const value = (word = ''): string | null => (word === 'none' ? null : word)
 
-function parse([verb, a = '', b = '', c]: string[]): [Command, Result] {
+function parse([verb, a = '', b = '', c]: string[]): [KeyValueCommand, CommandResult] {
   if (verb === 'put') return [put(a), done]
   if (verb === 'delete') return [del(), done]
   if (verb === 'get') return [get(), found(value(a))]
@@ -303,7 +309,7 @@ function bruteForce(operations: readonly ClientOperation[]): boolean {
   return explain(operations, {})
 }
 
-function apply(store: Readonly<Record<string, string>>, command: Command) {
+function apply(store: Readonly<Record<string, string>>, command: KeyValueCommand) {
   const { key } = command
   const now = store[key] ?? null
   const { [key]: _, ...others } = store
@@ -322,7 +328,7 @@ function apply(store: Readonly<Record<string, string>>, command: Command) {
 
 const letter = fc.constantFrom('1', '2', '3')
 const key = fc.constantFrom('x', 'x', 'x', 'y')
-const command: fc.Arbitrary<Command> = fc.oneof(
+const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   { weight: 3, arbitrary: fc.tuple(letter, key).map(([v, k]) => put(v, k)) },
   { weight: 3, arbitrary: key.map(get) },
   { weight: 1, arbitrary: key.map(del) },
@@ -330,7 +336,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 )
 
 interface Draft {
-  readonly command: Command
+  readonly command: KeyValueCommand
   /** When it was asked, took effect and was answered, as parts of the whole. */
   readonly times: readonly [number, number, number]
   readonly open: boolean
@@ -356,7 +362,7 @@ function toHistory(drafts: readonly Draft[]): ClientOperation[] {
   const moments = drafts.flatMap(({ times }, i) => times.map((when, phase) => ({ i, phase, when })))
   moments.sort((a, b) => a.when - b.when || a.i - b.i || a.phase - b.phase)
   const places = drafts.map(() => [0, 0, 0])
-  const results: Result[] = []
+  const results: CommandResult[] = []
   for (const [place, { i, phase }] of moments.entries()) {
     const { command, lie } = drafts[i] as Draft
     places[i]![phase] = place
@@ -366,7 +372,7 @@ function toHistory(drafts: readonly Draft[]): ClientOperation[] {
     results[i] =
       lie === undefined || after.result.kind === 'Done'
         ? after.result
-        : ({ ...after.result, value: lie } as Result)
+        : ({ ...after.result, value: lie } as CommandResult)
   }
   return drafts.map(({ command, open }, i) => {
     const [from = 0, , to = 0] = places[i] ?? []

@@ -1,5 +1,5 @@
 import type { ServerId } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 import { logSliceHasEntry } from './same-entry.ts'
 import { countUnchangedEntries, type ObservedServerState } from './seen.ts'
 
@@ -24,7 +24,7 @@ export class DiskLossHistory {
   }
 
   /** Whether the server's disk lost this entry. */
-  has(server: ServerId, entry: Entry): boolean {
+  has(server: ServerId, entry: LogEntry): boolean {
     const { index } = entry
     return this.all.some(
       (lost) =>

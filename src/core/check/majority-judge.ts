@@ -1,5 +1,5 @@
 import type { ServerId } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
 import type { CommittedLog } from './ledger.ts'
@@ -41,7 +41,7 @@ export class CommitDurabilityChecker {
       this.counted = this.membersAt(log, last)
       return
     }
-    const entry = log.buffer[last - 1 - log.base] as Entry
+    const entry = log.buffer[last - 1 - log.base] as LogEntry
     let lacking: readonly ServerId[] | null = null
     for (const index of candidateConfigurations(configurations, before)) {
       this.counted = this.membersAt(log, index)
@@ -89,7 +89,7 @@ export class CommitDurabilityChecker {
 
   private reportMinority(
     server: ServerId,
-    entry: Entry,
+    entry: LogEntry,
     voters: readonly ServerId[],
     hosts: readonly Host[],
   ): void {

@@ -1,18 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis } from '../base/ids.ts'
-import { protectsLeader } from '../raft/check-quorum.ts'
-import type { Command } from '../raft/commands.ts'
-import { hasCommittedOwn } from '../raft/commit.ts'
-import { hasQuorum, votersOf } from '../raft/configuration.ts'
-import { configuration } from '../raft/server.ts'
+import { isLeaderStickinessEnabled } from '../raft/check-quorum.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import { hasCommittedInCurrentTerm } from '../raft/commit.ts'
+import { hasQuorum, listVoters } from '../raft/configuration.ts'
+import { currentConfiguration } from '../raft/server.ts'
 import { BREAKABLE_RULES, type BreakableRule } from '../raft/settings.ts'
-import { MANUAL_CLIENT, type Operation } from '../simulation/clients.ts'
+import { type ClientOperation, MANUAL_CLIENT_ID } from '../simulation/clients.ts'
 import type { Fact } from '../simulation/facts.ts'
 import type { Intervention } from '../simulation/script.ts'
-import { defaultSettings, LATER_SETTINGS } from '../simulation/settings.ts'
-import { stateHash } from '../simulation/state-hash.ts'
-import type { Trace } from '../simulation/trace.ts'
+import { DEFAULT_SETTINGS, EXTENSION_SETTING_KEYS } from '../simulation/settings.ts'
+import { hashWorldState } from '../simulation/state-hash.ts'
+import type { SimulationObserver } from '../simulation/trace.ts'
 import { World } from '../simulation/world.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/plans-kit.ts'
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/test-kit.ts'
@@ -28,7 +28,7 @@ const UNSAFE_RUNS = LONG ? 20_000 : 600
  */
 function heal(trial: FuzzRun): void {
   const { world } = trial
-  const beyond = Object.fromEntries(LATER_SETTINGS.map((key) => [key, world.settings[key]]))
+  const beyond = Object.fromEntries(EXTENSION_SETTING_KEYS.map((key) => [key, world.settings[key]]))
   const { diskLatency, snapshotChunk } = world.settings
   const bearable = {
     diskLatency: Math.min(diskLatency, 10_000) as Micros,
@@ -38,7 +38,7 @@ function heal(trial: FuzzRun): void {
   for (const { id } of world.hosts) trial.intervene({ kind: 'Crash', server: id })
   trial.intervene({ kind: 'Heal' })
   // A flood of commands may have been left behind: at ten entries a round trip that alone could take too long.
-  trial.intervene({ kind: 'Change', settings: { ...defaultSettings, ...beyond, ...bearable } })
+  trial.intervene({ kind: 'Change', settings: { ...DEFAULT_SETTINGS, ...beyond, ...bearable } })
   for (const { id: from } of world.hosts) {
     trial.intervene({ kind: 'SetClock', server: from, rate: 1000 })
     trial.intervene({ kind: 'SetDisk', server: from, latency: null })
@@ -49,18 +49,18 @@ function heal(trial: FuzzRun): void {
 
 /** The latest word on `x healed`, sent once more each time that its session turns out to be over (D 6.3). */
 function isCommitted(trial: FuzzRun): boolean {
-  const client = trial.world.client(MANUAL_CLIENT)
-  const isIt = ({ command }: Operation) => command.kind === 'Put' && command.value === 'healed'
+  const client = trial.world.client(MANUAL_CLIENT_ID)
+  const isIt = ({ command }: ClientOperation) => command.kind === 'Put' && command.value === 'healed'
   if (client.done.some((done) => isIt(done) && done.state === 'answered')) return true
   if (!client.open.some(isIt)) trial.intervene({ kind: 'Command', server: null, command: HEALED })
   return false
 }
-const HEALED: Command = { kind: 'Put', key: 'x', value: 'healed' }
+const HEALED: KeyValueCommand = { kind: 'Put', key: 'x', value: 'healed' }
 
 /** Whether a new command is committed within a number of election timeouts. */
 function isLive(trial: FuzzRun): boolean {
   const { world } = trial
-  const latest = world.now + 30 * defaultSettings.electionTimeoutMax
+  const latest = world.now + 30 * DEFAULT_SETTINGS.electionTimeoutMax
   while (!isCommitted(trial) && world.nextAt() <= latest) trial.run(1)
   return isCommitted(trial) || trial.hitMessageLimit()
 }
@@ -84,7 +84,8 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
     name: 'a majority that runs (§5.1)',
     isMissing: ({ hosts }) =>
       hosts.every(
-        ({ up, server }) => !up || !hasQuorum(configuration(server), (id) => hosts[id - 1]?.up === true),
+        ({ up, server }) =>
+          !up || !hasQuorum(currentConfiguration(server), (id) => hosts[id - 1]?.up === true),
       ),
     withhold: ({ hosts }) => hosts.slice(1).map(({ id: server }) => ({ kind: 'Crash', server })),
     restore: ({ hosts }) => hosts.map(({ id: server }) => ({ kind: 'Restart', server })),
@@ -100,8 +101,8 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
     name: 'a leader that is protected from removed servers (D 4.2.3)',
     isMissing: ({ hosts, settings }) => {
       const latest = hosts.reduce((a, b) => (b.server.commitIndex > a.server.commitIndex ? b : a))
-      const members = votersOf(configuration(latest.server))
-      return !protectsLeader(settings) && hosts.some(({ id }) => !members.includes(id))
+      const members = listVoters(currentConfiguration(latest.server))
+      return !isLeaderStickinessEnabled(settings) && hosts.some(({ id }) => !members.includes(id))
     },
     withhold: null,
     restore: () => [{ kind: 'Change', settings: { checkQuorum: true } }],
@@ -131,7 +132,7 @@ const UNSAFE_BEHAVIORS = [
 ] as const
 
 /** Notes each time that a run takes one of the unsafe ways. */
-class UnsafeBehaviorObserver implements Trace {
+class UnsafeBehaviorObserver implements SimulationObserver {
   private readonly world: World
   private readonly reached: string[]
 
@@ -151,7 +152,7 @@ class UnsafeBehaviorObserver implements Trace {
     if (fact.kind !== 'ConfigurationAppended') return null
     const { was, configuration: now } = fact
     const server = this.world.hostOf(fact.server)?.server
-    if (server !== undefined && !hasCommittedOwn(server)) return 'a change before an own entry'
+    if (server !== undefined && !hasCommittedInCurrentTerm(server)) return 'a change before an own entry'
     const changed = [...was.voters, ...now.voters].filter(
       (id) => was.voters.includes(id) !== now.voters.includes(id),
     )
@@ -165,7 +166,7 @@ class UnsafeBehaviorObserver implements Trace {
 }
 
 /** Notes which rules a run breaks. */
-class BrokenRuleObserver implements Trace {
+class BrokenRuleObserver implements SimulationObserver {
   private readonly reached: Set<BreakableRule>
 
   constructor(reached: Set<BreakableRule>) {
@@ -240,7 +241,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
         for (const act of need.withhold?.(world) ?? []) trial.intervene(act)
         // A server that needs no other is live whatever happens.
         const isAlone = world.hosts.some(({ server }) =>
-          hasQuorum(configuration(server), (id) => id === server.id),
+          hasQuorum(currentConfiguration(server), (id) => id === server.id),
         )
         if (!isAlone && !trial.hitMessageLimit()) lacking.push(ensureLive(trial))
       })
@@ -254,7 +255,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
       const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
       while (again.events < world.events) again.advance()
-      expect(stateHash(again)).toBe(stateHash(world))
+      expect(hashWorldState(again)).toBe(hashWorldState(world))
     })
   })
 
@@ -282,7 +283,10 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
 const REPLAY_INTERVAL = LONG ? 1 : 5
 
 /** How runs end in which promises may be broken. What is done again must end the same. */
-function collectOutcomes(plans: fc.Arbitrary<FuzzPlan>, trace: (world: World) => Trace): string[] {
+function collectOutcomes(
+  plans: fc.Arbitrary<FuzzPlan>,
+  trace: (world: World) => SimulationObserver,
+): string[] {
   const ends: string[] = []
   let runs = 0
   forAllPlans(plans, UNSAFE_RUNS, (plan) => {
@@ -292,7 +296,7 @@ function collectOutcomes(plans: fc.Arbitrary<FuzzPlan>, trace: (world: World) =>
     if (runs++ % REPLAY_INTERVAL > 0) return
     const again = new World(setup)
     while (again.events < world.events) again.advance()
-    expect(stateHash(again)).toBe(stateHash(world))
+    expect(hashWorldState(again)).toBe(hashWorldState(world))
     expect(again.halted).toEqual(world.halted)
   })
   return ends

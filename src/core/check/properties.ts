@@ -1,5 +1,5 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
-import type { Command } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
 import type { LinearizabilityEvidence } from './evidence.ts'
 
 /** Those of Figure 3. */
@@ -112,7 +112,7 @@ export type ViolationDetails =
       readonly kind: 'ExactlyOnce'
       readonly promised: boolean
       readonly client: ClientId
-      readonly command: Command
+      readonly command: KeyValueCommand
       readonly first: LogIndex
       readonly index: LogIndex
     }

@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, term } from '../base/ids.ts'
-import type { Payload } from '../raft/commands.ts'
-import type { Entry } from '../raft/log.ts'
+import type { EntryPayload } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
 import { ReferenceSessionTable } from './reference-sessions.ts'
 
-const put: Payload = { kind: 'Put', key: 'x', value: '1' }
+const put: EntryPayload = { kind: 'Put', key: 'x', value: '1' }
 
-function entry(index: number, command: Payload, serial: number, session: number | null = null): Entry {
+function entry(
+  index: number,
+  command: EntryPayload,
+  serial: number,
+  session: number | null = null,
+): LogEntry {
   const of = session === null ? null : logIndex(session)
   const request = { client: clientId(11), serial, session: of, firstOpen: 1 }
   return { index: logIndex(index), term: term(1), command, request }

@@ -1,4 +1,4 @@
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 
 interface OpenSession {
   readonly usedAt: number
@@ -18,7 +18,7 @@ export class ReferenceSessionTable {
   private readonly changes: (readonly Change[])[] = []
 
   /** Takes in the next entry. Whether its command, if it has one, is to be applied. */
-  apply({ command, request, index }: Entry): boolean {
+  apply({ command, request, index }: LogEntry): boolean {
     if (command.kind === 'OpenSession') {
       this.changes.push(request === null ? NOTHING : this.openSession(index, command.most))
       return false

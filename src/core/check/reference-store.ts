@@ -1,6 +1,6 @@
 import { unreachable } from '../base/assert.ts'
-import { type Command, isCommand } from '../raft/commands.ts'
-import type { Entry } from '../raft/log.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
 import { ReferenceSessionTable } from './reference-sessions.ts'
 
 interface Version {
@@ -16,10 +16,10 @@ export class ReferenceKeyValueStore {
   private readonly sessions = new ReferenceSessionTable()
 
   /** Whether the entry has a command that takes effect. */
-  apply(entry: Entry): boolean {
+  apply(entry: LogEntry): boolean {
     const { index, command } = entry
     const size = this.sizes[this.sizes.length - 1] as number
-    if (!this.sessions.apply(entry) || !isCommand(command)) {
+    if (!this.sessions.apply(entry) || !isKeyValueCommand(command)) {
       this.sizes.push(size)
       return false
     }
@@ -34,9 +34,9 @@ export class ReferenceKeyValueStore {
   }
 
   /** Undoes the entry that was applied last. */
-  undo(entry: Entry): void {
+  undo(entry: LogEntry): void {
     const { index, command } = entry
-    const versions = isCommand(command) ? this.versions.get(command.key) : undefined
+    const versions = isKeyValueCommand(command) ? this.versions.get(command.key) : undefined
     if (versions?.at(-1)?.index === index) versions.pop()
     this.sizes.pop()
     this.sessions.undo()
@@ -62,7 +62,7 @@ export class ReferenceKeyValueStore {
 }
 
 /** What a command leaves where there was `before`. */
-export function valueAfterCommand(command: Command, before: string | null): string | null {
+export function valueAfterCommand(command: KeyValueCommand, before: string | null): string | null {
   switch (command.kind) {
     case 'Get':
       return before

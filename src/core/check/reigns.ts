@@ -1,11 +1,11 @@
 import type { ServerId, Term } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 
 /** A leader of a term, with the log that it was elected with: a slice that never changes. */
 export interface ElectedLeader {
   readonly term: Term
   readonly server: ServerId
-  readonly buffer: readonly Entry[]
+  readonly buffer: readonly LogEntry[]
   readonly length: number
   /** How many entries its snapshot stood for. */
   readonly base: number

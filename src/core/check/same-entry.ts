@@ -1,28 +1,28 @@
 import { unreachable } from '../base/assert.ts'
-import { type Command, isCommand, type Payload } from '../raft/commands.ts'
-import type { Entry } from '../raft/log.ts'
+import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
 
 /** Whether two entries are the same in all that a log keeps. Mostly they are one object, so this is cheap. */
-export function areEntriesEqual(a: Entry, b: Entry): boolean {
+export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
 }
 
 /** The entries from `base` on, of which the first `length` − `base` count; a snapshot stands for those before. */
 interface LogSlice {
-  readonly buffer: readonly Entry[]
+  readonly buffer: readonly LogEntry[]
   readonly base: number
   readonly length: number
 }
 
 /** Whether a log has this entry. What a snapshot stands for is judged where it is loaded. */
-export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: Entry): boolean {
+export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
   const { index } = entry
-  return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as Entry, entry))
+  return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as LogEntry, entry))
 }
 
 /** Whether they carry the same command from the same request. */
-export function haveSameEntryContent(a: Entry, b: Entry): boolean {
+export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   const requestA = a.request
   const requestB = b.request
@@ -35,23 +35,23 @@ export function haveSameEntryContent(a: Entry, b: Entry): boolean {
 }
 
 /** The judge's own, though raft has one too: it shares no decision with what it judges. */
-function samePayload(a: Payload, b: Payload): boolean {
+function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'
   if (a.kind === 'OpenSession') return b.kind === 'OpenSession' && a.most === b.most
   if (a.kind === 'Configuration') return b.kind === 'Configuration' && sameMembers(a, b)
   if (a.kind === 'Recorded') return b.kind === 'Recorded' && a.text === b.text
-  return isCommand(b) && sameCommand(a, b)
+  return isKeyValueCommand(b) && sameCommand(a, b)
 }
 
-type ConfigurationPayload = Extract<Payload, { kind: 'Configuration' }>
+type ConfigurationPayload = Extract<EntryPayload, { kind: 'Configuration' }>
 
 const sameMembers = (
   { configuration: a }: ConfigurationPayload,
   { configuration: b }: ConfigurationPayload,
 ): boolean => a.voters.join() === b.voters.join() && a.next?.join() === b.next?.join()
 
-function sameCommand(a: Command, b: Command): boolean {
+function sameCommand(a: KeyValueCommand, b: KeyValueCommand): boolean {
   if (a.key !== b.key) return false
   switch (a.kind) {
     case 'Put':

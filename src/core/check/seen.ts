@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base/ids.ts'
-import type { Entry, Log } from '../raft/log.ts'
-import type { Persistent, Role } from '../raft/server.ts'
+import type { Log, LogEntry } from '../raft/log.ts'
+import type { PersistentState, Role } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
 import { areEntriesEqual } from './same-entry.ts'
 
@@ -10,18 +10,18 @@ export interface ObservedServerState {
   role: Role
   currentTerm: Term
   votedFor: ServerId | null
-  buffer: readonly Entry[]
+  buffer: readonly LogEntry[]
   /** How many entries a snapshot stands for. */
   base: number
   length: number
   /** The indexes in its log of what changes the members. */
   configurations: number[]
   /** What its disk has of a log. */
-  written: { buffer: readonly Entry[]; base: number; length: number }
+  written: { buffer: readonly LogEntry[]; base: number; length: number }
   /** How often its disk has failed it. */
   losses: number
   /** The disk, and the term and the vote that no crash may take (see `durableOf`). */
-  disk: Persistent | null
+  disk: PersistentState | null
   durableTerm: Term
   durableVote: ServerId | null
   commitIndex: LogIndex
@@ -63,7 +63,7 @@ export function matchesObservedState({ server, up, disk }: Host, seen: ObservedS
 }
 
 /** What no crash may take: with a disk still at work, only what is on it. */
-export const getDurableState = ({ server, disk, writing }: Host): Persistent =>
+export const getDurableState = ({ server, disk, writing }: Host): PersistentState =>
   writing.content === null ? server : disk
 
 /** Copies down the server as it is now. */
@@ -101,7 +101,7 @@ export function countUnchangedEntries(
   let unchanged = Math.min(length, Math.max(base, seen.base))
   while (
     unchanged < max &&
-    areEntriesEqual(buffer[unchanged - base] as Entry, seen.buffer[unchanged - seen.base] as Entry)
+    areEntriesEqual(buffer[unchanged - base] as LogEntry, seen.buffer[unchanged - seen.base] as LogEntry)
   )
     unchanged++
   return unchanged

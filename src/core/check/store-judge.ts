@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
-import { type Command, isCommand } from '../raft/commands.ts'
-import type { Entry } from '../raft/log.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
 import type { CommittedLog } from './ledger.ts'
 import type { ViolationReporter } from './properties.ts'
@@ -22,9 +22,9 @@ export class StoreChecker {
     const last = logIndex(Math.min(lastApplied, log.length))
     if (from < log.base) for (const key of store.keys()) this.checkKey(server, key, last)
     for (let i = Math.max(from - log.base, 0); i < last - log.base; i++) {
-      const entry = log.buffer[i] as Entry
+      const entry = log.buffer[i] as LogEntry
       const { command } = entry
-      if (isCommand(command) && !this.checkKey(server, command.key, last))
+      if (isKeyValueCommand(command) && !this.checkKey(server, command.key, last))
         this.checkDuplicate(server, entry, command)
     }
     if (store.size !== this.committedLog.store.sizeAt(last))
@@ -32,8 +32,8 @@ export class StoreChecker {
   }
 
   /** An entry applies what the one at `first` has applied before. */
-  reportDuplicate(server: ServerId, { index, command, request }: Entry, first: LogIndex): void {
-    if (request === null || !isCommand(command)) return
+  reportDuplicate(server: ServerId, { index, command, request }: LogEntry, first: LogIndex): void {
+    if (request === null || !isKeyValueCommand(command)) return
     const { client, session } = request
     this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
   }
@@ -47,7 +47,7 @@ export class StoreChecker {
   }
 
   /** What is wrong in a store can be that it did again what the session says was done (D 6.3). */
-  private checkDuplicate({ id, store }: Server, entry: Entry, command: Command): void {
+  private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
     const first = this.committedLog.findEarlierApplication(entry)
     const before = this.committedLog.store.valueAt(command.key, entry.index - 1)
     if (first !== null && valueAfterCommand(command, before) === (store.get(command.key) ?? null))

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, millis, serverId, term } from '../base/ids.ts'
-import type { Command } from '../raft/commands.ts'
-import type { Entry } from '../raft/log.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
-import type { InitialServer, Intervention, ScriptItem, Setup } from '../simulation/script.ts'
-import { section5Defaults } from '../simulation/settings.ts'
+import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
 import { SafetyChecker } from './watch.ts'
 
-const settings = { ...section5Defaults, clientRate: 20 }
-const steady: Setup = { seed: 7, servers: 3, settings, initial: null, script: [] }
+const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 }
+const steady: SimulationConfig = { seed: 7, servers: 3, settings, initial: null, script: [] }
 
 /** A run of two seconds, in which a leader was elected and commands were committed. */
-function startCluster(setup: Setup = steady): { world: World; checker: SafetyChecker } {
+function startCluster(setup: SimulationConfig = steady): { world: World; checker: SafetyChecker } {
   const world = new World(setup)
   const checker = new SafetyChecker(world)
   while (world.nextAt() < millis(2000)) {
@@ -30,13 +30,13 @@ const serverOf = (world: World, role: 'leader' | 'follower', nth = 0): Server =>
 }
 
 /** Gives a server another log, as entries of its own. */
-const setLog = (server: Server, buffer: Entry[]): void => {
+const setLog = (server: Server, buffer: LogEntry[]): void => {
   server.log = { buffer, length: buffer.length, base: logIndex(0), baseTerm: term(0) }
 }
-const entriesOf = (server: Server): Entry[] => server.log.buffer.slice(0, server.log.length)
+const entriesOf = (server: Server): LogEntry[] => server.log.buffer.slice(0, server.log.length)
 
-const put = (value: string): Command => ({ kind: 'Put', key: 'x', value })
-const entry = (index: number, inTerm: number, value: string): Entry => ({
+const put = (value: string): KeyValueCommand => ({ kind: 'Put', key: 'x', value })
+const entry = (index: number, inTerm: number, value: string): LogEntry => ({
   index: logIndex(index),
   term: term(inTerm),
   command: put(value),
@@ -125,7 +125,7 @@ describe('Log Matching (Fig. 3)', () => {
   })
 
   it('fires at once on disks that a run cannot begin with', () => {
-    const disk = (value: string): InitialServer => ({
+    const disk = (value: string): InitialServerState => ({
       currentTerm: term(1),
       votedFor: null,
       log: [{ term: term(1), command: put(value) }],

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts'
 import { logIndex, type ServerId, serverId, type Term, term } from '../base/ids.ts'
-import type { Entry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/log.ts'
 import type { Server } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
 import type { World } from '../simulation/world.ts'
@@ -191,7 +191,7 @@ export class SafetyChecker {
     const { id, log, currentTerm } = server
     let before = termBefore(server, unchanged)
     for (let i = Math.max(unchanged, log.base); i < log.length; i++) {
-      const entry = log.buffer[i - log.base] as Entry
+      const entry = log.buffer[i - log.base] as LogEntry
       const { index } = entry
       assert(index === i + 1, 'an entry lies at its index')
       const known = this.entries.find(entry)
@@ -225,7 +225,7 @@ export class SafetyChecker {
     const last = Math.min(log.length, Math.max(commitIndex, server.lastApplied))
     this.checkSnapshotBoundary(server)
     for (let index = Math.max(known, log.base) + 1; index <= last; index++) {
-      const entry = log.buffer[index - 1 - log.base] as Entry
+      const entry = log.buffer[index - 1 - log.base] as LogEntry
       const slot = this.committedLog.at(index)
       if (slot === undefined) {
         const { counted: members } = this.durability
@@ -278,5 +278,5 @@ const differ = (before: Term, other: Term): boolean => before !== other && befor
 /** The term of the entry that comes before those to be looked at. */
 function termBefore({ log }: Server, unchanged: number): Term {
   if (unchanged === 0 && log.base === 0) return term(0)
-  return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as Entry).term
+  return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as LogEntry).term
 }

@@ -1,4 +1,4 @@
-import type { Command, Result } from '../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 import {
   getRegisterEffect,
   IMPOSSIBLE_REGISTER_VALUE,
@@ -9,7 +9,7 @@ import {
 /** A command on the key that has no answer yet. */
 export interface PendingOperation {
   readonly id: number
-  readonly command: Command
+  readonly command: KeyValueCommand
   readonly invoked: number
   /** What it does if it takes effect. */
   readonly effect: RegisterEffect
@@ -242,7 +242,7 @@ export const isReader = ({ command, effect }: PendingOperation): boolean =>
 export const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
 
 /** What is answered to one that finds a value. */
-function answerOf(command: Command, value: RegisterValue): Result {
+function answerOf(command: KeyValueCommand, value: RegisterValue): CommandResult {
   if (command.kind === 'Get') return { kind: 'Found', value }
   if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
   return { kind: 'Mismatch', value }

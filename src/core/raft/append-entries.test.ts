@@ -61,7 +61,7 @@ describe('taking entries (§5.3; Figure 2, AppendEntries 3 and 4)', () => {
   ])('$mine gets what follows $prev in $theirs: $why', ({ mine, theirs, prev, log, erased }) => {
     const bench = receive(mine, theirs, prev)
     expect(bench.log).toBe(log)
-    expect(bench.told('EntriesErased').map(({ first, last }) => [first, last])).toEqual(
+    expect(bench.factsOfKind('EntriesErased').map(({ first, last }) => [first, last])).toEqual(
       erased ? [erased] : [],
     )
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
@@ -70,14 +70,14 @@ describe('taking entries (§5.3; Figure 2, AppendEntries 3 and 4)', () => {
   })
 
   it('the new log is on disk before the acknowledgement leaves (§5.1)', () => {
-    const { deeds } = receive('1122', '113', 2)
-    const stored = deeds.findIndex((deed) => deed.kind === 'stored' && deed.log === '113')
+    const { effects } = receive('1122', '113', 2)
+    const stored = effects.findIndex((deed) => deed.kind === 'stored' && deed.log === '113')
     expect(stored).toBeGreaterThanOrEqual(0)
-    expect(stored).toBeLessThan(deeds.findIndex((deed) => deed.kind === 'sent'))
+    expect(stored).toBeLessThan(effects.findIndex((deed) => deed.kind === 'sent'))
   })
 
   it('the fact says which entries were erased, and both terms', () => {
-    expect(receive('1122', '113', 2).told('EntriesErased')).toMatchObject([
+    expect(receive('1122', '113', 2).factsOfKind('EntriesErased')).toMatchObject([
       { first: 3, last: 4, mine: 2, theirs: 3, leader: 2 },
     ])
   })
@@ -96,7 +96,7 @@ describe('a late, overtaken or doubled AppendEntries never shortens a log that a
   ])('$mine stays, given $count after $prev of $theirs: $why', ({ mine, theirs, prev, count }) => {
     const bench = receive(mine, theirs, prev, count)
     expect(bench.log).toBe(mine)
-    expect(bench.deeds.some((deed) => deed.kind === 'stored')).toBe(false)
+    expect(bench.effects.some((deed) => deed.kind === 'stored')).toBe(false)
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
       { success: true, lastVouchedIndex: prev + count },
     ])

@@ -1,11 +1,11 @@
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex } from '../base/ids.ts'
-import { breaks } from './broken-rules.ts'
+import { breaksRule } from './broken-rules.ts'
 import { learnCommitIndex } from './commit.ts'
-import { type Context, Impossible } from './effects.ts'
-import { append, firstIndexOfTerm, lastIndex, termAt, truncateFrom } from './log.ts'
+import { InvariantViolationError, type RaftContext } from './effects.ts'
+import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from './log.ts'
 import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
-import type { AppendEntries, Conflict } from './messages.ts'
+import type { AppendEntries, LogConflictHint } from './messages.ts'
 import type { AppendRefusal } from './replication-facts.ts'
 import type { Server } from './server.ts'
 import { acknowledgeLeader } from './terms.ts'
@@ -13,20 +13,20 @@ import { acknowledgeLeader } from './terms.ts'
 /**
  * §5.3; Figure 2, "AppendEntries RPC: Receiver implementation", in its order. A higher term has been adopted already.
  */
-export function onAppendEntries(server: Server, request: AppendEntries, context: Context): void {
+export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   if (request.term < server.currentTerm) {
     const why: AppendRefusal = { kind: 'StaleTerm', mine: server.currentTerm, theirs: request.term }
     refuse(server, request, why, null, context)
     return
   }
   acknowledgeLeader(server, request, context)
-  const why = inconsistency(server, request, context)
+  const why = findInconsistency(server, request, context)
   if (why !== null) {
     refuse(server, request, why, conflictOf(server, why), context)
     return
   }
   const vouched = logIndex(request.prevLogIndex + request.entries.length)
-  takeEntries(server, request, vouched, context)
+  storeEntries(server, request, vouched, context)
   learnCommitIndex(server, request, vouched, context)
   reply(server, request, true, null, context)
 }
@@ -35,18 +35,22 @@ export function onAppendEntries(server: Server, request: AppendEntries, context:
  * Figure 2, AppendEntries 2: the consistency check (§5.3). `null` if this log has the entry before the new ones.
  * Entries in a snapshot are committed, so every leader has the same ones (§7).
  */
-function inconsistency(server: Server, request: AppendEntries, context: Context): AppendRefusal | null {
+function findInconsistency(
+  server: Server,
+  request: AppendEntries,
+  context: RaftContext,
+): AppendRefusal | null {
   const { prevLogIndex, prevLogTerm } = request
   if (prevLogIndex < server.log.base) return null
   const lastLogIndex = lastIndex(server.log)
   if (prevLogIndex > lastLogIndex) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
   const mine = termAt(server.log, prevLogIndex)
-  if (mine === prevLogTerm || breaks(server, 'skipConsistencyCheck', context)) return null
-  if (prevLogIndex === server.log.base && breaks(server, 'ignoreSnapshotBoundary', context)) return null
+  if (mine === prevLogTerm || breaksRule(server, 'skipConsistencyCheck', context)) return null
+  if (prevLogIndex === server.log.base && breaksRule(server, 'ignoreSnapshotBoundary', context)) return null
   return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
 }
 
-function conflictOf(server: Server, why: AppendRefusal): Conflict | null {
+function conflictOf(server: Server, why: AppendRefusal): LogConflictHint | null {
   switch (why.kind) {
     case 'StaleTerm':
       return null
@@ -63,11 +67,11 @@ function conflictOf(server: Server, why: AppendRefusal): Conflict | null {
  * Figure 2, AppendEntries 3 and 4: only a conflict of terms erases entries. A late or duplicate request agrees with
  * the log, so it must erase nothing (§5.3).
  */
-function takeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: Context): void {
+function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
   const { out } = context
   const { entries, leaderId: leader } = request
   const first = logIndex(request.prevLogIndex + 1)
-  const known = knownOf(server, request)
+  const known = countKnownEntries(server, request)
   const erasedRest = known === entries.length && eraseRest(server, request, vouched, context)
   if (entries.length === 0) {
     out.fact({ kind: 'HeartbeatAccepted', server: server.id, rule: '§5.2', leader, upTo: vouched })
@@ -79,10 +83,10 @@ function takeEntries(server: Server, request: AppendEntries, vouched: LogIndex, 
     return
   }
   const from = logIndex(first + known)
-  if (from <= server.log.length) eraseFrom(server, request, from, context)
+  if (from <= server.log.length) eraseConflictingEntries(server, request, from, context)
   for (let i = known; i < entries.length; i++) {
     const entry = entries[i]
-    if (entry !== undefined) append(server.log, entry)
+    if (entry !== undefined) appendToLog(server.log, entry)
   }
   out.persist(server)
   out.fact({ kind: 'EntriesAppended', server: server.id, rule: '§5.3', leader, first: from, last: vouched })
@@ -92,7 +96,7 @@ function takeEntries(server: Server, request: AppendEntries, vouched: LogIndex, 
 }
 
 /** How many of the entries the log has already, those in its snapshot included (§7). */
-function knownOf({ log }: Server, { entries }: AppendEntries): number {
+function countKnownEntries({ log }: Server, { entries }: AppendEntries): number {
   let known = 0
   for (const { index, term } of entries) {
     if (index > log.length || (index >= log.base && termAt(log, index) !== term)) break
@@ -102,30 +106,36 @@ function knownOf({ log }: Server, { entries }: AppendEntries): number {
 }
 
 /** With `truncateAlways`, against §5.3: erases what follows a request that agrees. Returns whether it did. */
-function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: Context): boolean {
+function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {
   const last = Math.max(vouched, server.log.base)
-  if (last === server.log.length || !breaks(server, 'truncateAlways', context)) return false
+  if (last === server.log.length || !breaksRule(server, 'truncateAlways', context)) return false
   erase(server, request, logIndex(last + 1), context)
   context.out.persist(server)
   return true
 }
 
 /** Erases a conflicting entry and all that follow it. Leaders and committed entries never lose any (Figure 3). */
-export function eraseFrom(server: Server, request: AppendEntries, index: LogIndex, context: Context): void {
+export function eraseConflictingEntries(
+  server: Server,
+  request: AppendEntries,
+  index: LogIndex,
+  context: RaftContext,
+): void {
   const { leaderId: leader, term } = request
   const { commitIndex } = server
-  if (server.role === 'leader') throw new Impossible(server, { kind: 'LeaderOverwrites', term, index })
+  if (server.role === 'leader')
+    throw new InvariantViolationError(server, { kind: 'LeaderOverwrites', term, index })
   if (index <= commitIndex)
-    throw new Impossible(server, { kind: 'ErasesCommitted', index, commitIndex, leader })
+    throw new InvariantViolationError(server, { kind: 'ErasesCommitted', index, commitIndex, leader })
   erase(server, request, index, context)
 }
 
-function erase(server: Server, request: AppendEntries, index: LogIndex, context: Context): void {
+function erase(server: Server, request: AppendEntries, index: LogIndex, context: RaftContext): void {
   const { leaderId: leader } = request
   const last = lastIndex(server.log)
   const mine = termAt(server.log, index)
   const theirs = request.entries[index - request.prevLogIndex - 1]?.term ?? null
-  truncateFrom(server.log, index)
+  truncateLogFrom(server.log, index)
   server.logVersion++
   server.durableIndex = logIndex(Math.min(server.durableIndex, index - 1))
   const rule = '§5.3'
@@ -146,8 +156,8 @@ function refuse(
   server: Server,
   request: AppendEntries,
   why: AppendRefusal,
-  conflict: Conflict | null,
-  context: Context,
+  conflict: LogConflictHint | null,
+  context: RaftContext,
 ): void {
   const rule = why.kind === 'StaleTerm' ? '§5.1' : '§5.3'
   context.out.fact({ kind: 'AppendRefused', server: server.id, rule, leader: request.leaderId, why })
@@ -158,8 +168,8 @@ function reply(
   server: Server,
   request: AppendEntries,
   success: boolean,
-  conflict: Conflict | null,
-  context: Context,
+  conflict: LogConflictHint | null,
+  context: RaftContext,
 ): void {
   context.out.send({
     kind: 'AppendEntriesReply',

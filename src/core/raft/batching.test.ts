@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
-import { nextDue } from './server.ts'
-import { acknowledge, changeMembers, established } from './testing/members-kit.ts'
+import { nextServerDeadline } from './server.ts'
+import { acknowledgeEntries, changeMembersRequest, establishedLeader } from './testing/members-kit.ts'
 import { appendReply, clientRequest, leader, voteReply } from './testing/test-kit.ts'
 
 const settings = { batchDelay: 20_000, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
@@ -12,29 +12,29 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     bench.wait(19_999).receive(...requests(3))
     expect(bench.sent('AppendEntries')).toEqual([])
-    expect(bench.told('BatchStarted')).toMatchObject([{ due: bench.now + 1 }])
-    expect(nextDue(bench.server)).toBe(bench.now + 1)
+    expect(bench.factsOfKind('BatchStarted')).toMatchObject([{ due: bench.now + 1 }])
+    expect(nextServerDeadline(bench.server)).toBe(bench.now + 1)
     bench.wait(1)
     const entries = [{ index: 1 }, { index: 2 }, { index: 3 }]
     expect(bench.sent('AppendEntries')).toMatchObject([
       { to: 2, entries },
       { to: 3, entries },
     ])
-    expect(bench.told('BatchSent')).toMatchObject([{ first: 1, last: 3 }])
+    expect(bench.factsOfKind('BatchSent')).toMatchObject([{ first: 1, last: 3 }])
   })
 
   it('they are in the leader’s own log, and on its disk, at once (§5.3)', () => {
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     expect(bench.log).toBe('44')
-    expect(bench.deeds.filter(({ kind }) => kind === 'stored')).toHaveLength(2)
+    expect(bench.effects.filter(({ kind }) => kind === 'stored')).toHaveLength(2)
   })
 
   it('goes out at once when batching is switched off', () => {
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     const was = { ...bench.settings }
     bench.change({ batchDelay: 0 }).step({ kind: 'SettingsChanged', was }).wait(0)
-    expect(bench.told('BatchSent')).toMatchObject([{ first: 1, last: 2 }])
-    expect(bench.forget().wait(1_000_000).told('BatchSent')).toEqual([])
+    expect(bench.factsOfKind('BatchSent')).toMatchObject([{ first: 1, last: 2 }])
+    expect(bench.clearEffects().wait(1_000_000).factsOfKind('BatchSent')).toEqual([])
   })
 
   it('the next batch begins with the next command', () => {
@@ -42,18 +42,18 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
       .receive(...requests(1))
       .wait(20_000)
       .wait(1_000_000)
-    expect(bench.told('BatchSent')).toHaveLength(1)
+    expect(bench.factsOfKind('BatchSent')).toHaveLength(1)
     bench
-      .forget()
+      .clearEffects()
       .receive(...requests(2))
       .wait(20_000)
-    expect(bench.told('BatchSent')).toHaveLength(1)
+    expect(bench.factsOfKind('BatchSent')).toHaveLength(1)
   })
 
   it('with no delay, each command goes out at once', () => {
     const bench = leader({ term: 4 }).receive(...requests(1, 2))
     expect(bench.sent('AppendEntries')).toHaveLength(4)
-    expect(bench.told('BatchStarted')).toEqual([])
+    expect(bench.factsOfKind('BatchStarted')).toEqual([])
   })
 
   it('a heartbeat in between carries the collected commands, and no follower gets them twice', () => {
@@ -64,20 +64,20 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
       { entries: [{ index: 1 }] },
       { entries: [{ index: 1 }] },
     ])
-    acknowledge(bench, 2).forget().wait(20_000)
+    acknowledgeEntries(bench, 2).clearEffects().wait(20_000)
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([3])
-    expect(bench.told('EntriesSent')).toMatchObject([{ to: 3, first: 1, last: 1 }])
+    expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 3, first: 1, last: 1 }])
   })
 
   it('an answer to a heartbeat sends nothing of what is still being collected', () => {
-    const bench = established({ settings }).step({ kind: 'Heartbeat' })
+    const bench = establishedLeader({ settings }).step({ kind: 'Heartbeat' })
     const beats = bench.sent('AppendEntries')
     expect(beats).toHaveLength(2)
-    bench.receive(...requests(1)).forget()
+    bench.receive(...requests(1)).clearEffects()
     bench.receive(...beats.map((beat) => appendReply(beat)))
     expect(bench.sent('AppendEntries')).toEqual([])
     bench.wait(20_000)
-    expect(bench.told('BatchSent')).toHaveLength(1)
+    expect(bench.factsOfKind('BatchSent')).toHaveLength(1)
     expect(bench.sent('AppendEntries')).toMatchObject([{ entries: [{}] }, { entries: [{}] }])
   })
 
@@ -87,7 +87,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
   })
 
   it('a change of members does not wait, and takes along what does', () => {
-    const bench = established({ settings }).receive(...requests(1), changeMembers([], [3]))
+    const bench = establishedLeader({ settings }).receive(...requests(1), changeMembersRequest([], [3]))
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }, { index: 3 }] }])
   })
 
@@ -97,7 +97,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
       voteReply({ term: 5, voteGranted: false }),
     )
     expect(bench.server.batchDue).toBe(Infinity)
-    bench.forget().wait(20_000)
+    bench.clearEffects().wait(20_000)
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
@@ -120,14 +120,14 @@ it('the target of a transfer gets the collected commands at once (D 3.10)', () =
   bench.step({ kind: 'Transfer', to: serverId(2) })
   const first = bench.sent('AppendEntries')
   expect(first).toMatchObject([{ to: 2, entries: [{ index: 1 }] }])
-  bench.forget().receive(...first.map((one) => appendReply(one)))
+  bench.clearEffects().receive(...first.map((one) => appendReply(one)))
   expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }] }])
 })
 
 it('a follower that lacks older entries does not wait for the batch', () => {
   const bench = leader({ term: 4, log: '111', settings: { ...settings, maxEntries: 1 } })
   bench.peer(2).nextIndex = logIndex(2)
-  acknowledge(bench.receive(...requests(1)), 2, 1)
+  acknowledgeEntries(bench.receive(...requests(1)), 2, 1)
   expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }] }])
 })
 
@@ -135,5 +135,5 @@ it('what it had collected is told, not what a follower lacks besides', () => {
   const bench = leader({ term: 4, log: '111', settings })
   bench.peer(3).nextIndex = logIndex(1)
   bench.receive(...requests(1, 2)).wait(20_000)
-  expect(bench.told('BatchSent')).toMatchObject([{ first: 4, last: 5 }])
+  expect(bench.factsOfKind('BatchSent')).toMatchObject([{ first: 4, last: 5 }])
 })

@@ -1,12 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
-import { BREAKABLE_RULES, type BreakableRule, section5Settings } from './settings.ts'
-import { acknowledge, appendMembers, changeMembers, established, members } from './testing/members-kit.ts'
-import { installReply, installSnapshot, newest, sender } from './testing/snapshot-kit.ts'
+import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type BreakableRule } from './settings.ts'
+import {
+  acknowledgeEntries,
+  appendEntriesWithConfiguration,
+  changeMembersRequest,
+  establishedLeader,
+  testConfiguration,
+} from './testing/members-kit.ts'
+import {
+  installSnapshot,
+  installSnapshotReply,
+  lastSentToS2,
+  leaderSendingSnapshot,
+} from './testing/snapshot-kit.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   clientRequest,
   follower,
@@ -15,44 +25,46 @@ import {
   preVote,
   preVoteReply,
   requestVote,
-  type Start,
+  type ServerTestBench,
+  type TestServerOptions,
   voteReply,
 } from './testing/test-kit.ts'
 
-type Settings = NonNullable<Start['settings']>
+type Settings = NonNullable<TestServerOptions['settings']>
 
 /** What one server does where a rule matters, as the rule is kept and as it is broken. */
 interface Case {
   readonly rule: BreakableRule
   readonly section: string
   readonly name: string
-  readonly play: (settings: Settings) => Bench
+  readonly play: (settings: Settings) => ServerTestBench
   /** What shows it; for the rule kept and for the rule broken it is as in `shows`. */
-  readonly look: (bench: Bench) => unknown
-  readonly shows: readonly [kept: unknown, broken: unknown]
+  readonly observe: (bench: ServerTestBench) => unknown
+  readonly expected: readonly [kept: unknown, broken: unknown]
 }
 
-const granted = (bench: Bench) => bench.sent('RequestVoteReply').map((reply) => reply.voteGranted)
+const granted = (bench: ServerTestBench) => bench.sent('RequestVoteReply').map((reply) => reply.voteGranted)
 const get = clientRequest(7, { kind: 'Get', key: 'x' })
 
 /** A server with its whole log in a snapshot, which ends in term 3. */
-const compacted = (settings: Settings): Bench => follower({ term: 4, log: '113', base: 3, settings })
+const compacted = (settings: Settings): ServerTestBench =>
+  follower({ term: 4, log: '113', base: 3, settings })
 
 /** The leader of term 3 is asked for x, and S2 answers its question from term 5. */
-function asked(settings: Settings): Bench {
+function readWithHigherTermReply(settings: Settings): ServerTestBench {
   const bench = leader({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(clientRequest())
-  acknowledge(bench, 2).forget().receive(get)
-  const reply = appendReply(newest(bench, 'AppendEntries'), { term: 5 })
+  acknowledgeEntries(bench, 2).clearEffects().receive(get)
+  const reply = appendReply(lastSentToS2(bench, 'AppendEntries'), { term: 5 })
   return bench.receive({ ...reply, success: false })
 }
 
 const lease = { reads: 'lease', heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 } as const
 
 /** The leader has committed an entry of its own; now `others` alone answer it, and then it is asked for x. */
-function lent(bench: Bench, ...others: number[]): Bench {
+function readUnderLease(bench: ServerTestBench, ...others: number[]): ServerTestBench {
   bench.receive(clientRequest(1))
-  for (const id of [2, 3]) acknowledge(bench, id)
-  bench.wait(1000).forget().step({ kind: 'Heartbeat' })
+  for (const id of [2, 3]) acknowledgeEntries(bench, id)
+  bench.wait(1000).clearEffects().step({ kind: 'Heartbeat' })
   const sent = bench.sent('AppendEntries')
   bench.receive(...sent.filter(({ to }) => others.includes(to)).map((request) => appendReply(request)))
   return bench.receive(get)
@@ -65,16 +77,16 @@ const cases: readonly Case[] = [
     name: 'a candidate with a shorter log gets the vote',
     play: (settings) =>
       follower({ term: 2, log: '112', settings }).receive(requestVote({ term: 3, log: '11' })),
-    look: granted,
-    shows: [[false], [true]],
+    observe: granted,
+    expected: [[false], [true]],
   },
   {
     rule: 'voteWithoutComparing',
     section: '§5.4.1',
     name: 'and is told beforehand that it would (D 9.6)',
     play: (settings) => follower({ term: 2, log: '112', settings }).receive(preVote({ term: 3, log: '11' })),
-    look: (bench) => bench.sent('PreVoteReply').map((reply) => reply.voteGranted),
-    shows: [[false], [true]],
+    observe: (bench) => bench.sent('PreVoteReply').map((reply) => reply.voteGranted),
+    expected: [[false], [true]],
   },
   {
     rule: 'voteTwice',
@@ -82,8 +94,8 @@ const cases: readonly Case[] = [
     name: 'a second candidate of the term gets the vote, too',
     play: (settings) =>
       follower({ term: 2, votedFor: 2, settings }).receive(requestVote({ from: 3, term: 2 })),
-    look: (bench) => [...granted(bench), bench.server.votedFor],
-    shows: [
+    observe: (bench) => [...granted(bench), bench.server.votedFor],
+    expected: [
       [false, 2],
       [true, 3],
     ],
@@ -93,8 +105,8 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'even from a leader, which gets no election timer by it',
     play: (settings) => leader({ term: 2, settings }).receive(requestVote({ from: 3, term: 2 })),
-    look: (bench) => [...granted(bench), bench.server.role, bench.server.electionDue],
-    shows: [
+    observe: (bench) => [...granted(bench), bench.server.role, bench.server.electionDue],
+    expected: [
       [false, 'leader', Infinity],
       [true, 'leader', Infinity],
     ],
@@ -107,8 +119,8 @@ const cases: readonly Case[] = [
       follower({ term: 2, votedFor: 2, settings })
         .step({ kind: 'Restarted' })
         .receive(requestVote({ from: 3, term: 2 })),
-    look: (bench) => [bench.server.currentTerm, ...granted(bench)],
-    shows: [
+    observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
+    expected: [
       [2, false],
       [2, true],
     ],
@@ -121,8 +133,8 @@ const cases: readonly Case[] = [
       follower({ term: 5, votedFor: 2, settings })
         .step({ kind: 'Restarted' })
         .receive(requestVote({ from: 3, term: 2 })),
-    look: (bench) => [bench.server.currentTerm, ...granted(bench)],
-    shows: [
+    observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
+    expected: [
       [5, false],
       [2, true],
     ],
@@ -131,9 +143,9 @@ const cases: readonly Case[] = [
     rule: 'commitOldTerms',
     section: '§5.4.2',
     name: 'an entry of an earlier term is committed on a majority (Figure 8)',
-    play: (settings) => acknowledge(leader({ term: 3, log: '12', settings }), 2),
-    look: (bench) => bench.server.commitIndex,
-    shows: [0, 2],
+    play: (settings) => acknowledgeEntries(leader({ term: 3, log: '12', settings }), 2),
+    observe: (bench) => bench.server.commitIndex,
+    expected: [0, 2],
   },
   {
     rule: 'truncateAlways',
@@ -141,8 +153,8 @@ const cases: readonly Case[] = [
     name: 'a late AppendEntries that agrees removes what came after it',
     play: (settings) =>
       follower({ term: 2, log: '1122', settings }).receive(appendEntries({ log: '1122', prev: 1, count: 1 })),
-    look: (bench) => bench.log,
-    shows: ['1122', '11'],
+    observe: (bench) => bench.log,
+    expected: ['1122', '11'],
   },
   {
     rule: 'truncateAlways',
@@ -150,8 +162,8 @@ const cases: readonly Case[] = [
     name: 'and so does a late heartbeat',
     play: (settings) =>
       follower({ term: 2, log: '1122', settings }).receive(appendEntries({ log: '1122', prev: 3, count: 0 })),
-    look: (bench) => bench.log,
-    shows: ['1122', '112'],
+    observe: (bench) => bench.log,
+    expected: ['1122', '112'],
   },
   {
     rule: 'skipConsistencyCheck',
@@ -159,16 +171,16 @@ const cases: readonly Case[] = [
     name: 'an entry is appended after another than the leader has there',
     play: (settings) =>
       follower({ term: 2, log: '11', settings }).receive(appendEntries({ term: 3, log: '123', prev: 2 })),
-    look: (bench) => bench.log,
-    shows: ['11', '113'],
+    observe: (bench) => bench.log,
+    expected: ['11', '113'],
   },
   {
     rule: 'countMinority',
     section: '§5.2',
     name: 'a candidate wins with two votes of five',
     play: (settings) => candidate({ servers: 5, term: 2, settings }).receive(voteReply({ from: 3, term: 2 })),
-    look: (bench) => bench.server.role,
-    shows: ['candidate', 'leader'],
+    observe: (bench) => bench.server.role,
+    expected: ['candidate', 'leader'],
   },
   {
     rule: 'countMinority',
@@ -176,26 +188,27 @@ const cases: readonly Case[] = [
     name: 'and a leader commits what two of five store (§5.3)',
     play: (settings) => {
       const bench = leader({ servers: 5, term: 2, settings }).receive(clientRequest())
-      return acknowledge(bench, 2)
+      return acknowledgeEntries(bench, 2)
     },
-    look: (bench) => bench.server.commitIndex,
-    shows: [0, 1],
+    observe: (bench) => bench.server.commitIndex,
+    expected: [0, 1],
   },
   {
     rule: 'countMinority',
     section: '§5.2',
     name: 'and reads by a lease that two of five have given it (D 6.4.1)',
-    play: (settings) => lent(leader({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
-    look: (bench) => bench.told('ReadAnswered').map(({ way }) => way.kind),
-    shows: [[], ['lease']],
+    play: (settings) =>
+      readUnderLease(leader({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
+    observe: (bench) => bench.factsOfKind('ReadAnswered').map(({ way }) => way.kind),
+    expected: [[], ['lease']],
   },
   {
     rule: 'applyUncommitted',
     section: '§5.3',
     name: 'a follower applies what it has just stored',
     play: (settings) => follower({ term: 2, settings }).receive(appendEntries({ log: '12' })),
-    look: ({ server }) => [server.commitIndex, server.lastApplied],
-    shows: [
+    observe: ({ server }) => [server.commitIndex, server.lastApplied],
+    expected: [
       [0, 0],
       [0, 2],
     ],
@@ -205,8 +218,8 @@ const cases: readonly Case[] = [
     section: '§5.3',
     name: 'and a leader answers its client at once (§8)',
     play: (settings) => leader({ term: 2, settings }).receive(clientRequest()),
-    look: (bench) => bench.sent('ClientReply').length,
-    shows: [0, 1],
+    observe: (bench) => bench.sent('ClientReply').length,
+    expected: [0, 1],
   },
   {
     rule: 'readBeforeOwnEntry',
@@ -214,8 +227,8 @@ const cases: readonly Case[] = [
     name: 'a new leader starts to answer a get at once',
     play: (settings) =>
       leader({ term: 4, log: '11', settings: { reads: 'readIndex', ...settings } }).receive(get),
-    look: (bench) => [bench.told('ReadHeld').length, bench.told('ReadStarted').length],
-    shows: [
+    observe: (bench) => [bench.factsOfKind('ReadHeld').length, bench.factsOfKind('ReadStarted').length],
+    expected: [
       [1, 0],
       [0, 1],
     ],
@@ -225,32 +238,32 @@ const cases: readonly Case[] = [
     section: '§7',
     name: 'a server with nothing but a snapshot votes for one that is behind it',
     play: (settings) => compacted(settings).receive(requestVote({ term: 5, log: '11' })),
-    look: granted,
-    shows: [[false], [true]],
+    observe: granted,
+    expected: [[false], [true]],
   },
   {
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
     name: 'entries are appended to a snapshot that ends in another term',
     play: (settings) => compacted(settings).receive(appendEntries({ term: 5, log: '1125', prev: 3 })),
-    look: (bench) => bench.log,
-    shows: ['', '5'],
+    observe: (bench) => bench.log,
+    expected: ['', '5'],
   },
   {
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
     name: 'what follows an entry of another term stays behind an installed snapshot',
     play: (settings) => follower({ term: 4, log: '1122', settings }).receive(installSnapshot({ log: '113' })),
-    look: (bench) => bench.log,
-    shows: ['', '2'],
+    observe: (bench) => bench.log,
+    expected: ['', '2'],
   },
   {
     rule: 'acceptStaleSnapshot',
     section: '§7',
     name: 'a snapshot of less than is committed puts the server back',
     play: (settings) => compacted(settings).receive(installSnapshot({ log: '11' })),
-    look: ({ server }) => [server.commitIndex, server.lastApplied, server.log.length],
-    shows: [
+    observe: ({ server }) => [server.commitIndex, server.lastApplied, server.log.length],
+    expected: [
       [3, 3, 3],
       [2, 2, 2],
     ],
@@ -264,8 +277,8 @@ const cases: readonly Case[] = [
       const next = appendEntries({ term: 7, log: '1137', prev: 3 })
       return follower({ term: 7, settings }).receive(again, next, again)
     },
-    look: (bench) => bench.log,
-    shows: ['7', ''],
+    observe: (bench) => bench.log,
+    expected: ['7', ''],
   },
   {
     rule: 'keepOldVotes',
@@ -276,8 +289,8 @@ const cases: readonly Case[] = [
         .receive(voteReply({ from: 2, term: 2 }))
         .step({ kind: 'ElectionTimeout' })
         .receive(voteReply({ from: 3, term: 3 })),
-    look: ({ server }) => [server.currentTerm, server.role],
-    shows: [
+    observe: ({ server }) => [server.currentTerm, server.role],
+    expected: [
       [3, 'candidate'],
       [3, 'leader'],
     ],
@@ -293,8 +306,8 @@ const cases: readonly Case[] = [
         .step({ kind: 'ElectionTimeout' })
         .receive(...[4, 5].map((from) => preVoteReply({ from, term: 2 })))
         .receive(voteReply({ from: 3, term: 3 })),
-    look: ({ server }) => [server.currentTerm, server.role],
-    shows: [
+    observe: ({ server }) => [server.currentTerm, server.role],
+    expected: [
       [3, 'candidate'],
       [3, 'leader'],
     ],
@@ -303,9 +316,13 @@ const cases: readonly Case[] = [
     rule: 'ignoreTermsInReplies',
     section: '§5.1',
     name: 'a leader stays in its term, and its question counts as answered (D 6.4)',
-    play: asked,
-    look: (bench) => [bench.server.role, bench.server.currentTerm, bench.told('ReadAnswered').length],
-    shows: [
+    play: readWithHigherTermReply,
+    observe: (bench) => [
+      bench.server.role,
+      bench.server.currentTerm,
+      bench.factsOfKind('ReadAnswered').length,
+    ],
+    expected: [
       ['follower', 5, 0],
       ['leader', 3, 1],
     ],
@@ -315,12 +332,12 @@ const cases: readonly Case[] = [
     section: '§5.1',
     name: 'nor does the answer to a snapshot end it',
     play: (settings) => {
-      const bench = sender({ settings })
-      const refusal = installReply(newest(bench, 'InstallSnapshot'), 0)
-      return bench.forget().receive({ ...refusal, term: term(9) })
+      const bench = leaderSendingSnapshot({ settings })
+      const refusal = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'), 0)
+      return bench.clearEffects().receive({ ...refusal, term: term(9) })
     },
-    look: (bench) => [bench.server.role, bench.sent('InstallSnapshot').length],
-    shows: [
+    observe: (bench) => [bench.server.role, bench.sent('InstallSnapshot').length],
+    expected: [
       ['follower', 0],
       ['leader', 0],
     ],
@@ -332,22 +349,22 @@ describe.each(cases.map((one) => [`${one.rule} (${one.section}): ${one.name}`, o
   (_, one) => {
     it('not as long as the rule is kept', () => {
       const bench = one.play({})
-      expect(one.look(bench)).toEqual(one.shows[0])
-      expect(bench.told('RuleBroken')).toEqual([])
+      expect(one.observe(bench)).toEqual(one.expected[0])
+      expect(bench.factsOfKind('RuleBroken')).toEqual([])
     })
 
     it('once it is broken, which is told', () => {
       const bench = one.play({ [one.rule]: true })
-      expect(one.look(bench)).toEqual(one.shows[1])
+      expect(one.observe(bench)).toEqual(one.expected[1])
       const { rule: broken, section: rule } = one
-      expect(bench.told('RuleBroken')).toEqual([{ kind: 'RuleBroken', server: 1, rule, broken }])
+      expect(bench.factsOfKind('RuleBroken')).toEqual([{ kind: 'RuleBroken', server: 1, rule, broken }])
     })
   },
 )
 
 describe('where a rule makes no difference, breaking it changes and tells nothing', () => {
   const all = Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, true]))
-  it.each<[string, (settings: Settings) => Bench]>([
+  it.each<[string, (settings: Settings) => ServerTestBench]>([
     ['a vote that is due', (settings) => follower({ settings }).receive(requestVote({ log: '11' }))],
     [
       'entries that agree',
@@ -362,7 +379,7 @@ describe('where a rule makes no difference, breaking it changes and tells nothin
     ['a first start', (settings) => follower({ term: 3, votedFor: 2, settings }).step({ kind: 'Started' })],
   ])('%s', (_, play) => {
     const { applyUncommitted: _early, ...rest } = all
-    expect(play(rest).deeds).toEqual(play({}).deeds)
+    expect(play(rest).effects).toEqual(play({}).effects)
   })
 
   it.each([
@@ -374,31 +391,31 @@ describe('where a rule makes no difference, breaking it changes and tells nothin
     ],
   ] as const)('%s that is taken, for a log that is behind', (_, request, refused) => {
     const start = { term: 2, votedFor: 2, log: '11' }
-    const told = ({ deeds, ...bench }: Bench) => [deeds.length, bench.server.votedFor]
+    const told = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
     const kept = follower(start).receive(request)
     const bench = follower({ ...start, settings: { voteTwice: true } }).receive(request)
-    expect(bench.told('RuleBroken')).toEqual([])
-    expect(bench.told(refused)).toMatchObject([{ why: { kind: 'LogBehind' } }])
+    expect(bench.factsOfKind('RuleBroken')).toEqual([])
+    expect(bench.factsOfKind(refused)).toMatchObject([{ why: { kind: 'LogBehind' } }])
     expect(told(bench)).toEqual(told(kept))
   })
 
   it('a lease that a majority has given', () => {
     const start = { servers: 5, term: 2 }
-    const bench = lent(leader({ ...start, settings: { ...lease, countMinority: true } }), 2, 3)
-    expect(bench.deeds).toEqual(lent(leader({ ...start, settings: lease }), 2, 3).deeds)
-    expect(bench.told('ReadAnswered')).toHaveLength(1)
+    const bench = readUnderLease(leader({ ...start, settings: { ...lease, countMinority: true } }), 2, 3)
+    expect(bench.effects).toEqual(readUnderLease(leader({ ...start, settings: lease }), 2, 3).effects)
+    expect(bench.factsOfKind('ReadAnswered')).toHaveLength(1)
   })
 
   it('a log that is too short is no place for later entries even without the check (§5.3)', () => {
     const bench = follower({ log: '1', settings: { skipConsistencyCheck: true } })
     bench.receive(appendEntries({ log: '112', prev: 2 }))
-    expect(bench.told('AppendRefused')).toMatchObject([{ why: { kind: 'LogTooShort' } }])
+    expect(bench.factsOfKind('AppendRefused')).toMatchObject([{ why: { kind: 'LogTooShort' } }])
   })
 })
 
 it('has a case for every rule, and all are kept by default', () => {
   expect(new Set(cases.map(({ rule }) => rule))).toEqual(new Set(BREAKABLE_RULES))
-  for (const rule of BREAKABLE_RULES) expect(section5Settings[rule]).toBe(false)
+  for (const rule of BREAKABLE_RULES) expect(BASIC_RAFT_SETTINGS[rule]).toBe(false)
 })
 
 it('committed entries that are cut off are left for the judge to see, not the guard (Figure 3)', () => {
@@ -411,7 +428,7 @@ it('committed entries that are cut off are left for the judge to see, not the gu
 })
 
 describe('what is told beside a broken rule says what was so', () => {
-  const votes: readonly [string, Partial<Settings>, Start, readonly BreakableRule[]][] = [
+  const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BreakableRule[]][] = [
     ['a second vote', { voteTwice: true }, { votedFor: 2 }, ['voteTwice']],
     ['a vote for a log behind', { voteWithoutComparing: true }, { log: '11' }, ['voteWithoutComparing']],
     [
@@ -432,20 +449,22 @@ describe('what is told beside a broken rule says what was so', () => {
     for (const kind of ['VoteGranted', 'PreVoteGranted'] as const) {
       const bench = follower({ term: 2, settings, ...start })
       bench.receive(kind === 'VoteGranted' ? requestVote(ask) : preVote(ask))
-      expect(bench.told('RuleBroken').map(({ broken }) => broken)).toEqual(broke)
-      expect(bench.told(kind)).toMatchObject([{ broke }])
+      expect(bench.factsOfKind('RuleBroken').map(({ broken }) => broken)).toEqual(broke)
+      expect(bench.factsOfKind(kind)).toMatchObject([{ broke }])
     }
   })
 
   it('with all kept, a vote says nothing of it', () => {
     const bench = follower({ term: 2 }).receive(requestVote({ term: 2 }))
-    expect(Object.keys(bench.told('VoteGranted')[0] ?? {})).not.toContain('broke')
+    expect(Object.keys(bench.factsOfKind('VoteGranted')[0] ?? {})).not.toContain('broke')
   })
 
   it('entries that are known, where what follows them is erased (§5.3)', () => {
     const late = appendEntries({ log: '1122', prev: 0, count: 1 })
     const known = (truncateAlways: boolean) =>
-      follower({ term: 2, log: '1122', settings: { truncateAlways } }).receive(late).told('EntriesKnown')
+      follower({ term: 2, log: '1122', settings: { truncateAlways } })
+        .receive(late)
+        .factsOfKind('EntriesKnown')
     expect(known(false)).toEqual([
       { kind: 'EntriesKnown', server: 1, rule: '§5.3', leader: 2, first: 1, last: 1 },
     ])
@@ -453,58 +472,64 @@ describe('what is told beside a broken rule says what was so', () => {
   })
 
   it('a reply of a later term is not one to an earlier request (§5.1)', () => {
-    const bench = asked({ ignoreTermsInReplies: true })
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ why: 'LaterTerm' }])
-    const sending = sender({ settings: { ignoreTermsInReplies: true } })
-    const refusal = installReply(newest(sending, 'InstallSnapshot'), 0)
-    sending.forget().receive({ ...refusal, term: term(9) })
-    expect(sending.told('SnapshotReplyIgnored')).toMatchObject([{ laterTerm: true }])
+    const bench = readWithHigherTermReply({ ignoreTermsInReplies: true })
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'LaterTerm' }])
+    const sending = leaderSendingSnapshot({ settings: { ignoreTermsInReplies: true } })
+    const refusal = installSnapshotReply(lastSentToS2(sending, 'InstallSnapshot'), 0)
+    sending.clearEffects().receive({ ...refusal, term: term(9) })
+    expect(sending.factsOfKind('SnapshotReplyIgnored')).toMatchObject([{ laterTerm: true }])
   })
 
   it('an entry of an earlier term that a minority stores, or majorities of both old and new (§5.4.2)', () => {
     const five = (settings: Settings) => leader({ term: 4, log: '12', servers: 5, settings })
-    expect(acknowledge(five({ countMinority: true }), 2, 2).told('CommitHeld')).toMatchObject([
+    expect(acknowledgeEntries(five({ countMinority: true }), 2, 2).factsOfKind('CommitHeld')).toMatchObject([
       { index: 2, storedBy: 'Minority' },
     ])
-    const majority = acknowledge(acknowledge(five({}), 2, 2), 3, 2).told('CommitHeld')
+    const majority = acknowledgeEntries(acknowledgeEntries(five({}), 2, 2), 3, 2).factsOfKind('CommitHeld')
     expect(majority.map((fact) => Object.keys(fact).includes('storedBy'))).toEqual([false])
 
     const bench = follower({ term: 4 })
-    bench.receive(appendMembers(members([1, 2, 3], [1, 2, 4]), { term: 4, log: '4' }))
+    bench.receive(
+      appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 2, 4]), { term: 4, log: '4' }),
+    )
     bench.step({ kind: 'ElectionTimeout' }).receive(...[2, 4].map((from) => voteReply({ from, term: 5 })))
     expect(bench.server.role).toBe('leader')
-    acknowledge(bench, 2, 2)
-    expect(bench.told('CommitHeld')).toMatchObject([{ index: 2, storedBy: 'Majorities' }])
+    acknowledgeEntries(bench, 2, 2)
+    expect(bench.factsOfKind('CommitHeld')).toMatchObject([{ index: 2, storedBy: 'Majorities' }])
   })
 
   it('an entry that a minority stores, and that is committed all the same (§5.2)', () => {
     const five = (settings: Settings) =>
-      leader({ term: 4, servers: 5, settings }).receive(clientRequest()).forget()
-    expect(acknowledge(five({ countMinority: true }), 2).told('Committed')).toMatchObject([
+      leader({ term: 4, servers: 5, settings }).receive(clientRequest()).clearEffects()
+    expect(acknowledgeEntries(five({ countMinority: true }), 2).factsOfKind('Committed')).toMatchObject([
       { onMinority: true },
     ])
-    const majority = acknowledge(acknowledge(five({}), 2), 3).told('Committed')
+    const majority = acknowledgeEntries(acknowledgeEntries(five({}), 2), 3).factsOfKind('Committed')
     expect(majority.map((fact) => 'onMinority' in fact)).toEqual([false])
   })
 
   it('a read that a minority has to confirm, or majorities of both old and new (D 6.4)', () => {
     const reading = (settings: Settings) =>
-      established({ settings: { reads: 'readIndex', ...settings } }).receive(get)
-    const majority = reading({}).told('ReadStarted')
+      establishedLeader({ settings: { reads: 'readIndex', ...settings } }).receive(get)
+    const majority = reading({}).factsOfKind('ReadStarted')
     expect(majority.map((fact) => Object.keys(fact).includes('askedOf'))).toEqual([false])
-    expect(reading({ countMinority: true }).told('ReadStarted')).toMatchObject([{ askedOf: 'Minority' }])
+    expect(reading({ countMinority: true }).factsOfKind('ReadStarted')).toMatchObject([
+      { askedOf: 'Minority' },
+    ])
 
-    const joint = established({ settings: { reads: 'readIndex', membership: 'joint' } })
-    joint.receive(changeMembers([4]), get)
-    expect(joint.told('ReadStarted')).toMatchObject([{ askedOf: 'Majorities' }])
+    const joint = establishedLeader({ settings: { reads: 'readIndex', membership: 'joint' } })
+    joint.receive(changeMembersRequest([4]), get)
+    expect(joint.factsOfKind('ReadStarted')).toMatchObject([{ askedOf: 'Majorities' }])
   })
 
   it('an election after the promises of a minority (D 9.6)', () => {
     const asking = (settings: Settings) =>
       preCandidate({ servers: 5, term: 2, settings }).receive(preVoteReply({ from: 2, term: 2 }))
-    expect(asking({ countMinority: true }).told('BecameCandidate')).toMatchObject([{ why: 'FewPreVotes' }])
+    expect(asking({ countMinority: true }).factsOfKind('BecameCandidate')).toMatchObject([
+      { why: 'FewPreVotes' },
+    ])
     const enough = asking({}).receive(preVoteReply({ from: 3, term: 2 }))
-    expect(enough.told('BecameCandidate')).toMatchObject([{ why: 'PreVotes' }])
+    expect(enough.factsOfKind('BecameCandidate')).toMatchObject([{ why: 'PreVotes' }])
   })
 })
 
@@ -531,6 +556,6 @@ it('commitOldTerms (§5.4.2): a get that waits for an entry of the leader’s ow
     log: '12',
     settings: { commitOldTerms: true, reads: 'readIndex' },
   }).receive(get)
-  expect(acknowledge(bench, 2).server.commitIndex).toBe(2)
-  expect(bench.told('ReadStarted')).toEqual([])
+  expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(2)
+  expect(bench.factsOfKind('ReadStarted')).toEqual([])
 })

@@ -1,10 +1,10 @@
-import type { Context } from './effects.ts'
-import type { Rule } from './facts.ts'
+import type { RaftContext } from './effects.ts'
+import type { PaperSection } from './facts.ts'
 import type { Server } from './server.ts'
 import type { BreakableRule } from './settings.ts'
 
 /** The section that states each rule. */
-export const FORBIDDEN_BY: Readonly<Record<BreakableRule, Rule>> = {
+export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
   voteWithoutComparing: '§5.4.1',
   voteTwice: '§5.2',
   forgetVote: 'Fig. 2',
@@ -22,12 +22,12 @@ export const FORBIDDEN_BY: Readonly<Record<BreakableRule, Rule>> = {
 }
 
 /** Whether this server breaks a rule, which is then reported. Call it last, when the rule makes a difference. */
-export function breaks(server: Server, broken: BreakableRule, context: Context): boolean {
+export function breaksRule(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false
-  reportBroken(server, broken, context)
+  reportBrokenRule(server, broken, context)
   return true
 }
 
-export function reportBroken(server: Server, broken: BreakableRule, { out }: Context): void {
-  out.fact({ kind: 'RuleBroken', server: server.id, rule: FORBIDDEN_BY[broken], broken })
+export function reportBrokenRule(server: Server, broken: BreakableRule, { out }: RaftContext): void {
+  out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
 }

@@ -1,60 +1,67 @@
 import type { Micros, ServerId } from '../base/ids.ts'
-import type { ChangeMembers, RequestId, Result } from './commands.ts'
-import { hasCommittedOwn } from './commit.ts'
-import { configurationOf, isSameSet } from './configuration.ts'
-import type { Context } from './effects.ts'
+import type { ChangeMembersCommand, CommandResult, RequestId } from './commands.ts'
+import { hasCommittedInCurrentTerm } from './commit.ts'
+import { createConfiguration, isSameServerSet } from './configuration.ts'
+import type { RaftContext } from './effects.ts'
 import { lastIndex } from './log.ts'
-import { appendConfiguration, finishConfiguration } from './membership.ts'
+import { appendConfiguration, finishConfigurationChange } from './membership.ts'
 import type { MembershipFact } from './membership-facts.ts'
 import type { ClientRequest } from './messages.ts'
-import { rejectRequest } from './reject.ts'
-import { configuration, matchPeers, type PendingChange, peerOf, queueSend, type Server } from './server.ts'
+import { rejectClientRequest } from './reject.ts'
+import {
+  currentConfiguration,
+  findPeer,
+  type PendingMembershipChange,
+  queueSend,
+  type Server,
+  syncPeersWithConfiguration,
+} from './server.ts'
 
 /** D 4.2.1: after this many slow rounds, the leader abandons the change. */
-const MOST_ROUNDS = 10
+const MAX_CATCH_UP_ROUNDS = 10
 
 /** §6, D 4.1: a client asks the leader to change the members. */
-export function onChangeRequest(
+export function onMembershipChangeRequest(
   server: Server,
   request: ClientRequest,
-  { add, remove }: ChangeMembers,
-  context: Context,
+  { add, remove }: ChangeMembersCommand,
+  context: RaftContext,
 ): void {
-  const { voters } = configuration(server)
+  const { voters } = currentConfiguration(server)
   const joining = [...new Set(add)].filter((id) => !voters.includes(id))
   const leaving = [...new Set(remove)].filter((id) => voters.includes(id))
   const target = [...voters.filter((id) => !leaving.includes(id)), ...joining].sort((a, b) => a - b)
   const held = reasonToHold(server, context)
   const refused = reasonToRefuse(target, joining.length + leaving.length, context)
   const requestId = requestIdOf(request)
-  const fact = (told: MembershipFact) => context.out.fact({ server: server.id, rule: 'D 4.1', ...told })
+  const fact = (details: MembershipFact) => context.out.fact({ server: server.id, rule: 'D 4.1', ...details })
   if (held !== null) {
     fact({ kind: 'ChangeHeld', why: held })
-    rejectRequest(server, requestId, server.id, context)
-  } else if (isSameSet(target, voters)) {
+    rejectClientRequest(server, requestId, server.id, context)
+  } else if (isSameServerSet(target, voters)) {
     fact({ kind: 'ChangeNeedless' })
-    answer(server, requestId, { kind: 'Done' }, context)
+    replyToClient(server, requestId, { kind: 'Done' }, context)
   } else if (refused !== null) {
     fact({ kind: 'ChangeRefused', why: refused })
-    answer(server, requestId, { kind: 'ChangeRefused', why: refused }, context)
+    replyToClient(server, requestId, { kind: 'ChangeRefused', why: refused }, context)
   } else if (joining.length > 0 && context.settings.catchUp) {
     startCatchUp(server, requestId, target, joining, context)
   } else changeTo(server, { request: requestId, target, way: context.settings.membership }, context)
 }
 
 /** Why the change has to wait. The client asks again. */
-function reasonToHold(server: Server, { settings }: Context): 'AnotherChange' | 'NoOwnEntry' | null {
+function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange' | 'NoOwnEntry' | null {
   const latest = server.configurations[server.configurations.length - 1]
   const open = server.change !== null || (latest !== undefined && latest.index > server.commitIndex)
-  if (open || configuration(server).next !== null) return 'AnotherChange'
-  return settings.changeAfterOwnEntry && !hasCommittedOwn(server) ? 'NoOwnEntry' : null
+  if (open || currentConfiguration(server).next !== null) return 'AnotherChange'
+  return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
 }
 
 /** Why the change can never be made. */
 function reasonToRefuse(
   target: readonly ServerId[],
   differences: number,
-  { settings }: Context,
+  { settings }: RaftContext,
 ): 'NotOneAtATime' | 'NobodyLeft' | null {
   if (target.length === 0) return 'NobodyLeft'
   return settings.membership === 'single' && differences > 1 ? 'NotOneAtATime' : null
@@ -67,7 +74,12 @@ const requestIdOf = ({ from: client, serial, session, firstOpen }: ClientRequest
   firstOpen,
 })
 
-function answer(server: Server, { client: to, serial }: RequestId, result: Result, { out }: Context): void {
+function replyToClient(
+  server: Server,
+  { client: to, serial }: RequestId,
+  result: CommandResult,
+  { out }: RaftContext,
+): void {
   const { id, commitIndex: upTo } = server
   out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo })
 }
@@ -78,13 +90,13 @@ function startCatchUp(
   request: RequestId,
   target: readonly ServerId[],
   learners: readonly ServerId[],
-  context: Context,
+  context: RaftContext,
 ): void {
   const { now, settings, out } = context
-  const due = (now + MOST_ROUNDS * settings.electionTimeoutMax) as Micros
+  const due = (now + MAX_CATCH_UP_ROUNDS * settings.electionTimeoutMax) as Micros
   const upTo = lastIndex(server.log)
   server.change = { request, way: settings.membership, target, learners, round: 1, upTo, startedAt: now, due }
-  matchPeers(server, now)
+  syncPeersWithConfiguration(server, now)
   out.fact({ kind: 'CatchUpStarted', server: server.id, rule: 'D 4.2.1', learners, upTo })
   const peers = server.peers.filter(({ id }) => learners.includes(id))
   queueSend(peers, 'Heartbeat')
@@ -92,28 +104,28 @@ function startCatchUp(
 
 function changeTo(
   server: Server,
-  { request, target, way }: Pick<PendingChange, 'request' | 'target' | 'way'>,
-  context: Context,
+  { request, target, way }: Pick<PendingMembershipChange, 'request' | 'target' | 'way'>,
+  context: RaftContext,
 ): void {
-  const { voters } = configuration(server)
-  const members = way === 'joint' ? { voters, next: target } : configurationOf(target)
+  const { voters } = currentConfiguration(server)
+  const members = way === 'joint' ? { voters, next: target } : createConfiguration(target)
   appendConfiguration(server, members, request, context)
 }
 
 /**
  * §6, D 4.2.1: takes the next step of a change as soon as the one before is done. Returns whether it added an entry.
  */
-export function continueChange(server: Server, context: Context): boolean {
+export function continueMembershipChange(server: Server, context: RaftContext): boolean {
   const { length } = server.log
   continueCatchUp(server, context)
-  finishConfiguration(server, context)
+  finishConfigurationChange(server, context)
   return server.log.length > length
 }
 
 /**
  * D 4.2.1: a round ends when the learners have all that the log had when it began. After a fast round they can vote.
  */
-function continueCatchUp(server: Server, context: Context): void {
+function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
   // During a transfer, a new entry would only delay the new leader (D 3.10).
   if (change === null || server.transfer !== null) return
@@ -127,7 +139,7 @@ function continueCatchUp(server: Server, context: Context): void {
   if (fast) {
     server.change = null
     changeTo(server, change, context)
-  } else if (round === MOST_ROUNDS) abandonChange(server, context)
+  } else if (round === MAX_CATCH_UP_ROUNDS) abandonMembershipChange(server, context)
   else {
     server.change = { ...change, round: round + 1, upTo: lastIndex(server.log), startedAt: now }
     continueCatchUp(server, context) // without new entries, the next round ends at once
@@ -136,17 +148,17 @@ function continueCatchUp(server: Server, context: Context): void {
 
 /** A learner that has never answered may be down, even if there is nothing to send it. */
 function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
-  const peer = peerOf(server, id)
+  const peer = findPeer(server, id)
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
 }
 
 /** D 4.2.1: the new servers are too slow, or do not answer. */
-export function abandonChange(server: Server, context: Context): void {
+export function abandonMembershipChange(server: Server, context: RaftContext): void {
   const { change } = server
   if (change === null) return
   const { learners, round: rounds, request } = change
   server.change = null
-  matchPeers(server, context.now)
+  syncPeersWithConfiguration(server, context.now)
   context.out.fact({ kind: 'CatchUpGivenUp', server: server.id, rule: 'D 4.2.1', learners, rounds })
-  answer(server, request, { kind: 'ChangeRefused', why: 'NotCaughtUp' }, context)
+  replyToClient(server, request, { kind: 'ChangeRefused', why: 'NotCaughtUp' }, context)
 }

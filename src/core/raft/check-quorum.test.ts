@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, micros, serverId } from '../base/ids.ts'
-import { configurationOf } from './configuration.ts'
-import { matchPeers, nextDue } from './server.ts'
-import { changeMembers, established } from './testing/members-kit.ts'
+import { createConfiguration } from './configuration.ts'
+import { nextServerDeadline, syncPeersWithConfiguration } from './server.ts'
+import { changeMembersRequest, establishedLeader } from './testing/members-kit.ts'
 import { installSnapshot } from './testing/snapshot-kit.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   clientRequest,
   follower,
@@ -15,6 +14,7 @@ import {
   preVote,
   preVoteReply,
   requestVote,
+  type ServerTestBench,
   voteReply,
 } from './testing/test-kit.ts'
 
@@ -23,22 +23,23 @@ const settings = { checkQuorum: true }
 const quiet = { ...settings, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
 
 /** These followers answer a heartbeat that is sent now. */
-function hear(bench: Bench, ...ids: readonly number[]): Bench {
-  bench.forget().step({ kind: 'Heartbeat' })
+function hear(bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench {
+  bench.clearEffects().step({ kind: 'Heartbeat' })
   const asked = bench.sent('AppendEntries').filter(({ to }) => ids.includes(to))
   return bench.receive(...asked.map((request) => appendReply(request)))
 }
 
 /** Gives a leader another configuration, as an entry of the log would. */
 function regroup(
-  { server, now }: Bench,
+  { server, now }: ServerTestBench,
   voters: readonly number[],
   next: readonly number[] | null = null,
 ): void {
   const of = (ids: readonly number[]) => ids.map((id) => serverId(id))
-  const configuration = next === null ? configurationOf(of(voters)) : { voters: of(voters), next: of(next) }
+  const configuration =
+    next === null ? createConfiguration(of(voters)) : { voters: of(voters), next: of(next) }
   server.configurations = [...server.configurations, { index: logIndex(1), configuration }]
-  matchPeers(server, now)
+  syncPeersWithConfiguration(server, now)
 }
 
 describe('a leader that hears from no majority steps down (D 6.2)', () => {
@@ -56,7 +57,7 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     const bench = leader({ term: 4, servers, settings: quiet })
     hear(bench.wait(150_000).wait(1000), ...heard).wait(149_000)
     expect(bench.server.role).toBe(stays ? 'leader' : 'follower')
-    expect(bench.told('SteppedDown')).toMatchObject(
+    expect(bench.factsOfKind('SteppedDown')).toMatchObject(
       stays ? [] : [{ term: 4, rule: 'D 6.2', why: { kind: 'NoQuorum', heard } }],
     )
   })
@@ -103,9 +104,9 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     const conflict = { conflictTerm: null, conflictIndex: 1 } // it has nothing yet, but it answers
     const [asked] = bench.sent('AppendEntries').filter(({ to }) => to === 4)
     if (asked === undefined) throw new Error('nothing was sent to S4')
-    bench.wait(150_000).wait(1000).forget().receive(appendReply(asked, { conflict }))
+    bench.wait(150_000).wait(1000).clearEffects().receive(appendReply(asked, { conflict }))
     expect(bench.wait(149_000).server.role).toBe('follower')
-    expect(bench.told('SteppedDown')).toMatchObject([{ why: { kind: 'NoQuorum', heard: [] } }])
+    expect(bench.factsOfKind('SteppedDown')).toMatchObject([{ why: { kind: 'NoQuorum', heard: [] } }])
   })
 
   it.each([
@@ -137,12 +138,12 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
   it('what it was at goes with the office', () => {
     const bench = leader({ term: 4, servers: 3, settings: { ...quiet, reads: 'readIndex', noOp: true } })
     hear(bench, 2)
-      .forget()
+      .clearEffects()
       .receive(clientRequest(7, { kind: 'Get', key: 'x' }))
     bench
       .wait(150_000)
       .step({ kind: 'Transfer', to: serverId(2) })
-      .forget()
+      .clearEffects()
       .wait(150_000)
     expect(bench.server).toMatchObject({ role: 'follower', transfer: null, change: null, reads: [] })
     expect(bench.server).toMatchObject({ quorumDue: Infinity, batchDue: Infinity })
@@ -182,7 +183,7 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     follower({ term: 4, log: '13', settings: on })
       .receive(appendEntries({ from: 3, term: 4, log: '13', prev: 2 }))
       .wait(ago)
-      .forget()
+      .clearEffects()
 
   it('no vote, and the newer term is not adopted; but there is an answer', () => {
     const bench = hearing(149_999)
@@ -191,10 +192,10 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     expect(bench.server).toMatchObject({ currentTerm: 4, votedFor: null, leaderId: 3, electionDue })
     const answer = { to: 2, term: 4, requestTerm: 9, voteGranted: false }
     expect(bench.sent('RequestVoteReply')).toMatchObject([answer])
-    expect(bench.told('VoteRefused')).toMatchObject([
+    expect(bench.factsOfKind('VoteRefused')).toMatchObject([
       { candidate: 2, term: 9, rule: 'D 4.2.3', why: { kind: 'HearsLeader', leader: 3 } },
     ])
-    expect(bench.deeds.some(({ kind }) => kind === 'stored')).toBe(false)
+    expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
   })
 
   it('after the shortest election timeout without it, the vote is free', () => {
@@ -206,7 +207,7 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     const bench = follower({ term: 4, settings }).wait(160_000)
     bench.receive(installSnapshot({ from: 3, term: 4, log: '13', bytes: 10 }))
     bench.receive(requestVote({ term: 5, log: '1344' }))
-    expect(bench.told('VoteRefused')).toMatchObject([{ why: { kind: 'HearsLeader' } }])
+    expect(bench.factsOfKind('VoteRefused')).toMatchObject([{ why: { kind: 'HearsLeader' } }])
   })
 
   it.each([
@@ -233,7 +234,7 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
   it('a transfer overrules nothing else', () => {
     const bench = hearing(0).receive({ ...requestVote({ term: 5, log: '1' }), transfer: true })
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ voteGranted: false }])
-    expect(bench.told('VoteRefused')).toMatchObject([{ why: { kind: 'LogBehind' } }])
+    expect(bench.factsOfKind('VoteRefused')).toMatchObject([{ why: { kind: 'LogBehind' } }])
     expect(bench.server.currentTerm).toBe(5)
   })
 
@@ -278,8 +279,8 @@ describe('a candidate that is disregarded', () => {
   it('counts it as a refusal, and does not ask that server again in this election', () => {
     const bench = candidate({ term: 5, servers: 3, settings })
     bench.receive(voteReply({ from: 2, term: 4, requestTerm: 5, voteGranted: false }))
-    expect(bench.told('VoteDenied')).toMatchObject([{ voter: 2, term: 5 }])
-    bench.forget().wait(80_000)
+    expect(bench.factsOfKind('VoteDenied')).toMatchObject([{ voter: 2, term: 5 }])
+    bench.clearEffects().wait(80_000)
     expect(bench.sent('RequestVote')).toMatchObject([{ to: 3 }])
   })
 
@@ -306,7 +307,7 @@ describe('the one-way cut that needs both (D 6.2, 9.6)', () => {
     const one = leader({ term: 4, settings: both })
     const beats = () => one.sent('AppendEntries').filter(({ to }) => to === 2)
     for (let i = 0; i < 6; i++) {
-      one.forget().wait(50_000)
+      one.clearEffects().wait(50_000)
       two.wait(50_000).receive(...beats())
     }
     expect(two.server.role).toBe('follower')
@@ -337,16 +338,21 @@ describe('the one-way cut that needs both (D 6.2, 9.6)', () => {
 it('a request of an earlier term is refused for its term, with or without a leader (§5.1)', () => {
   const bench = follower({ term: 5, settings })
   bench.receive(appendEntries({ from: 3, term: 5 }), requestVote({ term: 4 }))
-  expect(bench.told('VoteRefused')).toMatchObject([{ rule: '§5.1', why: { kind: 'StaleTerm', mine: 5 } }])
+  expect(bench.factsOfKind('VoteRefused')).toMatchObject([
+    { rule: '§5.1', why: { kind: 'StaleTerm', mine: 5 } },
+  ])
 })
 
 it('a leader first checks one election timeout after its election, even without other deadlines', () => {
   const bench = leader({ term: 4, settings: quiet })
-  expect([bench.server.quorumDue, nextDue(bench.server)]).toEqual([bench.now + 150_000, bench.now + 150_000])
+  expect([bench.server.quorumDue, nextServerDeadline(bench.server)]).toEqual([
+    bench.now + 150_000,
+    bench.now + 150_000,
+  ])
 })
 
 it('a new member has not answered yet', () => {
-  const bench = established({ settings: quiet }).wait(150_000).wait(100_000)
-  bench.receive(changeMembers([4])).wait(50_000)
-  expect(bench.told('SteppedDown')).toMatchObject([{ why: { kind: 'NoQuorum', heard: [] } }])
+  const bench = establishedLeader({ settings: quiet }).wait(150_000).wait(100_000)
+  bench.receive(changeMembersRequest([4])).wait(50_000)
+  expect(bench.factsOfKind('SteppedDown')).toMatchObject([{ why: { kind: 'NoQuorum', heard: [] } }])
 })

@@ -1,6 +1,6 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
-import type { Request, Result } from './commands.ts'
-import type { OtherQuorum } from './replication-facts.ts'
+import type { ClientCommand, CommandResult } from './commands.ts'
+import type { NonstandardQuorum } from './replication-facts.ts'
 
 export type ClientFact =
   | {
@@ -8,27 +8,27 @@ export type ClientFact =
       readonly client: ClientId
       readonly index: LogIndex
       readonly term: Term
-      readonly command: Request
+      readonly command: ClientCommand
     }
   | {
       readonly kind: 'CommandRedirected'
       readonly client: ClientId
       readonly leader: ServerId | null
-      readonly command: Request
+      readonly command: ClientCommand
     }
   /** The leader takes no commands during a transfer of leadership (D 3.10). */
   | {
       readonly kind: 'CommandHeldOff'
       readonly client: ClientId
       readonly to: ServerId
-      readonly command: Request
+      readonly command: ClientCommand
     }
   | {
       readonly kind: 'CommandAnswered'
       readonly client: ClientId
       readonly index: LogIndex
-      readonly command: Request
-      readonly result: Result
+      readonly command: ClientCommand
+      readonly result: CommandResult
       /** Why the command was not applied; `null` if it was. */
       readonly skipped: 'Repeated' | 'SessionExpired' | null
     }
@@ -51,7 +51,7 @@ export type ReadFact =
       readonly key: string
       readonly index: LogIndex
       /** The servers that have to confirm the leader. */
-      readonly askedOf?: OtherQuorum
+      readonly askedOf?: NonstandardQuorum
     }
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
   | { readonly kind: 'LeaseOver'; readonly client: ClientId; readonly key: string }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { acknowledge } from './testing/members-kit.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
 import {
   appendEntries,
   appendReply,
@@ -15,11 +15,11 @@ describe('clients (§8)', () => {
   it('a follower names the leader it knows, and appends nothing', () => {
     const bench = follower({ term: 4 })
       .receive(appendEntries({ from: 3, term: 4 }))
-      .forget()
+      .clearEffects()
     bench.receive(clientRequest(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ to: 11, serial: 7, leader: 3, result: null }])
     expect(bench.log).toBe('')
-    expect(bench.told('CommandRedirected')).toMatchObject([{ leader: 3 }])
+    expect(bench.factsOfKind('CommandRedirected')).toMatchObject([{ leader: 3 }])
   })
 
   it.each([
@@ -32,7 +32,7 @@ describe('clients (§8)', () => {
 
   it('a server in a new term forgets the old leader', () => {
     const bench = follower({ term: 4 }).receive(appendEntries({ from: 3, term: 4 }))
-    bench.wait(200_000).forget().receive(clientRequest())
+    bench.wait(200_000).clearEffects().receive(clientRequest())
     expect(bench.sent('ClientReply')).toMatchObject([{ leader: null }])
   })
 
@@ -70,9 +70,9 @@ describe('clients (§8)', () => {
 
 it('a leader answers for no entry of an earlier term, though it took it then: the client asks again', () => {
   const bench = leader({ term: 4, settings: { noOp: true } }).receive(clientRequest(7))
-  bench.receive(requestVote({ from: 3, term: 5 })).forget()
+  bench.receive(requestVote({ from: 3, term: 5 })).clearEffects()
   bench.step({ kind: 'ElectionTimeout' }).receive(voteReply({ from: 2, term: 6 }))
-  acknowledge(bench, 2)
+  acknowledgeEntries(bench, 2)
   expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3 })
   expect(bench.sent('ClientReply')).toEqual([])
 })

@@ -1,45 +1,56 @@
 import { type Micros, NEVER } from '../base/ids.ts'
-import { onChangeRequest } from './change-members.ts'
-import type { Payload } from './commands.ts'
-import type { Context } from './effects.ts'
+import { onMembershipChangeRequest } from './change-members.ts'
+import type { EntryPayload } from './commands.ts'
+import type { RaftContext } from './effects.ts'
 import { appendOwnEntry } from './leadership.ts'
 import { lastIndex } from './log.ts'
 import type { ClientRequest } from './messages.ts'
-import { onRead } from './reads.ts'
-import { rejectRequest } from './reject.ts'
+import { onReadRequest } from './reads.ts'
+import { rejectClientRequest } from './reject.ts'
 import { queueSend, type Server } from './server.ts'
 
 /**
  * §5.3, §8; Figure 2, "If command received from client: append entry to local log". Other servers name the leader.
  */
-export function onClientRequest(server: Server, request: ClientRequest, context: Context): void {
+export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { command } = request
   const { reads, mostSessions } = context.settings
   if (server.role !== 'leader') redirect(server, request, context)
-  else if (server.transfer !== null) holdOff(server, request, server.transfer.to, context)
-  else if (command.kind === 'ChangeMembers') onChangeRequest(server, request, command, context)
+  else if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
+  else if (command.kind === 'ChangeMembers') onMembershipChangeRequest(server, request, command, context)
   else if (command.kind === 'OpenSession')
     appendCommand(server, request, { kind: 'OpenSession', most: mostSessions }, context)
-  else if (command.kind === 'Get' && reads !== 'log') onRead(server, request, command.key, reads, context)
+  else if (command.kind === 'Get' && reads !== 'log')
+    onReadRequest(server, request, command.key, reads, context)
   else appendCommand(server, request, command, context)
 }
 
-function redirect(server: Server, request: ClientRequest, context: Context): void {
+function redirect(server: Server, request: ClientRequest, context: RaftContext): void {
   const { from: client, command, serial } = request
   const { id, leaderId: leader } = server
   context.out.fact({ kind: 'CommandRedirected', server: id, rule: '§8', client, leader, command })
-  rejectRequest(server, { client, serial }, leader, context)
+  rejectClientRequest(server, { client, serial }, leader, context)
 }
 
 /** D 3.10: new commands would delay the transfer of leadership. The client asks again. */
-function holdOff(server: Server, request: ClientRequest, to: Server['id'], context: Context): void {
+function rejectDuringTransfer(
+  server: Server,
+  request: ClientRequest,
+  to: Server['id'],
+  context: RaftContext,
+): void {
   const { from: client, command, serial } = request
   const { id } = server
   context.out.fact({ kind: 'CommandHeldOff', server: id, rule: 'D 3.10', client, to, command })
-  rejectRequest(server, { client, serial }, id, context)
+  rejectClientRequest(server, { client, serial }, id, context)
 }
 
-function appendCommand(server: Server, request: ClientRequest, payload: Payload, context: Context): void {
+function appendCommand(
+  server: Server,
+  request: ClientRequest,
+  payload: EntryPayload,
+  context: RaftContext,
+): void {
   const { from: client, command, serial, session, firstOpen } = request
   const { id } = server
   const { index, term } = appendOwnEntry(server, payload, { client, serial, session, firstOpen }, context)
@@ -49,13 +60,13 @@ function appendCommand(server: Server, request: ClientRequest, payload: Payload,
 }
 
 /** D 10.2.2: the leader waits for more commands, to send them together. */
-function startBatch(server: Server, { now, settings, out }: Context): void {
+function startBatch(server: Server, { now, settings, out }: RaftContext): void {
   server.batchDue = (now + settings.batchDelay) as Micros
   server.batchFrom = lastIndex(server.log)
   out.fact({ kind: 'BatchStarted', server: server.id, rule: 'D 10.2.2', due: server.batchDue })
 }
 
-export function sendBatch(server: Server, { out }: Context): void {
+export function sendBatch(server: Server, { out }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server
   out.fact({ kind: 'BatchSent', server: id, rule: 'D 10.2.2', first, last: lastIndex(log) })

@@ -3,7 +3,7 @@ import type { ClientId, LogIndex, ServerId } from '../base/ids.ts'
 import { type Configuration, isSameConfiguration } from './configuration.ts'
 
 /** What clients ask of the replicated key-value store (§8). A key or value is a short string. */
-export type Command =
+export type KeyValueCommand =
   | { readonly kind: 'Put'; readonly key: string; readonly value: string }
   | { readonly kind: 'Get'; readonly key: string }
   | { readonly kind: 'Delete'; readonly key: string }
@@ -15,14 +15,14 @@ export type Command =
     }
 
 /** A membership change, requested by an administrator (D 4.1). */
-export interface ChangeMembers {
+export interface ChangeMembersCommand {
   readonly kind: 'ChangeMembers'
   readonly add: readonly ServerId[]
   readonly remove: readonly ServerId[]
 }
 
 /** Everything a client can ask of a leader. */
-export type Request = Command | ChangeMembers | { readonly kind: 'OpenSession' }
+export type ClientCommand = KeyValueCommand | ChangeMembersCommand | { readonly kind: 'OpenSession' }
 
 /** Names a client's request, whichever retry brought it. */
 export interface RequestId {
@@ -36,8 +36,8 @@ export interface RequestId {
 }
 
 /** Everything a log entry can carry. */
-export type Payload =
-  | Command
+export type EntryPayload =
+  | KeyValueCommand
   /** A leader's first entry, which tells it what is committed (§8). */
   | { readonly kind: 'NoOp' }
   /** Opens a client's session. If there are more than `most`, the least recently used one ends (D 6.3). */
@@ -48,7 +48,7 @@ export type Payload =
   | { readonly kind: 'Recorded'; readonly text: string }
 
 /** The state machine's answer. `value` is `null` if the key does not exist. */
-export type Result =
+export type CommandResult =
   | { readonly kind: 'Done' }
   | { readonly kind: 'Found'; readonly value: string | null }
   | { readonly kind: 'Mismatch'; readonly value: string | null }
@@ -58,13 +58,13 @@ export type Result =
   /** The membership change was refused. */
   | { readonly kind: 'ChangeRefused'; readonly why: 'NotOneAtATime' | 'NobodyLeft' | 'NotCaughtUp' }
 
-export const isCommand = (payload: Payload | Request): payload is Command =>
+export const isKeyValueCommand = (payload: EntryPayload | ClientCommand): payload is KeyValueCommand =>
   payload.kind === 'Put' ||
   payload.kind === 'Get' ||
   payload.kind === 'Delete' ||
   payload.kind === 'CompareAndSet'
 
-export function isSamePayload(a: Payload, b: Payload): boolean {
+export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
   switch (a.kind) {
     case 'Put':
       return b.kind === 'Put' && a.key === b.key && a.value === b.value

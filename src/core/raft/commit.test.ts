@@ -4,14 +4,14 @@ import type { AppendEntries } from './messages.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   clientRequest,
   follower,
   leader,
+  type ServerTestBench,
 } from './testing/test-kit.ts'
 
 /** `from` acknowledges everything up to `index`. */
-function acknowledge(bench: Bench, from: number, index: number): Bench {
+function acknowledge(bench: ServerTestBench, from: number, index: number): ServerTestBench {
   const { server } = bench
   const request: AppendEntries = appendEntries({ from: 1, to: from, term: server.currentTerm, rpcId: 1e6 })
   return bench.receive(appendReply({ ...request, prevLogIndex: logIndex(index) }))
@@ -45,7 +45,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
     bench.receive(...[1, 2, 3, 4].map((serial) => clientRequest(serial)))
     acknowledge(acknowledge(acknowledge(bench, 2, 1), 3, 4), 4, 2)
     expect(bench.server.commitIndex).toBe(2)
-    expect(bench.told('Committed')).toMatchObject([
+    expect(bench.factsOfKind('Committed')).toMatchObject([
       { first: 1, last: 1, storedOn: [1, 2, 3] },
       { first: 2, last: 2, storedOn: [1, 3, 4] },
     ])
@@ -63,14 +63,16 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
     const bench = leader({ term: 4, log: '12', servers: 3 })
     acknowledge(acknowledge(bench, 2, 2), 3, 2)
     expect(bench.server.commitIndex).toBe(0)
-    expect(bench.told('CommitHeld')).toMatchObject([{ index: 2, entryTerm: 2, term: 4, rule: '§5.4.2' }])
+    expect(bench.factsOfKind('CommitHeld')).toMatchObject([
+      { index: 2, entryTerm: 2, term: 4, rule: '§5.4.2' },
+    ])
   })
 
   it('it is committed along with the first entry of the leader’s own term', () => {
     const bench = leader({ term: 4, log: '12', servers: 3 }).receive(clientRequest())
     acknowledge(bench, 2, 3)
     expect(bench.server.commitIndex).toBe(3)
-    expect(bench.told('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
+    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
   })
 
   it('Figure 8 (c): S1 leads term 4, entry 2 of term 2 is on S1, S2 and S3, and still not committed', () => {
@@ -84,7 +86,7 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
     const two = follower({ id: 2, term: 4, log: '12' })
     two.receive(appendEntries({ from: 5, to: 2, term: 5, log: '13', prev: 1 }))
     expect(two.log).toBe('13')
-    expect(two.told('EntriesErased')).toMatchObject([{ first: 2, last: 2, mine: 2, theirs: 3 }])
+    expect(two.factsOfKind('EntriesErased')).toMatchObject([{ first: 2, last: 2, mine: 2, theirs: 3 }])
   })
 
   it('Figure 8 (e): once entry 3 of term 4 is on a majority, all before it is committed', () => {
@@ -130,7 +132,7 @@ describe('what is committed is applied, in order, once (§5.3; Figure 2, All Ser
     for (const leaderCommit of [1, 3, 3, 4]) {
       bench.receive(appendEntries({ term: 7, log: '1122', prev: 4, leaderCommit }))
     }
-    expect(bench.told('Applied').map(({ first, last }) => [first, last])).toEqual([
+    expect(bench.factsOfKind('Applied').map(({ first, last }) => [first, last])).toEqual([
       [1, 1],
       [2, 3],
       [4, 4],

@@ -1,28 +1,28 @@
 import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
-import { breaks, reportBroken } from './broken-rules.ts'
-import { isCommand } from './commands.ts'
-import { compactSoonIfLong } from './compaction.ts'
-import { quorumValue, votersOf } from './configuration.ts'
-import { type Context, Impossible } from './effects.ts'
-import { type Entry, entryAt, lastIndex, termAt } from './log.ts'
+import { breaksRule, reportBrokenRule } from './broken-rules.ts'
+import { isKeyValueCommand } from './commands.ts'
+import { scheduleCompactionIfNeeded } from './compaction.ts'
+import { highestQuorumValue, listVoters } from './configuration.ts'
+import { InvariantViolationError, type RaftContext } from './effects.ts'
+import { entryAt, type LogEntry, lastIndex, termAt } from './log.ts'
 import type { AppendEntries } from './messages.ts'
-import { shortOf } from './quorum.ts'
-import type { OtherQuorum } from './replication-facts.ts'
-import { configuration, peerOf, type Server } from './server.ts'
-import { applyEntry, type Outcome } from './sessions.ts'
+import { allowedQuorumShortfall } from './quorum.ts'
+import type { NonstandardQuorum } from './replication-facts.ts'
+import { currentConfiguration, findPeer, type Server } from './server.ts'
+import { type ApplyOutcome, applyEntry } from './sessions.ts'
 
 /**
  * §5.3, §5.4.2; Figure 2, last rule for leaders: "If there exists an N such that N > commitIndex, a majority of
  * matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are committed
  * along with it, never by counting: a majority may store them, and a later leader may still erase them (Figure 8).
  */
-export function advanceCommitIndex(server: Server, context: Context): void {
+export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const { id, currentTerm: term, commitIndex, log } = server
   if (commitIndex >= log.length) return
-  const index = highestOnMajority(server, shortOf(context.settings))
+  const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))
   if (index <= commitIndex) return
   const entryTerm = termAt(log, index)
-  if (entryTerm !== term && !breaks(server, 'commitOldTerms', context)) {
+  if (entryTerm !== term && !breaksRule(server, 'commitOldTerms', context)) {
     if (index === server.heldBack) return
     server.heldBack = index
     const by = storedBy(server, index, context)
@@ -34,7 +34,7 @@ export function advanceCommitIndex(server: Server, context: Context): void {
   for (let i = first; i <= index; i++) if (termAt(log, i) !== term) earlier++
   const storedOn = holdersOf(server, index)
   const onMinority = isOnMinority(server, index, context)
-  if (onMinority) reportBroken(server, 'countMinority', context)
+  if (onMinority) reportBrokenRule(server, 'countMinority', context)
   setCommitIndex(server, index)
   const fact = {
     kind: 'Committed',
@@ -49,28 +49,34 @@ export function advanceCommitIndex(server: Server, context: Context): void {
 }
 
 /** The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets (§6). */
-const highestOnMajority = (server: Server, short: number): LogIndex =>
-  logIndex(quorumValue(configuration(server), (voter) => lastStoredOn(server, voter), short))
+const highestOnMajority = (server: Server, shortfall: number): LogIndex =>
+  logIndex(
+    highestQuorumValue(currentConfiguration(server), (voter) => lastStoredOn(server, voter), shortfall),
+  )
 
 /** The leader knows it of a follower from its replies. Of its own log, it counts only what is on its disk. */
 const lastStoredOn = (leader: Server, voter: ServerId): number =>
-  voter === leader.id ? leader.durableIndex : (peerOf(leader, voter)?.matchIndex ?? 0)
+  voter === leader.id ? leader.durableIndex : (findPeer(leader, voter)?.matchIndex ?? 0)
 
-const isOnMinority = (server: Server, index: LogIndex, { settings }: Context): boolean =>
+const isOnMinority = (server: Server, index: LogIndex, { settings }: RaftContext): boolean =>
   settings.countMinority && index > highestOnMajority(server, 0)
 
-function storedBy(server: Server, index: LogIndex, context: Context): { readonly storedBy?: OtherQuorum } {
+function storedBy(
+  server: Server,
+  index: LogIndex,
+  context: RaftContext,
+): { readonly storedBy?: NonstandardQuorum } {
   if (isOnMinority(server, index, context)) return { storedBy: 'Minority' }
-  return configuration(server).next === null ? {} : { storedBy: 'Majorities' }
+  return currentConfiguration(server).next === null ? {} : { storedBy: 'Majorities' }
 }
 
 const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
-  votersOf(configuration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
+  listVoters(currentConfiguration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
 
 /**
  * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, D 6.4).
  */
-export const hasCommittedOwn = ({ log, commitIndex, currentTerm }: Server): boolean =>
+export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   termAt(log, commitIndex) === currentTerm
 
 /**
@@ -81,7 +87,7 @@ export function learnCommitIndex(
   server: Server,
   request: AppendEntries,
   vouched: LogIndex,
-  context: Context,
+  context: RaftContext,
 ): void {
   const last = logIndex(Math.min(request.leaderCommit, vouched))
   if (last <= server.commitIndex) return
@@ -93,7 +99,7 @@ export function learnCommitIndex(
 
 export function setCommitIndex(server: Server, to: LogIndex): void {
   const from = server.commitIndex
-  if (to < from) throw new Impossible(server, { kind: 'CommitMovesBack', from, to })
+  if (to < from) throw new InvariantViolationError(server, { kind: 'CommitMovesBack', from, to })
   server.commitIndex = to
   if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= to) server.incoming = null
 }
@@ -102,7 +108,7 @@ export function setCommitIndex(server: Server, to: LogIndex): void {
  * §5.3; Figure 2, first rule for all servers: "If commitIndex > lastApplied: increment lastApplied, apply
  * log[lastApplied] to state machine". The leader answers its clients then (§8).
  */
-export function applyCommitted(server: Server, context: Context): void {
+export function applyCommitted(server: Server, context: RaftContext): void {
   const { id, lastApplied } = server
   const last = lastToApply(server, context)
   if (last <= lastApplied) return
@@ -110,29 +116,29 @@ export function applyCommitted(server: Server, context: Context): void {
     server.lastApplied = logIndex(server.lastApplied + 1)
     const entry = entryAt(server.log, server.lastApplied)
     const outcome = applyEntry(server, entry)
-    tellOutcome(server, entry, outcome, context)
+    reportOutcome(server, entry, outcome, context)
     answerClient(server, entry, outcome, context)
   }
   context.out.fact({ kind: 'Applied', server: id, rule: '§5.3', first: logIndex(lastApplied + 1), last })
-  compactSoonIfLong(server, context)
+  scheduleCompactionIfNeeded(server, context)
 }
 
 /**
  * An entry that is not committed may still be replaced, so it is not applied yet, unless `applyUncommitted` breaks
  * this.
  */
-function lastToApply(server: Server, context: Context): LogIndex {
+function lastToApply(server: Server, context: RaftContext): LogIndex {
   const { log, lastApplied, commitIndex } = server
   const isMore = log.length > lastApplied && log.length > commitIndex
-  return isMore && breaks(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
+  return isMore && breaksRule(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
 }
 
 /** Reports what was unusual. Every server applies the same entries, so only the leader does. */
-function tellOutcome(
+function reportOutcome(
   server: Server,
-  { index, request, command }: Entry,
-  { skipped, ended }: Outcome,
-  { out }: Context,
+  { index, request, command }: LogEntry,
+  { skipped, ended }: ApplyOutcome,
+  { out }: RaftContext,
 ): void {
   if (request === null || server.role !== 'leader') return
   const { id } = server
@@ -147,15 +153,15 @@ function tellOutcome(
 /** The leader that appended an entry answers for it. A membership change ends with its last configuration. */
 function answerClient(
   server: Server,
-  { command, index, term, request }: Entry,
-  { result, skipped }: Outcome,
-  context: Context,
+  { command, index, term, request }: LogEntry,
+  { result, skipped }: ApplyOutcome,
+  context: RaftContext,
 ): void {
   if (request === null || result === null || server.role !== 'leader' || term !== server.currentTerm) return
   if (command.kind === 'Configuration' && command.configuration.next !== null) return
   const { client, serial } = request
   const { id } = server
-  if (isCommand(command))
+  if (isKeyValueCommand(command))
     context.out.fact({
       kind: 'CommandAnswered',
       server: id,

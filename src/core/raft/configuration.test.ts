@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { serverId } from '../base/ids.ts'
 import {
   hasQuorum,
+  highestQuorumValue,
   isSameConfiguration,
   isVoter,
-  majorityOf,
+  listVoters,
+  majoritySize,
   NO_CONFIGURATION,
-  quorumValue,
-  votersOf,
 } from './configuration.ts'
-import { members } from './testing/members-kit.ts'
+import { testConfiguration } from './testing/members-kit.ts'
 
 const ids = (list: readonly number[]) => list.map(serverId)
 
@@ -21,7 +21,7 @@ it.each([
   [5, 3],
   [9, 5],
 ])('of %i servers, %i make a majority', (servers, majority) => {
-  expect(majorityOf(ids(Array.from({ length: servers }, (_, i) => i + 1)))).toBe(majority)
+  expect(majoritySize(ids(Array.from({ length: servers }, (_, i) => i + 1)))).toBe(majority)
 })
 
 describe('a majority (§6)', () => {
@@ -61,7 +61,7 @@ describe('a majority (§6)', () => {
     },
     { voters: [], next: null, agree: [1, 2, 3], quorum: false, why: 'there are no members' },
   ])('of $voters and $next agree $agree: $quorum, $why', ({ voters, next, agree, quorum }) => {
-    expect(hasQuorum(members(voters, next), (id) => agree.includes(id))).toBe(quorum)
+    expect(hasQuorum(testConfiguration(voters, next), (id) => agree.includes(id))).toBe(quorum)
   })
 
   it.each([
@@ -74,7 +74,7 @@ describe('a majority (§6)', () => {
   ])(
     '$values by server, of $voters and $next: a quorum has reached $value',
     ({ values, voters, next, value }) => {
-      expect(quorumValue(members(voters, next), (id) => values[id - 1] ?? 0)).toBe(value)
+      expect(highestQuorumValue(testConfiguration(voters, next), (id) => values[id - 1] ?? 0)).toBe(value)
     },
   )
 
@@ -86,9 +86,9 @@ describe('a majority (§6)', () => {
       for (const next of [null, ...sets])
         for (let code = 0; code < 81; code++) {
           const amountOf = (id: number) => Math.floor(code / 3 ** (id - 1)) % 3
-          const configuration = members(voters, next)
+          const configuration = testConfiguration(voters, next)
           const reached = [2, 1, 0].find((value) => hasQuorum(configuration, (id) => amountOf(id) >= value))
-          if (quorumValue(configuration, amountOf) !== reached) differences.push([voters, next, code])
+          if (highestQuorumValue(configuration, amountOf) !== reached) differences.push([voters, next, code])
           compared++
         }
     expect(differences).toEqual([])
@@ -102,19 +102,19 @@ describe('the members', () => {
     { voters: [2, 3], next: [1, 3, 5], all: [1, 2, 3, 5] },
     { voters: [10], next: [2], all: [2, 10] },
   ])('of $voters and $next: $all, by id', ({ voters, next, all }) => {
-    const configuration = members(voters, next)
-    expect(votersOf(configuration)).toEqual(all)
+    const configuration = testConfiguration(voters, next)
+    expect(listVoters(configuration)).toEqual(all)
     for (let id = 1; id <= 10; id++) expect(isVoter(configuration, serverId(id))).toBe(all.includes(id))
   })
 
   it.each([
-    { one: members([1, 2]), two: members([1, 2]), same: true },
-    { one: members([1, 2]), two: members([1, 3]), same: false },
-    { one: members([1, 2]), two: members([1, 2, 3]), same: false },
-    { one: members([1, 2], [3]), two: members([1, 2], [3]), same: true },
-    { one: members([1, 2], [3]), two: members([1, 2]), same: false },
-    { one: members([1, 2], [3]), two: members([1, 2], [4]), same: false },
-    { one: NO_CONFIGURATION, two: members([]), same: true },
+    { one: testConfiguration([1, 2]), two: testConfiguration([1, 2]), same: true },
+    { one: testConfiguration([1, 2]), two: testConfiguration([1, 3]), same: false },
+    { one: testConfiguration([1, 2]), two: testConfiguration([1, 2, 3]), same: false },
+    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2], [3]), same: true },
+    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2]), same: false },
+    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2], [4]), same: false },
+    { one: NO_CONFIGURATION, two: testConfiguration([]), same: true },
   ])('$one and $two: the same $same', ({ one, two, same }) => {
     expect([isSameConfiguration(one, two), isSameConfiguration(two, one)]).toEqual([same, same])
   })

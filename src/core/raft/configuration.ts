@@ -9,7 +9,7 @@ export interface Configuration {
 }
 
 /** A configuration, and the index of its log entry; 0 for the cluster's first one. */
-export interface ConfigurationAt {
+export interface IndexedConfiguration {
   readonly index: LogIndex
   readonly configuration: Configuration
 }
@@ -17,13 +17,13 @@ export interface ConfigurationAt {
 /** The configuration of a new server, which does not know the members yet. */
 export const NO_CONFIGURATION: Configuration = { voters: [], next: null }
 
-export const configurationOf = (voters: readonly ServerId[]): Configuration => ({ voters, next: null })
+export const createConfiguration = (voters: readonly ServerId[]): Configuration => ({ voters, next: null })
 
 export const isSameConfiguration = (a: Configuration, b: Configuration): boolean =>
-  isSameSet(a.voters, b.voters) &&
-  (a.next === null || b.next === null ? a.next === b.next : isSameSet(a.next, b.next))
+  isSameServerSet(a.voters, b.voters) &&
+  (a.next === null || b.next === null ? a.next === b.next : isSameServerSet(a.next, b.next))
 
-export const isSameSet = (a: readonly ServerId[], b: readonly ServerId[]): boolean =>
+export const isSameServerSet = (a: readonly ServerId[], b: readonly ServerId[]): boolean =>
   a.length === b.length && a.every((id, i) => id === b[i])
 
 /** Whether a server has a vote, in either part of a joint configuration. */
@@ -31,44 +31,52 @@ export const isVoter = ({ voters, next }: Configuration, id: ServerId): boolean 
   voters.includes(id) || next?.includes(id) === true
 
 /** All servers with a vote, by id. */
-export function votersOf({ voters, next }: Configuration): readonly ServerId[] {
+export function listVoters({ voters, next }: Configuration): readonly ServerId[] {
   if (next === null) return voters
   return [...new Set([...voters, ...next])].sort((a, b) => a - b)
 }
 
 /** The size of a majority. */
-export const majorityOf = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
+export const majoritySize = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
 
 /** How many servers of a set must agree: a majority, or `short` fewer, but at least one. */
-export const neededOf = (set: readonly ServerId[], short: number): number =>
-  Math.max(1, majorityOf(set) - short)
+export const quorumSize = (set: readonly ServerId[], shortfall: number): number =>
+  Math.max(1, majoritySize(set) - shortfall)
 
 /** §6: whether a majority agrees; in joint consensus, a majority of each set, not of all servers together. */
 export function hasQuorum(
   { voters, next }: Configuration,
   agrees: (id: ServerId) => boolean,
-  short = 0,
+  shortfall = 0,
 ): boolean {
-  return hasMajority(voters, agrees, short) && (next === null || hasMajority(next, agrees, short))
+  return hasMajority(voters, agrees, shortfall) && (next === null || hasMajority(next, agrees, shortfall))
 }
 
-function hasMajority(set: readonly ServerId[], agrees: (id: ServerId) => boolean, short: number): boolean {
+function hasMajority(
+  set: readonly ServerId[],
+  agrees: (id: ServerId) => boolean,
+  shortfall: number,
+): boolean {
   let count = 0
   for (const id of set) if (agrees(id)) count++
-  return count >= neededOf(set, short)
+  return count >= quorumSize(set, shortfall)
 }
 
 /** The highest value that a majority has reached; in joint consensus, a majority of each set. */
-export function quorumValue(
+export function highestQuorumValue(
   { voters, next }: Configuration,
   reached: (id: ServerId) => number,
-  short = 0,
+  shortfall = 0,
 ): number {
-  const value = majorityValue(voters, reached, short)
-  return next === null ? value : Math.min(value, majorityValue(next, reached, short))
+  const value = majorityValue(voters, reached, shortfall)
+  return next === null ? value : Math.min(value, majorityValue(next, reached, shortfall))
 }
 
-function majorityValue(set: readonly ServerId[], reached: (id: ServerId) => number, short: number): number {
+function majorityValue(
+  set: readonly ServerId[],
+  reached: (id: ServerId) => number,
+  shortfall: number,
+): number {
   const descending = set.map(reached).sort((a, b) => b - a)
-  return descending[neededOf(set, short) - 1] ?? 0
+  return descending[quorumSize(set, shortfall) - 1] ?? 0
 }

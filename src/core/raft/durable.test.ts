@@ -1,24 +1,28 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
-import { acknowledge } from './testing/members-kit.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
 import {
   appendEntries,
-  type Bench,
   clientRequest,
   follower,
   leader,
-  type Start,
+  type ServerTestBench,
+  type TestServerOptions,
   voteReply,
 } from './testing/test-kit.ts'
 
 /** A leader with one entry that it has sent. Its disk finishes when the test says so. */
-function slow(start: Start = {}): Bench {
+function slow(start: TestServerOptions = {}): ServerTestBench {
   const bench = leader({ term: 4, ...start })
   bench.slowDisk = true
   return bench.receive(clientRequest())
 }
 
-function written(bench: Bench, upTo: number, logVersion = bench.server.logVersion): Bench {
+function written(
+  bench: ServerTestBench,
+  upTo: number,
+  logVersion = bench.server.logVersion,
+): ServerTestBench {
   return bench.step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(upTo), logVersion })
 }
 
@@ -34,13 +38,13 @@ describe('an entry counts for the leader itself once it is on its own disk (D 10
     const bench = slow({ servers })
     for (const id of acks) {
       expect(bench.server.commitIndex).toBe(0)
-      acknowledge(bench, id)
+      acknowledgeEntries(bench, id)
     }
     expect(bench.server.commitIndex).toBe(own ? 0 : 1)
     written(bench, 1)
     expect(bench.server.commitIndex).toBe(1)
     const holders = own ? [1, ...acks] : acks
-    expect(bench.told('Committed')).toMatchObject([{ storedOn: holders }])
+    expect(bench.factsOfKind('Committed')).toMatchObject([{ storedOn: holders }])
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
@@ -48,12 +52,12 @@ describe('an entry counts for the leader itself once it is on its own disk (D 10
     const bench = slow({ servers: 1 }).receive(clientRequest(2), clientRequest(3))
     expect(written(bench, 2).server.commitIndex).toBe(2)
     expect(written(bench, 3).server.commitIndex).toBe(3)
-    expect(bench.told('WriteDone')).toMatchObject([{ upTo: 2 }, { upTo: 3 }])
+    expect(bench.factsOfKind('WriteDone')).toMatchObject([{ upTo: 2 }, { upTo: 3 }])
   })
 
   it('an entry of an earlier term that is written commits nothing (§5.4.2)', () => {
     const bench = leader({ term: 4, log: '12', servers: 2 })
-    acknowledge(bench, 2, 2)
+    acknowledgeEntries(bench, 2, 2)
     bench.server.durableIndex = logIndex(1)
     expect(written(bench, 2).server.commitIndex).toBe(0)
   })
@@ -76,7 +80,7 @@ describe('an entry counts for the leader itself once it is on its own disk (D 10
 
 describe('a write vouches for the entries that were written (D 10.2.1)', () => {
   /** A follower with entries 1 to 4, of which all but two go and are replaced, while nothing new is written. */
-  function overwritten(): Bench {
+  function overwritten(): ServerTestBench {
     const bench = follower({ term: 4, log: '1122' })
     bench.slowDisk = true
     return bench.receive(appendEntries({ from: 3, term: 4, log: '1133', prev: 2 }))
@@ -90,7 +94,7 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
     const bench = overwritten()
     written(bench, 4, bench.server.logVersion - 1)
     expect(bench.server.durableIndex).toBe(2)
-    expect(bench.told('WriteDone')).toEqual([])
+    expect(bench.factsOfKind('WriteDone')).toEqual([])
     expect(written(bench, 4).server.durableIndex).toBe(4)
   })
 
@@ -102,7 +106,7 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
       .step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(2), logVersion })
       .receive(voteReply({ from: 2, term: 5 }))
       .receive(clientRequest())
-    acknowledge(bench, 2)
+    acknowledgeEntries(bench, 2)
     expect(written(bench, 4, logVersion - 1).server.commitIndex).toBe(0)
     expect(written(bench, 4, logVersion).server.commitIndex).toBe(0)
     expect(written(bench, 5, logVersion).server.commitIndex).toBe(5)
@@ -124,26 +128,26 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
 
 it('a finished write commits nothing on a deposed leader (§5.4.2)', () => {
   const bench = leader({ term: 4, log: '12' })
-  acknowledge(bench, 2, 2) // of an earlier term, so it commits nothing
+  acknowledgeEntries(bench, 2, 2) // of an earlier term, so it commits nothing
   bench.slowDisk = true
   bench.receive(appendEntries({ from: 3, term: 5, log: '15', prev: 1 }))
   expect(written(bench, 2).server).toMatchObject({ durableIndex: 2, commitIndex: 0 })
 })
 
 describe('a candidate’s own vote counts once it is on its disk (Figure 2)', () => {
-  function newCandidate(): Bench {
+  function newCandidate(): ServerTestBench {
     const bench = follower({ term: 1 })
     bench.slowDisk = true
     return bench.step({ kind: 'ElectionTimeout' })
   }
-  const writtenOf = (bench: Bench, of: number): Bench =>
+  const writtenOf = (bench: ServerTestBench, of: number): ServerTestBench =>
     bench.step({ kind: 'Written', term: term(of), upTo: logIndex(0), logVersion: bench.server.logVersion })
 
   it('one more vote is no majority before that', () => {
     const bench = newCandidate().receive(voteReply({ from: 2, term: 2 }))
     expect(bench.server.role).toBe('candidate')
     expect(writtenOf(bench, 2).server.role).toBe('leader')
-    expect(bench.told('OwnVoteWritten')).toMatchObject([{ term: 2, votes: 2, needed: 2 }])
+    expect(bench.factsOfKind('OwnVoteWritten')).toMatchObject([{ term: 2, votes: 2, needed: 2 }])
   })
 
   it('the vote of an earlier election is not the vote of this one', () => {
@@ -151,12 +155,12 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
       .step({ kind: 'ElectionTimeout' })
       .receive(voteReply({ from: 2, term: 3 }))
     expect(writtenOf(bench, 2).server.role).toBe('candidate')
-    expect(bench.told('OwnVoteWritten')).toEqual([])
+    expect(bench.factsOfKind('OwnVoteWritten')).toEqual([])
     expect(writtenOf(bench, 3).server.role).toBe('leader')
   })
 
   it('it is told of once', () => {
     const bench = writtenOf(writtenOf(newCandidate(), 2), 2)
-    expect(bench.told('OwnVoteWritten')).toMatchObject([{ votes: 1, needed: 2 }])
+    expect(bench.factsOfKind('OwnVoteWritten')).toMatchObject([{ votes: 1, needed: 2 }])
   })
 })

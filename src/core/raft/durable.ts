@@ -1,17 +1,21 @@
 import { type LogIndex, logIndex, type Term } from '../base/ids.ts'
-import type { Context } from './effects.ts'
+import type { RaftContext } from './effects.ts'
 import { countOwnVote } from './election.ts'
 import type { Server } from './server.ts'
 
 /** What a finished write has put on disk: the term with its vote, and the log as it was at `logVersion`. */
-export interface Written {
+export interface CompletedWrite {
   readonly term: Term
   readonly upTo: LogIndex
   readonly logVersion: number
 }
 
 /** D 10.2.1: a candidate's vote and a leader's entries count for the server itself once they are on its disk. */
-export function onWriteDone(server: Server, { term, upTo, logVersion }: Written, context: Context): void {
+export function onWriteDone(
+  server: Server,
+  { term, upTo, logVersion }: CompletedWrite,
+  context: RaftContext,
+): void {
   if (term > server.durableTerm) {
     server.durableTerm = term
     countOwnVote(server, context)

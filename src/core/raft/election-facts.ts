@@ -4,7 +4,7 @@ import type { Role } from './server.ts'
 import type { BreakableRule } from './settings.ts'
 
 /** A log entry's index and term. */
-export interface Place {
+export interface EntryId {
   readonly index: LogIndex
   readonly term: Term
 }
@@ -18,7 +18,7 @@ export type ElectionFact =
       readonly term: Term
       readonly again: boolean
       readonly waited: Waited
-      readonly why: WhyCandidate
+      readonly why: CandidacyReason
     }
   | { readonly kind: 'LeaderHasNoElectionTimer'; readonly term: Term }
   | { readonly kind: 'VoteRetried'; readonly to: ServerId; readonly term: Term }
@@ -36,9 +36,9 @@ export type ElectionFact =
       readonly term: Term
       readonly why: VoteRefusal
     }
-  | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & Tally)
+  | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   /** A candidate's own vote counts once it is on its disk. */
-  | ({ readonly kind: 'OwnVoteWritten'; readonly term: Term } & Tally)
+  | ({ readonly kind: 'OwnVoteWritten'; readonly term: Term } & VoteTally)
   | { readonly kind: 'VoteDenied'; readonly voter: ServerId; readonly term: Term }
   | {
       readonly kind: 'VoteReplyIgnored'
@@ -66,10 +66,10 @@ export type ElectionFact =
  * `Forced`: the user made it time out. `PreVotes`: a majority would vote for it (D 9.6). `FewPreVotes`: fewer, with
  * `countMinority`. `Transfer`: its leader told it to (D 3.10).
  */
-export type WhyCandidate = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
+export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
 
 /** The votes so far and the votes needed; in joint consensus, also those of C-new (§6). */
-export interface Tally {
+export interface VoteTally {
   readonly votes: number
   readonly needed: number
   readonly joint: { readonly votes: number; readonly needed: number } | null
@@ -97,11 +97,11 @@ export type PreVoteFact =
       readonly term: Term
       readonly why: VoteRefusal
     }
-  | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & Tally)
+  | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
 
 /** Why a leader steps down by itself, and why a server starts no election. */
-export type StandingFact =
+export type EligibilityFact =
   | {
       readonly kind: 'SteppedDown'
       readonly term: Term
@@ -116,4 +116,4 @@ export type VoteRefusal =
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }
-  | { readonly kind: 'LogBehind'; readonly mine: Place; readonly theirs: Place }
+  | { readonly kind: 'LogBehind'; readonly mine: EntryId; readonly theirs: EntryId }

@@ -3,18 +3,18 @@ import type { PeerMessage } from './messages.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   follower,
   leader,
   requestVote,
+  type ServerTestBench,
   voteReply,
 } from './testing/test-kit.ts'
 
 const start = { term: 4, log: '13', servers: 5 }
 
 /** By how much a message, after 100 ms of silence, puts the election off. */
-function putOff(subject: Bench, ...messages: readonly PeerMessage[]): number {
+function timerExtension(subject: ServerTestBench, ...messages: readonly PeerMessage[]): number {
   const { server } = subject
   const before = server.electionDue
   subject.wait(100_000).receive(...messages)
@@ -23,25 +23,25 @@ function putOff(subject: Bench, ...messages: readonly PeerMessage[]): number {
 
 describe('the election timer starts over (Figure 2, Followers)', () => {
   it('on a granted vote', () => {
-    expect(putOff(follower(start), requestVote({ term: 4, log: '13' }))).toBe(100_000)
+    expect(timerExtension(follower(start), requestVote({ term: 4, log: '13' }))).toBe(100_000)
   })
 
   it('on an AppendEntries from the current leader', () => {
-    expect(putOff(follower(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
+    expect(timerExtension(follower(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
   })
 
   it('also on one that fails the consistency check', () => {
     const subject = follower(start)
-    expect(putOff(subject, appendEntries({ term: 4, log: '1333', prev: 4 }))).toBe(100_000)
+    expect(timerExtension(subject, appendEntries({ term: 4, log: '1333', prev: 4 }))).toBe(100_000)
     expect(subject.sent('AppendEntriesReply')).toMatchObject([{ success: false }])
   })
 
   it('on an AppendEntries from the leader of a later term', () => {
-    expect(putOff(follower(start), appendEntries({ term: 6, log: '13', prev: 2 }))).toBe(100_000)
+    expect(timerExtension(follower(start), appendEntries({ term: 6, log: '13', prev: 2 }))).toBe(100_000)
   })
 
   it('for a candidate that follows the leader of its term', () => {
-    expect(putOff(candidate(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
+    expect(timerExtension(candidate(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
   })
 
   it('as an election starts', () => {
@@ -75,16 +75,16 @@ describe('the election timer runs on', () => {
     ['a vote without a request', voteReply({ term: 4 })],
     ['an acknowledgement without a request', appendReply(appendEntries({ from: 1, to: 2, term: 4 }))],
   ])('a follower’s, on %s', (_, message) => {
-    expect(putOff(follower(start), message)).toBe(0)
+    expect(timerExtension(follower(start), message)).toBe(0)
   })
 
   it('a follower’s, on a vote refused as it went to another (§5.2)', () => {
-    expect(putOff(follower({ ...start, votedFor: 3 }), requestVote({ term: 4, log: '13' }))).toBe(0)
+    expect(timerExtension(follower({ ...start, votedFor: 3 }), requestVote({ term: 4, log: '13' }))).toBe(0)
   })
 
   it('a follower’s, on a vote that its candidate asks for again', () => {
     const subject = follower(start).receive(requestVote({ term: 4, log: '13' }))
-    expect(putOff(subject, requestVote({ term: 4, log: '13' }))).toBe(0)
+    expect(timerExtension(subject, requestVote({ term: 4, log: '13' }))).toBe(0)
     expect(subject.sent('RequestVoteReply')).toMatchObject([{ voteGranted: true }, { voteGranted: true }])
   })
 
@@ -94,6 +94,6 @@ describe('the election timer runs on', () => {
     ['another candidate of its term', requestVote({ term: 4, log: '13' })],
     ['a later term alone', requestVote({ term: 6, log: '1' })],
   ])('a candidate’s, on %s (§5.2)', (_, message) => {
-    expect(putOff(candidate(start), message)).toBe(0)
+    expect(timerExtension(candidate(start), message)).toBe(0)
   })
 })

@@ -28,7 +28,7 @@ describe('starting an election (§5.2)', () => {
 
   it('its term and its own vote are on disk before any request leaves', () => {
     const bench = follower({ term: 3, servers: 3 }).wait(200_000)
-    const [first] = bench.deeds
+    const [first] = bench.effects
     expect(first).toEqual({ kind: 'stored', term: 4, votedFor: 1, log: '' })
   })
 
@@ -38,14 +38,14 @@ describe('starting an election (§5.2)', () => {
     bench.wait(200_000)
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5, votedFor: 1 })
     expect(bench.sent('RequestVote').filter((request) => request.term === 5)).toHaveLength(4)
-    expect(bench.told('BecameCandidate')).toMatchObject([{ term: 5, again: true, waited: 200_000 }])
+    expect(bench.factsOfKind('BecameCandidate')).toMatchObject([{ term: 5, again: true, waited: 200_000 }])
   })
 
   it('a vote from the election before does not count in the new one', () => {
-    const bench = candidate({ term: 4, servers: 3 }).wait(200_000).forget()
+    const bench = candidate({ term: 4, servers: 3 }).wait(200_000).clearEffects()
     bench.receive(voteReply({ from: 2, term: 4 }))
     expect(bench.server.role).toBe('candidate')
-    expect(bench.told('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'OldElection' }])
+    expect(bench.factsOfKind('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'OldElection' }])
   })
 
   it('a leader has no election timer, and cannot be made to time out', () => {
@@ -53,7 +53,9 @@ describe('starting an election (§5.2)', () => {
     expect(bench.server.electionDue).toBe(Infinity)
     bench.step({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 4 })
-    expect(bench.deeds).toMatchObject([{ kind: 'told', fact: { kind: 'LeaderHasNoElectionTimer', term: 4 } }])
+    expect(bench.effects).toMatchObject([
+      { kind: 'told', fact: { kind: 'LeaderHasNoElectionTimer', term: 4 } },
+    ])
   })
 
   it('a cluster of one elects itself at once, and commits what it appends', () => {
@@ -99,13 +101,15 @@ describe('voting (Figure 2, RequestVote RPC)', () => {
     const bench = follower({ term: 4 }).receive(requestVote({ term: 3, log: '3' }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ term: 4, requestTerm: 3, voteGranted: false }])
     expect(bench.server).toMatchObject({ currentTerm: 4, votedFor: null })
-    expect(bench.told('VoteRefused')).toMatchObject([{ rule: '§5.1', why: { kind: 'StaleTerm', mine: 4 } }])
+    expect(bench.factsOfKind('VoteRefused')).toMatchObject([
+      { rule: '§5.1', why: { kind: 'StaleTerm', mine: 4 } },
+    ])
   })
 
   it('a vote is on disk before its reply leaves (§5.1)', () => {
     const bench = follower({ term: 4, log: '1' }).receive(requestVote({ term: 4, log: '1' }))
-    const stored = bench.deeds.findIndex((deed) => deed.kind === 'stored' && deed.votedFor === 2)
-    const sent = bench.deeds.findIndex((deed) => deed.kind === 'sent')
+    const stored = bench.effects.findIndex((deed) => deed.kind === 'stored' && deed.votedFor === 2)
+    const sent = bench.effects.findIndex((deed) => deed.kind === 'sent')
     expect(stored).toBeGreaterThanOrEqual(0)
     expect(stored).toBeLessThan(sent)
   })
@@ -114,8 +118,8 @@ describe('voting (Figure 2, RequestVote RPC)', () => {
     const bench = follower({ term: 3, votedFor: 3, log: '3' })
     bench.receive(requestVote({ from: 2, term: 5, log: '1' }))
     expect(bench.server).toMatchObject({ currentTerm: 5, votedFor: null })
-    expect(bench.deeds[0]).toMatchObject({ kind: 'stored', term: 5, votedFor: null })
-    bench.forget().receive(requestVote({ from: 3, term: 5, log: '3' }))
+    expect(bench.effects[0]).toMatchObject({ kind: 'stored', term: 5, votedFor: null })
+    bench.clearEffects().receive(requestVote({ from: 3, term: 5, log: '3' }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ to: 3, voteGranted: true }])
   })
 
@@ -151,8 +155,8 @@ describe('counting votes (§5.2)', () => {
     const vote = voteReply({ from: 2, term: 4 })
     bench.receive(vote, vote, vote)
     expect(bench.server.role).toBe('candidate')
-    expect(bench.told('VoteCounted')).toMatchObject([{ voter: 2, votes: 2, needed: 3 }])
-    expect(bench.told('VoteReplyIgnored')).toHaveLength(2)
+    expect(bench.factsOfKind('VoteCounted')).toMatchObject([{ voter: 2, votes: 2, needed: 3 }])
+    expect(bench.factsOfKind('VoteReplyIgnored')).toHaveLength(2)
   })
 
   it('refusals do not add up to anything', () => {
@@ -176,9 +180,9 @@ describe('counting votes (§5.2)', () => {
     const bench = leader({ term: 4, servers: 5 }).receive(clientRequest())
     for (const request of bench.sent('AppendEntries').slice(0, 2)) bench.receive(appendReply(request))
     const before = JSON.stringify(bench.server)
-    bench.forget().receive(voteReply({ from: 5, term: 4 }))
+    bench.clearEffects().receive(voteReply({ from: 5, term: 4 }))
     expect(JSON.stringify(bench.server)).toBe(before)
-    expect(bench.deeds).toMatchObject([{ fact: { kind: 'VoteReplyIgnored', why: 'NotCandidate' } }])
+    expect(bench.effects).toMatchObject([{ fact: { kind: 'VoteReplyIgnored', why: 'NotCandidate' } }])
   })
 
   it('a vote for a follower that was candidate of that very term counts for nothing', () => {
@@ -192,8 +196,8 @@ describe('giving way', () => {
   it('a candidate that hears from a leader of its own term follows it, and keeps its vote (§5.2)', () => {
     const bench = candidate({ term: 4 }).receive(appendEntries({ from: 3, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, votedFor: 1, leaderId: 3 })
-    expect(bench.told('YieldedToLeader')).toMatchObject([{ leader: 3, term: 4 }])
-    bench.forget().receive(requestVote({ from: 2, term: 4 }))
+    expect(bench.factsOfKind('YieldedToLeader')).toMatchObject([{ leader: 3, term: 4 }])
+    bench.clearEffects().receive(requestVote({ from: 2, term: 4 }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ voteGranted: false }])
   })
 
@@ -226,7 +230,7 @@ describe('asking again (§5.1)', () => {
     bench.server.electionDue = NEVER
     bench.receive(voteReply({ from: 3, term: 4 }), voteReply({ from: 4, term: 4, voteGranted: false }))
     for (let round = 1; round <= 20; round++) {
-      bench.forget().wait(79_999)
+      bench.clearEffects().wait(79_999)
       expect(bench.sent('RequestVote')).toEqual([])
       bench.wait(1)
       expect(bench.sent('RequestVote').map(({ to }) => to)).toEqual([2, 5])

@@ -1,23 +1,23 @@
 import { assert } from '../base/assert.ts'
 import { type Micros, micros, NEVER, type ServerId } from '../base/ids.ts'
-import { type Ballot, brokenRulesOf, decideVote, refuse } from './ballot.ts'
-import { breaks } from './broken-rules.ts'
-import { disregards, protectsLeader } from './check-quorum.ts'
-import { neededOf } from './configuration.ts'
-import type { Context } from './effects.ts'
-import type { Tally, VoteRefusal, WhyCandidate } from './election-facts.ts'
+import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { breaksRule } from './broken-rules.ts'
+import { isLeaderStickinessEnabled, shouldDisregardVoteRequest } from './check-quorum.ts'
+import { quorumSize } from './configuration.ts'
+import type { RaftContext } from './effects.ts'
+import type { CandidacyReason, VoteRefusal, VoteTally } from './election-facts.ts'
 import { setElectionTimer } from './election-timer.ts'
 import { becomeLeader } from './leadership.ts'
 import { lastIndex, lastTerm } from './log.ts'
 import type { RequestVote, RequestVoteReply } from './messages.ts'
-import { isEnough, shortOf } from './quorum.ts'
-import { configuration, NO_VOTES, type Peer, peerOf, renewPeers, type Server } from './server.ts'
+import { allowedQuorumShortfall, isQuorumReached } from './quorum.ts'
+import { currentConfiguration, findPeer, NO_VOTES, type Peer, resetPeers, type Server } from './server.ts'
 import { nextTerm } from './terms.ts'
 
 /** §5.2; Figure 2, "Candidates: On conversion to candidate, start election". */
-export function startElection(server: Server, context: Context, why: WhyCandidate): void {
+export function startElection(server: Server, context: RaftContext, why: CandidacyReason): void {
   const again = server.role === 'candidate'
-  const old = oldVotes(server)
+  const old = previousElectionVotes(server)
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
   server.role = 'candidate'
   server.byTransfer = why === 'Transfer'
@@ -29,27 +29,27 @@ export function startElection(server: Server, context: Context, why: WhyCandidat
   setElectionTimer(server, context)
   const { id, currentTerm: term } = server
   context.out.fact({ kind: 'BecameCandidate', server: id, rule: '§5.2', term, again, waited, why })
-  for (const peer of server.peers) askForVote(server, peer, context)
+  for (const peer of server.peers) sendRequestVote(server, peer, context)
   becomeLeaderOnMajority(server, context)
 }
 
 /** §5.2: a vote counts for one term, so each election starts without any. */
-function startCount(server: Server, old: readonly ServerId[], context: Context): void {
-  renewPeers(server)
+function startCount(server: Server, old: readonly ServerId[], context: RaftContext): void {
+  resetPeers(server)
   server.oldVotes = NO_VOTES
-  if (old.length === 0 || !breaks(server, 'keepOldVotes', context)) return
+  if (old.length === 0 || !breaksRule(server, 'keepOldVotes', context)) return
   for (const peer of server.peers) if (old.includes(peer.id)) peer.vote = 'granted'
 }
 
 /** The votes of its last election, if the next one follows directly or after a pre-vote. */
-export function oldVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
+export function previousElectionVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
   if (role === 'pre-candidate') return kept
   if (role !== 'candidate') return NO_VOTES
   return peers.filter(({ vote }) => vote === 'granted').map(({ id }) => id)
 }
 
 /** Also repeats an unanswered request (§5.1). */
-export function askForVote(server: Server, peer: Peer, context: Context): void {
+export function sendRequestVote(server: Server, peer: Peer, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate asks for votes')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
   context.out.send({
@@ -66,15 +66,15 @@ export function askForVote(server: Server, peer: Peer, context: Context): void {
 }
 
 /** §5.2, §5.4.1; Figure 2, "RequestVote RPC". A higher term has been adopted already, or is disregarded. */
-export function onRequestVote(server: Server, request: RequestVote, context: Context): void {
+export function onRequestVote(server: Server, request: RequestVote, context: RaftContext): void {
   const { out } = context
   const { candidateId: candidate, term } = request
-  const ballot = ballotFor(server, request, context)
+  const ballot = decideRequestVote(server, request, context)
   const { why } = ballot
   if (why === null) {
     const again = server.votedFor === candidate
-    if (!again) giveVote(server, candidate, context)
-    const broke = brokenRulesOf(ballot)
+    if (!again) grantVote(server, candidate, context)
+    const broke = brokenRulesField(ballot)
     out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...broke })
   } else {
     out.fact({ kind: 'VoteRefused', server: server.id, rule: ruleOf(why), candidate, term, why })
@@ -94,7 +94,7 @@ export function onRequestVote(server: Server, request: RequestVote, context: Con
  * Figure 2, "Followers": granting a vote restarts the timer. Repeating the answer does not: a candidate that cannot
  * hear its votes keeps asking, and would stop every voter from starting an election.
  */
-function giveVote(server: Server, candidate: ServerId, context: Context): void {
+function grantVote(server: Server, candidate: ServerId, context: RaftContext): void {
   server.votedFor = candidate
   context.out.persist(server)
   // It waits for that candidate now, and gives up its own pre-vote.
@@ -102,11 +102,12 @@ function giveVote(server: Server, candidate: ServerId, context: Context): void {
   setElectionTimer(server, context)
 }
 
-function ballotFor(server: Server, request: RequestVote, context: Context): Ballot {
+function decideRequestVote(server: Server, request: RequestVote, context: RaftContext): VoteDecision {
   const { currentTerm, votedFor, leaderId } = server
-  if (disregards(server, request, context)) return refuse({ kind: 'HearsLeader', leader: leaderId })
+  if (shouldDisregardVoteRequest(server, request, context))
+    return refuseVote({ kind: 'HearsLeader', leader: leaderId })
   assert(request.term <= currentTerm, 'higher terms are adopted before dispatch')
-  if (request.term < currentTerm) return refuse({ kind: 'StaleTerm', mine: currentTerm })
+  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
   return decideVote(server, request, votedFor === request.candidateId ? null : votedFor, context)
 }
 
@@ -117,11 +118,11 @@ function ruleOf(why: VoteRefusal): '§5.1' | '§5.2' | '§5.4.1' | 'D 4.2.3' {
 }
 
 /** §5.2: each voter counts once, and only in the election it voted in. */
-export function onRequestVoteReply(server: Server, reply: RequestVoteReply, context: Context): void {
+export function onRequestVoteReply(server: Server, reply: RequestVoteReply, context: RaftContext): void {
   const { out } = context
   const { id, currentTerm: term } = server
   const voter = reply.from
-  const peer = peerOf(server, voter)
+  const peer = findPeer(server, voter)
   const ignored = reasonToIgnore(server, reply, peer, context)
   if (ignored !== null || peer === undefined) {
     const why = ignored ?? 'OldElection'
@@ -134,7 +135,7 @@ export function onRequestVoteReply(server: Server, reply: RequestVoteReply, cont
     out.fact({ kind: 'VoteDenied', server: id, rule: '§5.2', voter, term })
     return
   }
-  out.fact({ kind: 'VoteCounted', server: id, rule: '§5.2', voter, term, ...tallyOf(server, context) })
+  out.fact({ kind: 'VoteCounted', server: id, rule: '§5.2', voter, term, ...tallyVotes(server, context) })
   becomeLeaderOnMajority(server, context)
 }
 
@@ -142,39 +143,39 @@ function reasonToIgnore(
   server: Server,
   reply: RequestVoteReply,
   peer: Peer | undefined,
-  { settings }: Context,
+  { settings }: RaftContext,
 ): 'OldElection' | 'NotCandidate' | 'CountedBefore' | null {
   if (reply.requestTerm !== server.currentTerm) return 'OldElection'
   // A voter stays in an earlier term only if it disregarded the request (D 4.2.3). Then it refuses.
-  if (reply.term < server.currentTerm && (reply.voteGranted || !protectsLeader(settings)))
+  if (reply.term < server.currentTerm && (reply.voteGranted || !isLeaderStickinessEnabled(settings)))
     return 'OldElection'
   if (server.role !== 'candidate') return 'NotCandidate'
   return peer?.vote === 'granted' || (peer?.vote === 'refused' && !reply.voteGranted) ? 'CountedBefore' : null
 }
 
 /** Whether a server voted for this candidate. Its own vote counts once it is on its disk. */
-function grants(server: Server, id: ServerId): boolean {
-  if (id !== server.id) return peerOf(server, id)?.vote === 'granted'
+function hasGrantedVote(server: Server, id: ServerId): boolean {
+  if (id !== server.id) return findPeer(server, id)?.vote === 'granted'
   return server.role !== 'candidate' || server.durableTerm === server.currentTerm
 }
 
 /** The votes so far and the votes needed, in each set of voters. */
-export function tallyOf(server: Server, { settings }: Context): Tally {
-  const { voters, next } = configuration(server)
-  const count = (set: readonly ServerId[]) => set.filter((id) => grants(server, id)).length
-  const needed = (set: readonly ServerId[]) => neededOf(set, shortOf(settings))
+export function tallyVotes(server: Server, { settings }: RaftContext): VoteTally {
+  const { voters, next } = currentConfiguration(server)
+  const count = (set: readonly ServerId[]) => set.filter((id) => hasGrantedVote(server, id)).length
+  const needed = (set: readonly ServerId[]) => quorumSize(set, allowedQuorumShortfall(settings))
   const joint = next === null ? null : { votes: count(next), needed: needed(next) }
   return { votes: count(voters), needed: needed(voters), joint }
 }
 
 /** Figure 2 wants a vote on disk before it is given. That includes a candidate's own. */
-export function countOwnVote(server: Server, context: Context): void {
+export function countOwnVote(server: Server, context: RaftContext): void {
   const { id, role, currentTerm: term, durableTerm } = server
   if (role !== 'candidate' || durableTerm !== term) return
-  context.out.fact({ kind: 'OwnVoteWritten', server: id, rule: '§5.2', term, ...tallyOf(server, context) })
+  context.out.fact({ kind: 'OwnVoteWritten', server: id, rule: '§5.2', term, ...tallyVotes(server, context) })
   becomeLeaderOnMajority(server, context)
 }
 
-function becomeLeaderOnMajority(server: Server, context: Context): void {
-  if (isEnough(server, (id) => grants(server, id), context)) becomeLeader(server, context)
+function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
+  if (isQuorumReached(server, (id) => hasGrantedVote(server, id), context)) becomeLeader(server, context)
 }

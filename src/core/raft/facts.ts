@@ -1,13 +1,13 @@
 import type { LogIndex, ServerId, Term } from '../base/ids.ts'
 import type { ClientFact, ReadFact } from './client-facts.ts'
-import type { ElectionFact, PreVoteFact, StandingFact } from './election-facts.ts'
+import type { ElectionFact, EligibilityFact, PreVoteFact } from './election-facts.ts'
 import type { MembershipFact, TransferFact } from './membership-facts.ts'
 import type { CommitFact, PerformanceFact, ReplicationFact } from './replication-facts.ts'
 import type { BreakableRule } from './settings.ts'
 import type { SnapshotFact } from './snapshot-facts.ts'
 
 /** § is a section of the paper, D one of the dissertation. */
-export type Rule =
+export type PaperSection =
   | '§5.1'
   | '§5.2'
   | '§5.3'
@@ -35,10 +35,10 @@ export type Rule =
  * What a server did and why. Every decision of the protocol reports one or more facts, and every caption is made of
  * them.
  */
-export type RaftFact = { readonly server: ServerId; readonly rule: Rule } & (
+export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection } & (
   | ElectionFact
   | PreVoteFact
-  | StandingFact
+  | EligibilityFact
   | ReplicationFact
   | PerformanceFact
   | SnapshotFact
@@ -48,16 +48,16 @@ export type RaftFact = { readonly server: ServerId; readonly rule: Rule } & (
   | ClientFact
   | ReadFact
   | RuleBrokenFact
-  | ImpossibleFact
+  | InvariantViolationFact
 )
 
 /** A broken rule made a difference. The facts after this one say which. */
 export type RuleBrokenFact = { readonly kind: 'RuleBroken'; readonly broken: BreakableRule }
 
 /** Raft rules this state out. The run stops at the event that caused it. */
-export type ImpossibleFact = { readonly kind: 'Impossible'; readonly what: Impossibility }
+export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly what: InvariantViolation }
 
-export type Impossibility =
+export type InvariantViolation =
   | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
   | { readonly kind: 'LeaderOverwrites'; readonly term: Term; readonly index: LogIndex }
   | { readonly kind: 'CommitMovesBack'; readonly from: LogIndex; readonly to: LogIndex }

@@ -1,10 +1,10 @@
 import { unreachable } from '../base/assert.ts'
-import { nameOf } from '../base/ids.ts'
-import type { Payload, Request, Result } from './commands.ts'
+import { formatNodeName } from '../base/ids.ts'
+import type { ClientCommand, CommandResult, EntryPayload } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
 /** What an entry carries, as a log cell shows it: `x←3`, `x?`, `x✕`, `x:3→5`, `no-op`. */
-export function commandText(payload: Payload): string {
+export function formatEntryPayload(payload: EntryPayload): string {
   switch (payload.kind) {
     case 'Put':
       return `${payload.key}←${payload.value}`
@@ -19,7 +19,7 @@ export function commandText(payload: Payload): string {
     case 'OpenSession':
       return 'session'
     case 'Configuration':
-      return shortMembers(payload.configuration)
+      return formatVoterIds(payload.configuration)
     case 'Recorded':
       return payload.text
     default:
@@ -28,11 +28,11 @@ export function commandText(payload: Payload): string {
 }
 
 /** `123`, or `123+1234` while both decide. */
-const shortMembers = ({ voters, next }: Configuration): string =>
+const formatVoterIds = ({ voters, next }: Configuration): string =>
   next === null ? voters.join('') : `${voters.join('')}+${next.join('')}`
 
 /** A request as people type it, and as sentences name it: `put x 3`. */
-export function commandWords(command: Request): string {
+export function formatClientCommand(command: ClientCommand): string {
   switch (command.kind) {
     case 'Put':
       return `put ${command.key} ${command.value}`
@@ -46,8 +46,8 @@ export function commandWords(command: Request): string {
       return 'open session'
     case 'ChangeMembers': {
       const changes = [
-        ...command.add.map((id) => `add ${nameOf(id)}`),
-        ...command.remove.map((id) => `remove ${nameOf(id)}`),
+        ...command.add.map((id) => `add ${formatNodeName(id)}`),
+        ...command.remove.map((id) => `remove ${formatNodeName(id)}`),
       ]
       return changes.join(', ')
     }
@@ -57,7 +57,7 @@ export function commandWords(command: Request): string {
 }
 
 /** The answer to a request: `done`, `x is 3`, `there is no x`. */
-export function resultText(command: Request, result: Result): string {
+export function formatCommandResult(command: ClientCommand, result: CommandResult): string {
   const key = 'key' in command ? command.key : ''
   switch (result.kind) {
     case 'Done':
@@ -71,15 +71,15 @@ export function resultText(command: Request, result: Result): string {
     case 'SessionExpired':
       return 'not done, the session is over'
     case 'ChangeRefused':
-      return `not done, ${whyNoChange(result.why)}`
+      return `not done, ${describeMembershipRefusal(result.why)}`
     default:
       return unreachable(result)
   }
 }
 
-type WhyNoChange = (Result & { kind: 'ChangeRefused' })['why']
+type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why']
 
-export function whyNoChange(why: WhyNoChange): string {
+export function describeMembershipRefusal(why: MembershipRefusalReason): string {
   switch (why) {
     case 'NotOneAtATime':
       return 'only one server may join or leave at a time'

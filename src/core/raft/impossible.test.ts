@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
-import { eraseFrom } from './append-entries.ts'
+import { eraseConflictingEntries } from './append-entries.ts'
 import { setCommitIndex } from './commit.ts'
-import { Impossible } from './effects.ts'
+import { InvariantViolationError } from './effects.ts'
 import { appendEntries, appendReply, follower, leader } from './testing/test-kit.ts'
 
-function impossible(act: () => void): Impossible {
+function impossible(act: () => void): InvariantViolationError {
   try {
     act()
   } catch (error) {
-    if (error instanceof Impossible) return error
+    if (error instanceof InvariantViolationError) return error
     throw error
   }
   throw new Error('nothing was thrown')
@@ -52,7 +52,9 @@ describe('guards that no message can reach through a correct server', () => {
   it('a leader that would overwrite its own entry: Leader Append-Only', () => {
     const bench = leader({ term: 4, log: '1144' })
     const request = appendEntries({ from: 3, term: 4, log: '1133', prev: 2 })
-    const { what } = impossible(() => eraseFrom(bench.server, request, logIndex(3), bench.context))
+    const { what } = impossible(() =>
+      eraseConflictingEntries(bench.server, request, logIndex(3), bench.context),
+    )
     expect(what).toEqual({ kind: 'LeaderOverwrites', term: 4, index: 3 })
     expect(bench.log).toBe('1144')
   })

@@ -1,17 +1,28 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, serverId, term } from '../base/ids.ts'
 import { copyServer } from './server.ts'
-import { acknowledge, appendMembers, members, membersOf } from './testing/members-kit.ts'
-import { installReply, installSnapshot, newest, refuse, sender } from './testing/snapshot-kit.ts'
+import {
+  acknowledgeEntries,
+  appendEntriesWithConfiguration,
+  membersOf,
+  testConfiguration,
+} from './testing/members-kit.ts'
+import {
+  installSnapshot,
+  installSnapshotReply,
+  lastSentToS2,
+  leaderSendingSnapshot,
+  rejectWithEmptyLog,
+} from './testing/snapshot-kit.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   clientRequest,
   follower,
   leader,
-  type Start,
+  type ServerTestBench,
+  type TestServerOptions,
 } from './testing/test-kit.ts'
 
 describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
@@ -27,7 +38,7 @@ describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
     expect(bench.log).toBe(after)
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4, log: { base: 4, baseTerm: 2 } })
     expect(bench.server.store).toEqual(new Map([['x', '2.4']]))
-    expect(bench.told('SnapshotInstalled')).toMatchObject([{ lastIncludedIndex: 4, kept, dropped }])
+    expect(bench.factsOfKind('SnapshotInstalled')).toMatchObject([{ lastIncludedIndex: 4, kept, dropped }])
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true, received: 100, rpcId: 1 }])
   })
 
@@ -45,10 +56,10 @@ describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
   })
 
   it('it is on disk before the answer leaves', () => {
-    const { deeds } = follower({ term: 7, log: '11' }).receive(installSnapshot({ log: '1122' }))
-    const stored = deeds.findIndex((deed) => deed.kind === 'stored')
+    const { effects } = follower({ term: 7, log: '11' }).receive(installSnapshot({ log: '1122' }))
+    const stored = effects.findIndex((deed) => deed.kind === 'stored')
     expect(stored).toBeGreaterThanOrEqual(0)
-    expect(stored).toBeLessThan(deeds.findIndex((deed) => deed.kind === 'sent'))
+    expect(stored).toBeLessThan(effects.findIndex((deed) => deed.kind === 'sent'))
   })
 
   it('what the state machine does then leaves the snapshot as it was', () => {
@@ -83,11 +94,13 @@ describe('a late snapshot moves nothing back (§7)', () => {
     { log: '1122', why: 'exactly what is committed' },
   ])('of $log, when 1122 is committed: $why', ({ log }) => {
     const bench = follower({ term: 7, log: '112233' })
-    bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).forget()
+    bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).clearEffects()
     const before = copyServer(bench.server)
     bench.receive(installSnapshot({ log }))
     expect(bench.server).toEqual(before)
-    expect(bench.told('SnapshotIgnored')).toMatchObject([{ lastIncludedIndex: log.length, commitIndex: 4 }])
+    expect(bench.factsOfKind('SnapshotIgnored')).toMatchObject([
+      { lastIncludedIndex: log.length, commitIndex: 4 },
+    ])
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true }])
   })
 
@@ -100,13 +113,15 @@ describe('a late snapshot moves nothing back (§7)', () => {
   it('the same one twice is installed once', () => {
     const request = installSnapshot({ log: '1122' })
     const bench = follower({ term: 7 }).receive(request, request)
-    expect(bench.told('SnapshotInstalled')).toHaveLength(1)
+    expect(bench.factsOfKind('SnapshotInstalled')).toHaveLength(1)
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true }, { done: true }])
   })
 
   it('one of an earlier term is refused (Figure 13, 1)', () => {
     const bench = follower({ term: 8, log: '11' }).receive(installSnapshot({ term: 7, log: '1122' }))
-    expect(bench.told('SnapshotRefused')).toMatchObject([{ why: { kind: 'StaleTerm', mine: 8, theirs: 7 } }])
+    expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
+      { why: { kind: 'StaleTerm', mine: 8, theirs: 7 } },
+    ])
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ term: 8, done: false, requestTerm: 7 }])
     expect(bench.server).toMatchObject({ leaderId: null, snapshot: null, log: { length: 2 } })
   })
@@ -128,13 +143,13 @@ describe('a snapshot comes from the leader (§5.1, §5.2)', () => {
 })
 
 describe('a snapshot brings its configuration (§7)', () => {
-  const configuration = { index: logIndex(3), configuration: members([1, 2, 3, 4]) }
+  const configuration = { index: logIndex(3), configuration: testConfiguration([1, 2, 3, 4]) }
 
   it('a new server learns the members from it, and can start elections from then on', () => {
     const bench = follower({ id: 4, voters: [], term: 7 })
     expect(bench.server.electionDue).toBe(Infinity)
     bench.receive(installSnapshot({ to: 4, log: '1122', configuration }))
-    expect(membersOf(bench)).toEqual(members([1, 2, 3, 4]))
+    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
     expect(bench.server.peers.map(({ id }) => id)).toEqual([1, 2, 3])
   })
@@ -151,17 +166,19 @@ describe('a snapshot brings its configuration (§7)', () => {
     { log: '1122', last: [1, 2], why: 'a log that agrees: the one behind the snapshot stays' },
   ])('$why', ({ log, last }) => {
     const bench = follower({ term: 7 })
-    bench.receive(appendMembers(members([1, 2]), { term: 7, log }))
+    bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log }))
     bench.receive(installSnapshot({ log: '1122', configuration }))
-    expect(membersOf(bench)).toEqual(members(last))
+    expect(membersOf(bench)).toEqual(testConfiguration(last))
     expect(bench.server.configurations[0]).toEqual(configuration)
   })
 
   it('and that one may still be rolled back, to the snapshot’s', () => {
-    const bench = follower({ term: 7 }).receive(appendMembers(members([1, 2]), { term: 7, log: '1122' }))
+    const bench = follower({ term: 7 }).receive(
+      appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log: '1122' }),
+    )
     bench.receive(installSnapshot({ log: '1122', configuration }))
     bench.receive(appendEntries({ from: 3, term: 8, log: '11228', prev: 4 }))
-    expect(membersOf(bench)).toEqual(members([1, 2, 3, 4]))
+    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
   })
 })
@@ -238,10 +255,10 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   it('nothing happens to the log before all of it is there', () => {
     const bench = follower({ term: 7, log: '113' }).receive(part(0, 40), part(40, 40), part(81, 19))
     expect([bench.log, bench.server.commitIndex, bench.server.snapshot]).toEqual(['113', 0, null])
-    expect(bench.told('SnapshotRefused')).toMatchObject([
+    expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
       { why: { kind: 'ChunkMissing', received: 80, offset: 81 } },
     ])
-    expect(bench.deeds.some(({ kind }) => kind === 'stored')).toBe(false)
+    expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
   })
 
   it('parts of another snapshot do not fit', () => {
@@ -256,7 +273,9 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   it('another leader begins anew, and what it sends from further on is refused', () => {
     const bench = follower({ term: 7 }).receive(part(0, 40), part(40, 60, { from: 3, term: 8 }))
     expect(bench.server).toMatchObject({ currentTerm: 8, leaderId: 3, commitIndex: 0 })
-    expect(bench.told('SnapshotRefused')).toMatchObject([{ why: { kind: 'ChunkMissing', received: 0 } }])
+    expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
+      { why: { kind: 'ChunkMissing', received: 0 } },
+    ])
     bench.receive(part(0, 30, { from: 3, term: 8 }))
     expect(bench.server.incoming).toMatchObject({ leader: 3, received: 30 })
   })
@@ -283,11 +302,11 @@ describe('a follower is sent a snapshot (§7)', () => {
     { next: 5, kind: 'AppendEntries' },
   ] as const)('of 112233, up to 3 in a snapshot, if it needs $next next: $kind', ({ next, kind }) => {
     const bench = leader({ term: 7, log: '112233', base: 3 }).wait(50_000)
-    const request = newest(bench, 'AppendEntries')
-    bench.forget()
+    const request = lastSentToS2(bench, 'AppendEntries')
+    bench.clearEffects()
     bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: next } }))
-    expect(bench.deeds.flatMap((deed) => (deed.kind === 'sent' ? [deed.message.kind] : []))).toEqual([kind])
-    if (kind === 'AppendEntries') expect(newest(bench, kind).prevLogIndex).toBe(next - 1)
+    expect(bench.effects.flatMap((deed) => (deed.kind === 'sent' ? [deed.message.kind] : []))).toEqual([kind])
+    if (kind === 'AppendEntries') expect(lastSentToS2(bench, kind).prevLogIndex).toBe(next - 1)
   })
 
   it.each([
@@ -301,42 +320,47 @@ describe('a follower is sent a snapshot (§7)', () => {
   ] as const)('backing up into it, by $backUp: $why', ({ backUp, conflict }) => {
     const bench = leader({ term: 7, log: '112233', base: 4, settings: { backUp } }).wait(50_000)
     while (bench.peer(2).mode !== 'snapshot') {
-      const request = newest(bench, 'AppendEntries')
+      const request = lastSentToS2(bench, 'AppendEntries')
       const at = Math.min(conflict.conflictIndex, request.prevLogIndex)
       bench.receive(appendReply(request, { conflict: { ...conflict, conflictIndex: at } }))
     }
-    expect(newest(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 4, lastIncludedTerm: 2 })
+    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({
+      lastIncludedIndex: 4,
+      lastIncludedTerm: 2,
+    })
   })
 
   it('it carries what Figure 13 says', () => {
-    const bench = sender()
+    const bench = leaderSendingSnapshot()
     const { snapshot } = bench.server
     const place = { lastIncludedIndex: 3, lastIncludedTerm: 2, offset: 0, bytes: 100, done: true }
-    expect(newest(bench, 'InstallSnapshot')).toMatchObject({ term: 7, leaderId: 1, ...place, snapshot })
-    expect(bench.told('SnapshotSent')).toMatchObject([{ to: 2, why: 'TooFarBehind', bytes: 100, total: 100 }])
+    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ term: 7, leaderId: 1, ...place, snapshot })
+    expect(bench.factsOfKind('SnapshotSent')).toMatchObject([
+      { to: 2, why: 'TooFarBehind', bytes: 100, total: 100 },
+    ])
   })
 
   it('meanwhile new entries wait, and heartbeats come bare, from where the log begins', () => {
-    const bench = sender().forget().receive(clientRequest()).wait(50_000)
+    const bench = leaderSendingSnapshot().clearEffects().receive(clientRequest()).wait(50_000)
     const sent = bench.sent('AppendEntries').filter(({ to }) => to === 2)
     expect(sent).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2, entries: [] }])
   })
 
   it('what has come to it too late for entries gets the snapshot when entries are due again', () => {
     const bench = leader({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(clientRequest())
-    acknowledge(bench, 3).wait(0)
+    acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(2)
-    bench.forget().wait(80_000)
-    expect(newest(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 2 })
+    bench.clearEffects().wait(80_000)
+    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 2 })
   })
 })
 
-const chunked: Start = { settings: { snapshotChunk: 40 } }
+const chunked: TestServerOptions = { settings: { snapshotChunk: 40 } }
 
 describe('sending in chunks (Figure 13)', () => {
   it('the next follows the answer, and the last is marked', () => {
-    const bench = sender(chunked)
-    for (let i = 0; i < 3; i++) bench.receive(installReply(newest(bench, 'InstallSnapshot')))
+    const bench = leaderSendingSnapshot(chunked)
+    for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     expect(bench.sent('InstallSnapshot')).toMatchObject([
       { offset: 0, bytes: 40, done: false },
       { offset: 40, bytes: 40, done: false },
@@ -346,57 +370,59 @@ describe('sending in chunks (Figure 13)', () => {
   })
 
   it('an unanswered one is repeated (§5.1)', () => {
-    const bench = sender({ settings: { ...chunked.settings, heartbeatInterval: 10_000_000 } })
-    bench.receive(installReply(newest(bench, 'InstallSnapshot')))
+    const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, heartbeatInterval: 10_000_000 } })
+    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     for (let round = 0; round < 10; round++) {
-      bench.forget().wait(80_000)
+      bench.clearEffects().wait(80_000)
       expect(bench.sent('InstallSnapshot')).toMatchObject([{ offset: 40 }])
-      expect(bench.told('SnapshotSent')).toMatchObject([{ why: 'Unanswered' }])
+      expect(bench.factsOfKind('SnapshotSent')).toMatchObject([{ why: 'Unanswered' }])
     }
   })
 
   it('two answers to a chunk that was sent twice bring the next once', () => {
-    const bench = sender(chunked)
-    const first = newest(bench, 'InstallSnapshot')
-    const second = newest(bench.wait(80_000), 'InstallSnapshot')
-    bench.forget().receive(installReply(first), installReply(second))
+    const bench = leaderSendingSnapshot(chunked)
+    const first = lastSentToS2(bench, 'InstallSnapshot')
+    const second = lastSentToS2(bench.wait(80_000), 'InstallSnapshot')
+    bench.clearEffects().receive(installSnapshotReply(first), installSnapshotReply(second))
     expect(bench.sent('InstallSnapshot')).toMatchObject([{ offset: 40 }])
-    expect(bench.told('SnapshotReplyIgnored')).toHaveLength(1)
+    expect(bench.factsOfKind('SnapshotReplyIgnored')).toHaveLength(1)
   })
 
   it('it gets through where every answer takes longer than rpcTimeout', () => {
-    const bench = sender(chunked)
+    const bench = leaderSendingSnapshot(chunked)
     for (let i = 0; i < 3; i++) {
-      const request = newest(bench, 'InstallSnapshot')
-      bench.wait(80_000).receive(installReply(request))
+      const request = lastSentToS2(bench, 'InstallSnapshot')
+      bench.wait(80_000).receive(installSnapshotReply(request))
     }
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', matchIndex: 3 })
   })
 
   it('a follower that lost chunks gets them again', () => {
-    const bench = sender(chunked).receive(installReply(newest(sender(chunked), 'InstallSnapshot')))
-    bench.receive(installReply(newest(bench, 'InstallSnapshot'), 0))
-    expect(newest(bench, 'InstallSnapshot')).toMatchObject({ offset: 0 })
+    const bench = leaderSendingSnapshot(chunked).receive(
+      installSnapshotReply(lastSentToS2(leaderSendingSnapshot(chunked), 'InstallSnapshot')),
+    )
+    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'), 0))
+    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0 })
   })
 
   it('an old answer that tells of less than is known takes nothing back', () => {
-    const bench = sender(chunked)
-    const first = newest(bench, 'InstallSnapshot')
+    const bench = leaderSendingSnapshot(chunked)
+    const first = lastSentToS2(bench, 'InstallSnapshot')
     bench.receive(
-      installReply(first),
-      installReply(newest(bench.receive(installReply(first)), 'InstallSnapshot')),
+      installSnapshotReply(first),
+      installSnapshotReply(lastSentToS2(bench.receive(installSnapshotReply(first)), 'InstallSnapshot')),
     )
-    bench.forget().receive(installReply(first), installReply(first, 0))
+    bench.clearEffects().receive(installSnapshotReply(first), installSnapshotReply(first, 0))
     expect(bench.sent('InstallSnapshot')).toEqual([])
     expect(bench.peer(2).sending?.offset).toBe(80)
   })
 
   it('the leader compacts again meanwhile: it finishes the one it began, then sends what is missing', () => {
-    const bench = sender({ settings: { ...chunked.settings, snapshotAt: 2 } })
+    const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, snapshotAt: 2 } })
     bench.receive(clientRequest())
-    acknowledge(bench, 3).wait(0)
+    acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(6)
-    for (let i = 0; i < 3; i++) bench.receive(installReply(newest(bench, 'InstallSnapshot')))
+    for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     const sent = bench
       .sent('InstallSnapshot')
       .map(({ lastIncludedIndex, offset }) => [lastIncludedIndex, offset])
@@ -412,18 +438,18 @@ describe('sending in chunks (Figure 13)', () => {
 
 describe('when it is there (§7)', () => {
   it('it counts as stored, and entries follow right after', () => {
-    const bench = sender()
-    const request = newest(bench, 'InstallSnapshot')
-    bench.receive(clientRequest()).forget().receive(installReply(request))
-    expect(bench.told('SnapshotAcknowledged')).toMatchObject([{ follower: 2, lastIncludedIndex: 3 }])
+    const bench = leaderSendingSnapshot()
+    const request = lastSentToS2(bench, 'InstallSnapshot')
+    bench.receive(clientRequest()).clearEffects().receive(installSnapshotReply(request))
+    expect(bench.factsOfKind('SnapshotAcknowledged')).toMatchObject([{ follower: 2, lastIncludedIndex: 3 }])
     expect(bench.peer(2).matchIndex).toBe(3)
     const entries = [{ index: 4 }, { index: 5 }, { index: 6 }]
-    expect(newest(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2, entries })
+    expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2, entries })
   })
 
   it('doubled answers move nothing more', () => {
-    const bench = sender()
-    const answer = installReply(newest(bench, 'InstallSnapshot'))
+    const bench = leaderSendingSnapshot()
+    const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
     const before = structuredClone(bench.receive(answer).peer(2))
     bench.receive(answer, answer)
     expect(bench.peer(2)).toEqual(before)
@@ -433,11 +459,11 @@ describe('when it is there (§7)', () => {
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
   ])('though its answer is lost, a heartbeat’s tells of it ($why)', ({ pipeline }) => {
-    const bench = sender({ settings: { pipeline } }).receive(clientRequest()).wait(50_000)
-    bench.forget().receive(appendReply(newest(bench.wait(50_000), 'AppendEntries')))
+    const bench = leaderSendingSnapshot({ settings: { pipeline } }).receive(clientRequest()).wait(50_000)
+    bench.clearEffects().receive(appendReply(lastSentToS2(bench.wait(50_000), 'AppendEntries')))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, sending: null })
     expect(bench.peer(2).mode).not.toBe('snapshot')
-    expect(bench.told('EntriesSent')).toMatchObject([{ to: 2, why: 'StillBehind' }])
+    expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 2, why: 'StillBehind' }])
   })
 
   it.each([
@@ -445,52 +471,56 @@ describe('when it is there (§7)', () => {
     { pipeline: 4, why: 'pipelined' },
   ])('a late answer to entries of before does not end the wait for it ($why)', ({ pipeline }) => {
     const bench = leader({ term: 7, log: '112233', base: 3, settings: { pipeline } }).wait(50_000)
-    const late = { ...newest(bench, 'AppendEntries'), prevLogIndex: logIndex(2) }
-    refuse(bench).receive(appendReply(late))
+    const late = { ...lastSentToS2(bench, 'AppendEntries'), prevLogIndex: logIndex(2) }
+    rejectWithEmptyLog(bench).receive(appendReply(late))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 2, mode: 'snapshot' })
-    bench.forget().wait(80_000).wait(0)
-    expect(newest(bench, 'InstallSnapshot')).toMatchObject({ offset: 0, lastIncludedIndex: 3 })
+    bench.clearEffects().wait(80_000).wait(0)
+    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0, lastIncludedIndex: 3 })
   })
 
   it('a refusal meanwhile is no news', () => {
-    const bench = sender().wait(50_000).forget()
+    const bench = leaderSendingSnapshot().wait(50_000).clearEffects()
     const before = structuredClone(bench.peer(2))
-    refuse(bench, newest(sender().wait(50_000), 'AppendEntries'))
+    rejectWithEmptyLog(bench, lastSentToS2(leaderSendingSnapshot().wait(50_000), 'AppendEntries'))
     expect(bench.peer(2)).toMatchObject({ ...before, ackedRpc: expect.any(Number), heardAt: bench.now })
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ why: 'SnapshotUnderWay' }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'SnapshotUnderWay' }])
   })
 
   it('an answer of a later term ends the leadership', () => {
-    const bench = sender()
-    bench.receive({ ...installReply(newest(bench, 'InstallSnapshot')), term: term(8), done: false })
+    const bench = leaderSendingSnapshot()
+    bench.receive({
+      ...installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')),
+      term: term(8),
+      done: false,
+    })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 8 })
   })
 
   it('an answer to an earlier term of the same leader counts for nothing', () => {
-    const bench = sender()
-    const request = newest(bench, 'InstallSnapshot')
-    bench.receive({ ...installReply(request), requestTerm: term(6) })
+    const bench = leaderSendingSnapshot()
+    const request = lastSentToS2(bench, 'InstallSnapshot')
+    bench.receive({ ...installSnapshotReply(request), requestTerm: term(6) })
     expect(bench.peer(2)).toMatchObject({ matchIndex: 0, mode: 'snapshot' })
   })
 
   it('one from a server that is no member any more, too', () => {
-    const bench = sender()
-    const answer = installReply(newest(bench, 'InstallSnapshot'))
-    bench.forget().receive({ ...answer, from: serverId(9) })
-    expect(bench.told('SnapshotReplyIgnored')).toMatchObject([{ follower: 9 }])
+    const bench = leaderSendingSnapshot()
+    const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
+    bench.clearEffects().receive({ ...answer, from: serverId(9) })
+    expect(bench.factsOfKind('SnapshotReplyIgnored')).toMatchObject([{ follower: 9 }])
   })
 })
 
 /** Delivers what S1 and S2 have to say to each other, at once, until they agree; fails if they never do. */
-function talk(one: Bench, two: Bench): void {
+function talk(one: ServerTestBench, two: ServerTestBench): void {
   for (let round = 0; round < 200; round++) {
     const requests = [...one.sent('AppendEntries'), ...one.sent('InstallSnapshot')].filter(
       ({ to }) => to === 2,
     )
-    two.forget().receive(...requests)
-    one.forget().receive(...two.sent('AppendEntriesReply'), ...two.sent('InstallSnapshotReply'))
+    two.clearEffects().receive(...requests)
+    one.clearEffects().receive(...two.sent('AppendEntriesReply'), ...two.sent('InstallSnapshotReply'))
     if (one.peer(2).matchIndex === one.server.log.length) return
-    if (!one.deeds.some((deed) => deed.kind === 'sent')) one.wait(50_000)
+    if (!one.effects.some((deed) => deed.kind === 'sent')) one.wait(50_000)
   }
   throw new Error('they never agree')
 }
@@ -539,19 +569,19 @@ it('parts of another snapshot do not fit, though it ends in the same term (Figur
 })
 
 it('an answer about the snapshot before says nothing about the one that is being sent', () => {
-  const bench = sender({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
-  const old = installReply(newest(bench, 'InstallSnapshot'))
-  acknowledge(bench.receive(clientRequest()), 3).wait(0)
-  for (let i = 0; i < 3; i++) bench.receive(installReply(newest(bench, 'InstallSnapshot')))
-  bench.forget().receive(old, { ...old, received: 100, done: true })
+  const bench = leaderSendingSnapshot({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
+  const old = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
+  acknowledgeEntries(bench.receive(clientRequest()), 3).wait(0)
+  for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+  bench.clearEffects().receive(old, { ...old, received: 100, done: true })
   expect(bench.peer(2).sending).toMatchObject({ offset: 0, snapshot: { lastIncludedIndex: 6 } })
   expect(bench.sent('InstallSnapshot')).toEqual([])
 })
 
 it('pipelined, entries follow a snapshot at once, even if earlier ones are unanswered (D 10.2.2)', () => {
   const bench = leader({ term: 7, log: '11223', settings: { pipeline: 1, snapshotAt: 1, noOp: true } })
-  acknowledge(bench, 3).wait(0).step({ kind: 'Heartbeat' })
-  const request = newest(bench, 'InstallSnapshot')
-  bench.receive(clientRequest()).forget().receive(installReply(request))
-  expect(newest(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 6, entries: [{ index: 7 }] })
+  acknowledgeEntries(bench, 3).wait(0).step({ kind: 'Heartbeat' })
+  const request = lastSentToS2(bench, 'InstallSnapshot')
+  bench.receive(clientRequest()).clearEffects().receive(installSnapshotReply(request))
+  expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 6, entries: [{ index: 7 }] })
 })

@@ -1,28 +1,33 @@
 import { assert } from '../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER } from '../base/ids.ts'
-import { breaks } from './broken-rules.ts'
-import type { Context } from './effects.ts'
+import { breaksRule } from './broken-rules.ts'
+import type { RaftContext } from './effects.ts'
 import { setElectionTimer } from './election-timer.ts'
-import { compactTo, logAfter, termAt } from './log.ts'
+import { compactLogTo, emptyLogAfterSnapshot, termAt } from './log.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts'
-import { acknowledge, forgetInFlight, remember } from './pipeline.ts'
-import { advanceMatch, endSnapshot } from './replication.ts'
-import { loadSnapshot, matchPeers, type Peer, peerOf, type Server } from './server.ts'
-import { configurationsOn, type Snapshot } from './snapshot.ts'
+import { clearInFlightRpcs, recordRpcReply, trackSentRpc } from './pipeline.ts'
+import { advanceMatchIndex, endSnapshotTransfer } from './replication.ts'
+import { findPeer, loadSnapshot, type Peer, type Server, syncPeersWithConfiguration } from './server.ts'
+import { listStoredConfigurations, type Snapshot } from './snapshot.ts'
 import type { SnapshotFact } from './snapshot-facts.ts'
 import { acknowledgeLeader } from './terms.ts'
 
-type WhySent = (SnapshotFact & { kind: 'SnapshotSent' })['why']
+type SnapshotSendReason = (SnapshotFact & { kind: 'SnapshotSent' })['why']
 
 /**
  * §7; Figure 13, from the sender's side: a follower that lacks entries the leader has compacted gets its snapshot.
  */
-export function sendSnapshot(server: Server, peer: Peer, why: WhySent, context: Context): void {
+export function sendSnapshot(
+  server: Server,
+  peer: Peer,
+  why: SnapshotSendReason,
+  context: RaftContext,
+): void {
   const { settings, now, out } = context
   const { id, currentTerm: term } = server
   if (peer.mode !== 'snapshot') {
     assert(server.snapshot !== null, 'a leader without the next entry has a snapshot')
-    forgetInFlight(peer)
+    clearInFlightRpcs(peer)
     peer.mode = 'snapshot'
     peer.sending = { snapshot: server.snapshot, offset: 0 }
   }
@@ -32,7 +37,7 @@ export function sendSnapshot(server: Server, peer: Peer, why: WhySent, context: 
   const rest = total - offset
   const bytes = settings.snapshotChunk === 0 ? rest : Math.min(rest, settings.snapshotChunk)
   server.lastRpcId++
-  remember(server, peer, logIndex(0), context)
+  trackSentRpc(server, peer, logIndex(0), context)
   peer.unanswered = server.lastRpcId
   peer.retryDue = (now + settings.rpcTimeout) as Micros
   peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
@@ -56,7 +61,7 @@ export function sendSnapshot(server: Server, peer: Peer, why: WhySent, context: 
 }
 
 /** Figure 13, from the receiver's side, in the figure's order. A higher term has been adopted already. */
-export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: Context): void {
+export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
   const { out } = context
   const { leaderId: leader, lastIncludedIndex, offset, bytes, snapshot } = request
   const { id, currentTerm: mine, commitIndex } = server
@@ -67,11 +72,11 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   }
   acknowledgeLeader(server, request, context)
   // This server has already committed everything in it: a late snapshot must not take it back.
-  if (lastIncludedIndex <= commitIndex && !breaks(server, 'acceptStaleSnapshot', context)) {
+  if (lastIncludedIndex <= commitIndex && !breaksRule(server, 'acceptStaleSnapshot', context)) {
     out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
     return reply(server, request, snapshot.bytes, true, context)
   }
-  const received = receivedOf(server, request)
+  const received = bytesReceived(server, request)
   if (offset > received) {
     const why = { kind: 'ChunkMissing', received, offset } as const
     out.fact({ kind: 'SnapshotRefused', server: id, rule: '§7', leader, why })
@@ -97,7 +102,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
 }
 
 /** How much of this snapshot has arrived. Another leader starts from the first byte (Figure 13, 2). */
-function receivedOf({ incoming }: Server, request: InstallSnapshot): number {
+function bytesReceived({ incoming }: Server, request: InstallSnapshot): number {
   if (incoming === null || incoming.leader !== request.leaderId) return 0
   const { snapshot, received } = incoming
   const isSame =
@@ -110,34 +115,38 @@ function receivedOf({ incoming }: Server, request: InstallSnapshot): number {
 function hasLastIncluded(
   server: Server,
   { lastIncludedIndex, lastIncludedTerm }: Snapshot,
-  context: Context,
+  context: RaftContext,
 ): boolean {
   const { log } = server
   if (lastIncludedIndex <= log.base || lastIncludedIndex > log.length) return false
   const isSameTerm = termAt(log, lastIncludedIndex) === lastIncludedTerm
-  return isSameTerm || breaks(server, 'ignoreSnapshotBoundary', context)
+  return isSameTerm || breaksRule(server, 'ignoreSnapshotBoundary', context)
 }
 
 /**
  * Figure 13, 5 to 8: if the log has the snapshot's last entry, it keeps those that follow. Otherwise it loses all.
  */
-function install(server: Server, { snapshot, leaderId: leader }: InstallSnapshot, context: Context): void {
+function install(
+  server: Server,
+  { snapshot, leaderId: leader }: InstallSnapshot,
+  context: RaftContext,
+): void {
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
   const { log, id } = server
   const agrees = hasLastIncluded(server, snapshot, context)
   const kept = agrees ? log.length - lastIncludedIndex : 0
   const dropped = agrees ? 0 : log.length - log.base
-  if (agrees) compactTo(log, lastIncludedIndex)
+  if (agrees) compactLogTo(log, lastIncludedIndex)
   else {
-    server.log = logAfter(lastIncludedIndex, lastIncludedTerm)
+    server.log = emptyLogAfterSnapshot(lastIncludedIndex, lastIncludedTerm)
     server.logVersion++
     server.durableIndex = logIndex(Math.min(server.durableIndex, lastIncludedIndex))
   }
   server.incoming = null
   server.snapshot = snapshot
   loadSnapshot(server, snapshot)
-  server.configurations = configurationsOn(snapshot.configuration, server)
-  matchPeers(server, context.now)
+  server.configurations = listStoredConfigurations(snapshot.configuration, server)
+  syncPeersWithConfiguration(server, context.now)
   if (server.electionDue === NEVER) setElectionTimer(server, context)
   context.out.persist(server)
   context.out.fact({
@@ -157,7 +166,7 @@ function reply(
   request: InstallSnapshot,
   received: number,
   done: boolean,
-  { out }: Context,
+  { out }: RaftContext,
 ): void {
   const { id: from, currentTerm: term, leaderId: leader } = server
   const { from: to, lastIncludedIndex, rpcId, term: requestTerm } = request
@@ -166,15 +175,19 @@ function reply(
 }
 
 /** §7: an answered chunk is followed by the next one, and the last chunk by entries. */
-export function onInstallSnapshotReply(server: Server, answer: InstallSnapshotReply, context: Context): void {
+export function onInstallSnapshotReply(
+  server: Server,
+  answer: InstallSnapshotReply,
+  context: RaftContext,
+): void {
   const { id } = server
   const { from: follower, lastIncludedIndex, rpcId, requestTerm, term, done, received } = answer
-  const peer = peerOf(server, follower)
+  const peer = findPeer(server, follower)
   // With `ignoreTermsInReplies`, a reply of a later term still counts as an answer, but for nothing else.
   const isCurrent = server.role === 'leader' && requestTerm === server.currentTerm && term >= requestTerm
-  if (isCurrent && peer !== undefined) acknowledge(peer, rpcId, context)
+  if (isCurrent && peer !== undefined) recordRpcReply(peer, rpcId, context)
   const sending = isCurrent && term === requestTerm ? (peer?.sending ?? null) : null
-  if (peer === undefined || sending === null || !isNew(peer, sending, answer)) {
+  if (peer === undefined || sending === null || !isFreshReply(peer, sending, answer)) {
     const late = isCurrent && term > requestTerm ? ({ laterTerm: true } as const) : {}
     context.out.fact({ kind: 'SnapshotReplyIgnored', server: id, rule: '§7', follower, ...late })
   } else if (done) onSnapshotStored(server, peer, lastIncludedIndex, context)
@@ -185,7 +198,7 @@ export function onInstallSnapshotReply(server: Server, answer: InstallSnapshotRe
 }
 
 /** An answer to an earlier RPC counts only if it confirms more bytes. The latest answer always counts. */
-function isNew(
+function isFreshReply(
   { unanswered }: Peer,
   { snapshot, offset }: NonNullable<Peer['sending']>,
   { lastIncludedIndex, done, received, rpcId }: InstallSnapshotReply,
@@ -194,10 +207,15 @@ function isNew(
   return done || received > offset || rpcId === unanswered
 }
 
-function onSnapshotStored(server: Server, peer: Peer, lastIncludedIndex: LogIndex, { out }: Context): void {
+function onSnapshotStored(
+  server: Server,
+  peer: Peer,
+  lastIncludedIndex: LogIndex,
+  { out }: RaftContext,
+): void {
   const { id: follower } = peer
-  endSnapshot(peer)
+  endSnapshotTransfer(peer)
   out.fact({ kind: 'SnapshotAcknowledged', server: server.id, rule: '§7', follower, lastIncludedIndex })
-  if (lastIncludedIndex > peer.matchIndex) advanceMatch(peer, lastIncludedIndex)
+  if (lastIncludedIndex > peer.matchIndex) advanceMatchIndex(peer, lastIncludedIndex)
   peer.sendReason = 'AfterSnapshot'
 }

@@ -1,11 +1,11 @@
 import { unreachable } from '../base/assert.ts'
-import type { Command, Result } from './commands.ts'
+import type { CommandResult, KeyValueCommand } from './commands.ts'
 
 /** Every server's state machine (§2): the same commands in the same order give the same contents. */
-export type KeyValues = Map<string, string>
+export type KeyValueStore = Map<string, string>
 
 /** Applies one committed command and returns its answer, which depends on nothing else. */
-export function applyCommand(store: KeyValues, command: Command): Result {
+export function applyCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
   switch (command.kind) {
     case 'Put':
       store.set(command.key, command.value)

@@ -1,16 +1,16 @@
 import { assert } from '../base/assert.ts'
 import { logIndex, NEVER, type ServerId } from '../base/ids.ts'
 import { setQuorumTimer } from './check-quorum.ts'
-import type { Payload, RequestId } from './commands.ts'
-import { votersOf } from './configuration.ts'
-import type { Context } from './effects.ts'
-import { append, type Entry, lastIndex } from './log.ts'
-import { configuration, isMember, queueSend, renewPeers, type Server } from './server.ts'
+import type { EntryPayload, RequestId } from './commands.ts'
+import { listVoters } from './configuration.ts'
+import type { RaftContext } from './effects.ts'
+import { appendToLog, type LogEntry, lastIndex } from './log.ts'
+import { currentConfiguration, isVotingMember, queueSend, resetPeers, type Server } from './server.ts'
 
 /** §5.2; Figure 2, "Volatile state on leaders", and "Leaders: Upon election: send initial … heartbeat". */
-export function becomeLeader(server: Server, context: Context): void {
+export function becomeLeader(server: Server, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate becomes leader')
-  const voters: ServerId[] = isMember(server) ? [server.id] : []
+  const voters: ServerId[] = isVotingMember(server) ? [server.id] : []
   for (const peer of server.peers) if (peer.vote === 'granted') voters.push(peer.id)
   server.role = 'leader'
   server.leaderId = server.id
@@ -18,18 +18,18 @@ export function becomeLeader(server: Server, context: Context): void {
   server.lastRpcId = 0
   server.heldBack = logIndex(0)
   server.leaseOver = false
-  renewPeers(server)
+  resetPeers(server)
   for (const peer of server.peers) peer.heardAt = context.now
   setQuorumTimer(server, context)
   const { id, currentTerm: term } = server
-  const servers = votersOf(configuration(server)).length
+  const servers = listVoters(currentConfiguration(server)).length
   context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })
   if (context.settings.noOp) appendNoOp(server, context)
   queueSend(server.peers, 'Heartbeat')
 }
 
 /** §8: with an entry of its own term, the leader learns what is committed without waiting for a client. */
-function appendNoOp(server: Server, context: Context): void {
+function appendNoOp(server: Server, context: RaftContext): void {
   const { index, term } = appendOwnEntry(server, { kind: 'NoOp' }, null, context)
   context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
 }
@@ -37,12 +37,12 @@ function appendNoOp(server: Server, context: Context): void {
 /** §5.3: a leader adds an entry of its own term to its log. The caller has it sent to the followers. */
 export function appendOwnEntry(
   server: Server,
-  command: Payload,
+  command: EntryPayload,
   request: RequestId | null,
-  context: Context,
-): Entry {
+  context: RaftContext,
+): LogEntry {
   const entry = { index: logIndex(lastIndex(server.log) + 1), term: server.currentTerm, command, request }
-  append(server.log, entry)
+  appendToLog(server.log, entry)
   context.out.persist(server)
   return entry
 }

@@ -2,29 +2,30 @@ import { describe, expect, it } from 'vitest'
 import { clientId, logIndex, term } from '../base/ids.ts'
 import type { RequestId } from './commands.ts'
 import {
-  append,
-  compactTo,
-  type Entry,
+  appendToLog,
+  compactLogTo,
+  copyLog,
   emptyLog,
+  emptyLogAfterSnapshot,
   entriesBetween,
   entryAt,
   firstIndex,
   firstIndexOfTerm,
+  type LogEntry,
   lastIndex,
   lastIndexOfTerm,
   lastTerm,
-  logAfter,
-  sliceOf,
   termAt,
-  truncateFrom,
+  truncateLogFrom,
 } from './log.ts'
-import { entriesOf, logOf, termsOf } from './testing/test-kit.ts'
+import { entriesFromTerms, formatLogTerms, logFromTerms } from './testing/test-kit.ts'
 
-const entry = (digit: string, index: number) => entriesOf(digit, index)[0] as ReturnType<typeof entryAt>
+const entry = (digit: string, index: number) =>
+  entriesFromTerms(digit, index)[0] as ReturnType<typeof entryAt>
 
 describe('a log (§5.3)', () => {
   it('counts from 1, and has term 0 before its first entry', () => {
-    const log = logOf('1123')
+    const log = logFromTerms('1123')
     expect([lastIndex(log), lastTerm(log), termAt(log, logIndex(0)), termAt(log, logIndex(3))]).toEqual([
       4, 3, 0, 2,
     ])
@@ -32,16 +33,16 @@ describe('a log (§5.3)', () => {
   })
 
   it.each([0, 5])('has no entry %i', (index) => {
-    expect(() => entryAt(logOf('1123'), logIndex(index))).toThrow('Assertion failed')
+    expect(() => entryAt(logFromTerms('1123'), logIndex(index))).toThrow('Assertion failed')
   })
 
   it('takes entries only in order', () => {
-    expect(() => append(logOf('11'), entry('1', 4))).toThrow('in order')
+    expect(() => appendToLog(logFromTerms('11'), entry('1', 4))).toThrow('in order')
   })
 
   it('gives a stretch of entries, and none from behind its end', () => {
-    const log = logOf('1123')
-    truncateFrom(log, logIndex(4))
+    const log = logFromTerms('1123')
+    truncateLogFrom(log, logIndex(4))
     const stretch = (from: number, to: number) =>
       entriesBetween(log, logIndex(from), logIndex(to)).map(({ index }) => index)
     expect([stretch(2, 3), stretch(3, 9), stretch(4, 9), stretch(3, 2)]).toEqual([[2, 3], [3], [], []])
@@ -53,7 +54,7 @@ describe('a log (§5.3)', () => {
     ['1122233', 1, 1],
     ['1111', 4, 1],
   ])('in %s the run of entry %i begins at %i', (terms, index, first) => {
-    expect(firstIndexOfTerm(logOf(terms), logIndex(index))).toBe(first)
+    expect(firstIndexOfTerm(logFromTerms(terms), logIndex(index))).toBe(first)
   })
 
   it.each([
@@ -64,53 +65,53 @@ describe('a log (§5.3)', () => {
     ['1122244', 4, 99, 7],
     ['', 1, 3, null],
   ])('in %s the last entry of term %i up to %i is %s', (terms, wanted, from, last) => {
-    expect(lastIndexOfTerm(logOf(terms), term(wanted), logIndex(from))).toBe(last)
+    expect(lastIndexOfTerm(logFromTerms(terms), term(wanted), logIndex(from))).toBe(last)
   })
 })
 
 /** A third entry that came from a client. */
-const requested = (value: string): Entry => ({
+const requested = (value: string): LogEntry => ({
   index: logIndex(3),
   term: term(2),
   command: { kind: 'Put', key: 'x', value },
   request: { client: clientId(11), serial: 1, session: null, firstOpen: 1 },
 })
 
-const ofRequest = (other: Partial<RequestId>): Entry => {
+const ofRequest = (other: Partial<RequestId>): LogEntry => {
   const entry = requested('v')
   return { ...entry, request: entry.request && { ...entry.request, ...other } }
 }
 
 describe('holders of one log do not disturb each other', () => {
   it('one appends, the other keeps its end', () => {
-    const log = logOf('11')
-    const kept = sliceOf(log)
-    append(log, entry('2', 3))
-    expect([termsOf(log), termsOf(kept)]).toEqual(['112', '11'])
+    const log = logFromTerms('11')
+    const kept = copyLog(log)
+    appendToLog(log, entry('2', 3))
+    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['112', '11'])
   })
 
   it('both append, each its own', () => {
-    const log = logOf('11')
-    const other = sliceOf(log)
-    append(log, entry('2', 3))
-    append(other, entry('3', 3))
-    expect([termsOf(log), termsOf(other)]).toEqual(['112', '113'])
+    const log = logFromTerms('11')
+    const other = copyLog(log)
+    appendToLog(log, entry('2', 3))
+    appendToLog(other, entry('3', 3))
+    expect([formatLogTerms(log), formatLogTerms(other)]).toEqual(['112', '113'])
   })
 
   it('one erases and writes anew, the other keeps what was', () => {
-    const log = logOf('1122')
-    const kept = sliceOf(log)
-    truncateFrom(log, logIndex(3))
-    append(log, entry('3', 3))
-    append(log, entry('3', 4))
-    expect([termsOf(log), termsOf(kept)]).toEqual(['1133', '1122'])
+    const log = logFromTerms('1122')
+    const kept = copyLog(log)
+    truncateLogFrom(log, logIndex(3))
+    appendToLog(log, entry('3', 3))
+    appendToLog(log, entry('3', 4))
+    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['1133', '1122'])
   })
 
   it('both append the same, and share it', () => {
-    const log = logOf('11')
-    const other = sliceOf(log)
-    append(log, requested('v'))
-    append(other, requested('v'))
+    const log = logFromTerms('11')
+    const other = copyLog(log)
+    appendToLog(log, requested('v'))
+    appendToLog(other, requested('v'))
     expect(other).toEqual(log)
     expect(other.buffer).toBe(log.buffer)
   })
@@ -124,18 +125,18 @@ describe('holders of one log do not disturb each other', () => {
     ['no request', { ...requested('v'), request: null }],
     ['another term', { ...requested('v'), term: term(3) }],
   ])('both append, alike but for %s, each its own', (_, entry) => {
-    const log = logOf('11')
-    const other = sliceOf(log)
-    append(log, requested('v'))
-    append(other, entry)
+    const log = logFromTerms('11')
+    const other = copyLog(log)
+    appendToLog(log, requested('v'))
+    appendToLog(other, entry)
     expect([log.buffer[2], other.buffer[2]]).toEqual([requested('v'), entry])
   })
 })
 
 /** A log with its first `base` entries in a snapshot. */
 function compacted(terms: string, base: number) {
-  const log = logOf(terms)
-  compactTo(log, logIndex(base))
+  const log = logFromTerms(terms)
+  compactLogTo(log, logIndex(base))
   return log
 }
 
@@ -146,7 +147,7 @@ describe('a log after a snapshot (§7)', () => {
     { terms: '1123', base: 4, after: '', last: [4, 3], first: 5 },
   ])('$terms up to $base: what stays is $after, and its end is where it was', (row) => {
     const log = compacted(row.terms, row.base)
-    expect(termsOf(log)).toBe(row.after)
+    expect(formatLogTerms(log)).toBe(row.after)
     expect([lastIndex(log), lastTerm(log)]).toEqual(row.last)
     expect(firstIndex(log)).toBe(row.first)
   })
@@ -160,24 +161,29 @@ describe('a log after a snapshot (§7)', () => {
 
   it('can be compacted again', () => {
     const log = compacted('112345', 2)
-    compactTo(log, logIndex(4))
-    expect([log.base, log.baseTerm, termsOf(log), entryAt(log, logIndex(5)).index]).toEqual([4, 3, '45', 5])
+    compactLogTo(log, logIndex(4))
+    expect([log.base, log.baseTerm, formatLogTerms(log), entryAt(log, logIndex(5)).index]).toEqual([
+      4,
+      3,
+      '45',
+      5,
+    ])
     for (const nothing of [4, 7])
-      expect(() => compactTo(log, logIndex(nothing))).toThrow('something to compact')
+      expect(() => compactLogTo(log, logIndex(nothing))).toThrow('something to compact')
   })
 
   it('takes entries after it', () => {
-    const log = logAfter(logIndex(4), term(3))
+    const log = emptyLogAfterSnapshot(logIndex(4), term(3))
     expect([lastIndex(log), lastTerm(log)]).toEqual([4, 3])
-    expect(() => append(log, entry('3', 4))).toThrow('in order')
-    append(log, entry('3', 5))
-    expect([termsOf(log), entryAt(log, logIndex(5)).index]).toEqual(['3', 5])
+    expect(() => appendToLog(log, entry('3', 4))).toThrow('in order')
+    appendToLog(log, entry('3', 5))
+    expect([formatLogTerms(log), entryAt(log, logIndex(5)).index]).toEqual(['3', 5])
   })
 
   it('loses entries after the snapshot, never those in it', () => {
     const log = compacted('1123', 2)
-    expect(() => truncateFrom(log, logIndex(2))).toThrow('something to remove')
-    truncateFrom(log, logIndex(3))
+    expect(() => truncateLogFrom(log, logIndex(2))).toThrow('something to remove')
+    truncateLogFrom(log, logIndex(3))
     expect([lastIndex(log), lastTerm(log)]).toEqual([2, 1])
   })
 
@@ -215,21 +221,21 @@ describe('a log after a snapshot (§7)', () => {
   })
 
   it('one holder compacts, appends and erases; the other keeps what was', () => {
-    const log = logOf('1122')
-    const kept = sliceOf(log)
-    compactTo(log, logIndex(2))
-    append(log, entry('3', 5))
-    expect([termsOf(log), termsOf(kept), kept.base]).toEqual(['223', '1122', 0])
-    truncateFrom(log, logIndex(3))
-    append(log, entry('4', 3))
-    expect([termsOf(log), termsOf(kept)]).toEqual(['4', '1122'])
+    const log = logFromTerms('1122')
+    const kept = copyLog(log)
+    compactLogTo(log, logIndex(2))
+    appendToLog(log, entry('3', 5))
+    expect([formatLogTerms(log), formatLogTerms(kept), kept.base]).toEqual(['223', '1122', 0])
+    truncateLogFrom(log, logIndex(3))
+    appendToLog(log, entry('4', 3))
+    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['4', '1122'])
   })
 
   it('entries behind a shortened slice do not come back with compaction', () => {
-    const log = logOf('112222')
-    truncateFrom(log, logIndex(5))
-    compactTo(log, logIndex(2))
-    append(log, entry('3', 5))
-    expect([termsOf(log), lastIndex(log)]).toEqual(['223', 5])
+    const log = logFromTerms('112222')
+    truncateLogFrom(log, logIndex(5))
+    compactLogTo(log, logIndex(2))
+    appendToLog(log, entry('3', 5))
+    expect([formatLogTerms(log), lastIndex(log)]).toEqual(['223', 5])
   })
 })

@@ -1,13 +1,13 @@
-import { AssertionFailed, assert } from '../base/assert.ts'
+import { AssertionFailedError, assert } from '../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../base/ids.ts'
-import { isSamePayload, type Payload, type RequestId } from './commands.ts'
+import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
 
 /** One entry of a log (§5.3). Never changed once made, so servers, messages and keyframes share it. */
-export interface Entry {
+export interface LogEntry {
   readonly index: LogIndex
   /** The term in which a leader received it. */
   readonly term: Term
-  readonly command: Payload
+  readonly command: EntryPayload
   /** The client request that brought it; `null` if there was none. */
   readonly request: RequestId | null
 }
@@ -18,7 +18,7 @@ export interface Entry {
  * the others never change. If a snapshot replaces the first `base` entries (§7), `buffer[0]` is entry `base + 1`.
  */
 export interface Log {
-  buffer: Entry[]
+  buffer: LogEntry[]
   /** The index of the last entry, counted from the first one, compacted or not. */
   length: number
   /** The snapshot's lastIncludedIndex; 0 without a snapshot. */
@@ -30,7 +30,7 @@ export interface Log {
 export const emptyLog = (): Log => ({ buffer: [], length: 0, base: logIndex(0), baseTerm: term(0) })
 
 /** An independent log with the same entries. It shares the array, so a long log costs no more than a short one. */
-export const sliceOf = ({ buffer, length, base, baseTerm }: Log): Log => ({ buffer, length, base, baseTerm })
+export const copyLog = ({ buffer, length, base, baseTerm }: Log): Log => ({ buffer, length, base, baseTerm })
 
 export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
 
@@ -45,23 +45,23 @@ export function termAt(log: Log, index: LogIndex): Term {
   return index === log.base ? log.baseTerm : entryAt(log, index).term
 }
 
-export function entryAt(log: Log, index: LogIndex): Entry {
-  if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as Entry
-  throw new AssertionFailed(`the log has an entry ${index}`)
+export function entryAt(log: Log, index: LogIndex): LogEntry {
+  if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as LogEntry
+  throw new AssertionFailedError(`the log has an entry ${index}`)
 }
 
 /** The entries `from` to `to`, both included, as far as the log has them. */
-export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly Entry[] {
+export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly LogEntry[] {
   const first = Math.max(from - 1 - log.base, 0)
-  return from > to ? NONE : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.base))
+  return from > to ? NO_ENTRIES : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.base))
 }
-const NONE: readonly Entry[] = []
+const NO_ENTRIES: readonly LogEntry[] = []
 
-export function append(log: Log, entry: Entry): void {
+export function appendToLog(log: Log, entry: LogEntry): void {
   assert(entry.index === log.length + 1, 'entries are appended in order')
   const at = log.length - log.base
   if (log.buffer.length > at) {
-    if (isSame(log.buffer[at] as Entry, entry)) {
+    if (isSameEntry(log.buffer[at] as LogEntry, entry)) {
       log.length++
       return
     }
@@ -72,7 +72,7 @@ export function append(log: Log, entry: Entry): void {
 }
 
 /** Replayed histories append equal entries, which can share one object. */
-function isSame(a: Entry, b: Entry): boolean {
+function isSameEntry(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   if (a.term !== b.term || !isSameRequest(a.request, b.request)) return false
   return isSamePayload(a.command, b.command)
@@ -86,13 +86,13 @@ function isSameRequest(a: RequestId | null, b: RequestId | null): boolean {
 }
 
 /** Removes the entry at `index` and all that follow it (§5.3). */
-export function truncateFrom(log: Log, index: LogIndex): void {
+export function truncateLogFrom(log: Log, index: LogIndex): void {
   assert(index > log.base && index <= log.length, 'there is something to remove')
   log.length = index - 1
 }
 
 /** Drops the entries up to `index`, which a snapshot now replaces (§7). */
-export function compactTo(log: Log, index: LogIndex): void {
+export function compactLogTo(log: Log, index: LogIndex): void {
   assert(index > log.base && index <= log.length, 'there is something to compact')
   log.baseTerm = termAt(log, index)
   log.buffer = log.buffer.slice(index - log.base, log.length - log.base)
@@ -100,7 +100,7 @@ export function compactTo(log: Log, index: LogIndex): void {
 }
 
 /** An empty log after a snapshot (§7). */
-export const logAfter = (base: LogIndex, baseTerm: Term): Log => ({
+export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
   buffer: [],
   length: base,
   base,

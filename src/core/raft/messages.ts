@@ -1,12 +1,12 @@
-import type { Address, ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
-import type { Request, Result } from './commands.ts'
-import type { Entry } from './log.ts'
+import type { ClientId, LogIndex, NodeId, ServerId, Term } from '../base/ids.ts'
+import type { ClientCommand, CommandResult } from './commands.ts'
+import type { LogEntry } from './log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** What every message carries. */
 interface Envelope {
-  readonly from: Address
-  readonly to: Address
+  readonly from: NodeId
+  readonly to: NodeId
   /** The leader of the current term, if the sender knows it. */
   readonly leader: ServerId | null
 }
@@ -55,7 +55,7 @@ export interface AppendEntries extends PeerEnvelope {
   readonly leaderId: ServerId
   readonly prevLogIndex: LogIndex
   readonly prevLogTerm: Term
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LogEntry[]
   readonly leaderCommit: LogIndex
   /** Pairs the reply with its request. Starts at 1 in each term. */
   readonly rpcId: number
@@ -72,11 +72,11 @@ export interface AppendEntriesReply extends PeerEnvelope {
   /** If the request was accepted, the logs agree up to here: its prevLogIndex + its number of entries. */
   readonly lastVouchedIndex: LogIndex
   /** If the consistency check failed (§5.3): where the leader should try next. */
-  readonly conflict: Conflict | null
+  readonly conflict: LogConflictHint | null
 }
 
 /** §5.3, last paragraphs: lets the leader skip a whole term at a time. */
-export interface Conflict {
+export interface LogConflictHint {
   /** The term of the conflicting entry; `null` if the log is too short to have one. */
   readonly conflictTerm: Term | null
   /** The first entry of that term in the follower's log; if the log is too short, its last index + 1. */
@@ -123,7 +123,7 @@ export interface ClientRequest extends Envelope {
   readonly serial: number
   readonly session: LogIndex | null
   readonly firstOpen: number
-  readonly command: Request
+  readonly command: ClientCommand
 }
 
 /** The answer: a result, or the leader that the client should ask. */
@@ -132,7 +132,7 @@ export interface ClientReply extends Envelope {
   readonly from: ServerId
   readonly to: ClientId
   readonly serial: number
-  readonly result: Result | null
+  readonly result: CommandResult | null
   /** The result includes all entries up to here; 0 without a result. */
   readonly upTo: LogIndex
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { acknowledge } from './testing/members-kit.ts'
-import { candidate, clientRequest, leader, type Start, voteReply } from './testing/test-kit.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
+import { candidate, clientRequest, leader, type TestServerOptions, voteReply } from './testing/test-kit.ts'
 
 const settings = { noOp: true }
 
 /** Just elected, with nothing forgotten of how it began. */
-const elected = (start: Start = {}) =>
+const elected = (start: TestServerOptions = {}) =>
   candidate({ term: 4, settings, ...start }).receive(voteReply({ term: 4 }))
 
 describe('a leader begins its term with an entry of its own (§8, D 6.4)', () => {
@@ -16,7 +16,7 @@ describe('a leader begins its term with an entry of its own (§8, D 6.4)', () =>
       ...{ index: 3, term: 4 },
       ...{ command: { kind: 'NoOp' }, request: null },
     })
-    expect(bench.told('NoOpAppended')).toEqual([
+    expect(bench.factsOfKind('NoOpAppended')).toEqual([
       { kind: 'NoOpAppended', server: 1, rule: '§8', index: 3, term: 4 },
     ])
   })
@@ -25,18 +25,18 @@ describe('a leader begins its term with an entry of its own (§8, D 6.4)', () =>
     const bench = elected({ log: '13' })
     const carried = { term: 4, prevLogIndex: 2, entries: [{ command: { kind: 'NoOp' } }] }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3].map((to) => ({ to, ...carried })))
-    expect(bench.deeds.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', log: '134' })
+    expect(bench.effects.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', log: '134' })
   })
 
   it('once a majority has it, all the tail of earlier terms is committed with it (§5.4.2)', () => {
     const bench = elected({ log: '13' })
-    expect(acknowledge(bench, 2, 2).server.commitIndex).toBe(0)
-    expect(acknowledge(bench, 2, 3).server.commitIndex).toBe(3)
-    expect(bench.told('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
+    expect(acknowledgeEntries(bench, 2, 2).server.commitIndex).toBe(0)
+    expect(acknowledgeEntries(bench, 2, 3).server.commitIndex).toBe(3)
+    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
   })
 
   it('it changes nothing, and no client gets an answer', () => {
-    const bench = acknowledge(elected(), 2)
+    const bench = acknowledgeEntries(elected(), 2)
     expect(bench.server).toMatchObject({ lastApplied: 1, store: new Map(), sessions: new Map() })
     expect(bench.sent('ClientReply')).toEqual([])
   })
@@ -54,9 +54,9 @@ describe('a leader begins its term with an entry of its own (§8, D 6.4)', () =>
   })
 
   it('off, the tail stays uncommitted until a client comes', () => {
-    const bench = acknowledge(leader({ term: 4, log: '13' }), 2)
+    const bench = acknowledgeEntries(leader({ term: 4, log: '13' }), 2)
     expect(bench.log).toBe('13')
     expect(bench.server.commitIndex).toBe(0)
-    expect(acknowledge(bench.receive(clientRequest()), 2).server.commitIndex).toBe(3)
+    expect(acknowledgeEntries(bench.receive(clientRequest()), 2).server.commitIndex).toBe(3)
   })
 })

@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex, type Micros } from '../base/ids.ts'
-import type { Context } from './effects.ts'
+import type { RaftContext } from './effects.ts'
 import type { PerformanceFact } from './replication-facts.ts'
-import { NONE_IN_FLIGHT, type Peer, type Server } from './server.ts'
+import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from './server.ts'
 
 /*
  * D 10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
@@ -11,12 +11,12 @@ import { NONE_IN_FLIGHT, type Peer, type Server } from './server.ts'
  */
 
 /** The most unanswered messages to remember of a follower. */
-const REMEMBERED = 64
+const MAX_TRACKED_RPCS = 64
 
-type WhyMode = (PerformanceFact & { kind: 'ModeChanged' })['why']
+type ModeChangeReason = (PerformanceFact & { kind: 'ModeChanged' })['why']
 
 /** Whether the leader may send this follower more entries now. */
-export function hasRoom(peer: Peer, { settings: { pipeline } }: Context): boolean {
+export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: RaftContext): boolean {
   if (pipeline === 0) return true
   let withEntries = 0
   for (const { last } of peer.inFlight) if (last > 0) withEntries++
@@ -24,14 +24,19 @@ export function hasRoom(peer: Peer, { settings: { pipeline } }: Context): boolea
 }
 
 /** Notes a message to a follower, if pipelining or leases need it. */
-export function remember(server: Server, peer: Peer, last: LogIndex, { now, settings }: Context): void {
+export function trackSentRpc(
+  server: Server,
+  peer: Peer,
+  last: LogIndex,
+  { now, settings }: RaftContext,
+): void {
   if (settings.pipeline === 0 && settings.reads !== 'lease') return
   const sent = { rpcId: server.lastRpcId, sentAt: now, last }
-  peer.inFlight = [...peer.inFlight.slice(1 - REMEMBERED), sent]
+  peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
 }
 
 /** Any answer to an RPC of this term shows that the follower still accepted this leader. */
-export function acknowledge(peer: Peer, rpcId: number, { now }: Context): void {
+export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext): void {
   peer.heardAt = now
   if (rpcId <= peer.ackedRpc) return
   peer.ackedRpc = rpcId
@@ -42,46 +47,46 @@ export function acknowledge(peer: Peer, rpcId: number, { now }: Context): void {
 }
 
 /** The logs are known to agree up to `vouched`, so messages with those entries need no answer. */
-export function onMatched(server: Server, peer: Peer, vouched: LogIndex, context: Context): void {
+export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const waiting = peer.inFlight.length
   if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
   const { pipeline, rpcTimeout } = context.settings
   if (pipeline === 0 || peer.mode === 'snapshot') return
   // Only progress extends the wait: the answer to a heartbeat says nothing about lost entries.
   const hasMoved = peer.inFlight.length < waiting
-  if (hasMoved && awaitsMore(peer, vouched)) peer.retryDue = (context.now + rpcTimeout) as Micros
+  if (hasMoved && hasUnacknowledgedData(peer, vouched)) peer.retryDue = (context.now + rpcTimeout) as Micros
   const isMatchKnown = vouched >= peer.nextIndex - 1
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
 }
 
 /** Whether the leader still waits for answers about entries after `vouched`, or about a snapshot. */
-export const awaitsMore = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
+export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
   mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
 
 /** The entries sent ahead may be lost or refused, so the leader starts again after the last match. */
-export function onMismatch(server: Server, peer: Peer, why: WhyMode, context: Context): void {
+export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
   if (peer.mode === 'replicate') {
     peer.nextIndex = logIndex(peer.matchIndex + 1)
     changeMode(server, peer, 'probe', why, context)
   }
-  forgetInFlight(peer)
+  clearInFlightRpcs(peer)
 }
 
 /** Pipelining was turned off. */
-export function stopPipelining(server: Server, peer: Peer, context: Context): void {
-  if (peer.mode === 'replicate') onMismatch(server, peer, 'TurnedOff', context)
+export function stopPipelining(server: Server, peer: Peer, context: RaftContext): void {
+  if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
 }
 
-export function forgetInFlight(peer: Peer): void {
-  peer.inFlight = NONE_IN_FLIGHT
+export function clearInFlightRpcs(peer: Peer): void {
+  peer.inFlight = NO_IN_FLIGHT_RPCS
 }
 
 function changeMode(
   server: Server,
   peer: Peer,
   mode: 'probe' | 'replicate',
-  why: WhyMode,
-  { out }: Context,
+  why: ModeChangeReason,
+  { out }: RaftContext,
 ): void {
   peer.mode = mode
   out.fact({ kind: 'ModeChanged', server: server.id, rule: 'D 10.2.2', follower: peer.id, mode, why })

@@ -3,7 +3,6 @@ import type { PeerMessage } from './messages.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   clientRequest,
   follower,
@@ -12,6 +11,7 @@ import {
   preVote,
   preVoteReply,
   requestVote,
+  type ServerTestBench,
   timeoutNow,
   voteReply,
 } from './testing/test-kit.ts'
@@ -19,7 +19,7 @@ import {
 const settings = { preVote: true }
 
 /** What a PreVote may never change. */
-const stateOf = ({ server }: Bench) => {
+const stateOf = ({ server }: ServerTestBench) => {
   const { currentTerm, votedFor, role, leaderId, electionDue, electionSetAt, heardAt } = server
   return { currentTerm, votedFor, role, leaderId, electionDue, electionSetAt, heardAt }
 }
@@ -29,10 +29,10 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     const bench = follower({ term: 4, votedFor: 2, log: '13', servers: 5, settings })
     bench
       .receive(appendEntries({ from: 3, term: 4, log: '13', prev: 2 }))
-      .forget()
+      .clearEffects()
       .wait(200_000)
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4, votedFor: 2, leaderId: null })
-    expect(bench.deeds.some(({ kind }) => kind === 'stored')).toBe(false)
+    expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
     expect(bench.sent('RequestVote')).toEqual([])
   })
 
@@ -40,7 +40,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     const bench = follower({ term: 4, log: '13', servers: 5, settings }).wait(200_000)
     const asked = { term: 5, candidateId: 1, lastLogIndex: 2, lastLogTerm: 3 }
     expect(bench.sent('PreVote')).toMatchObject([2, 3, 4, 5].map((to) => ({ from: 1, to, ...asked })))
-    expect(bench.told('PreVoteStarted')).toMatchObject([{ term: 5, again: false, waited: 200_000 }])
+    expect(bench.factsOfKind('PreVoteStarted')).toMatchObject([{ term: 5, again: false, waited: 200_000 }])
   })
 
   it.each([
@@ -66,7 +66,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
 
   it('without a majority it asks again after another timeout, still in its term', () => {
     const bench = preCandidate({ term: 4, servers: 5 }).receive(preVoteReply({ from: 2, term: 4 }))
-    bench.forget().wait(200_000)
+    bench.clearEffects().wait(200_000)
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
     expect(bench.sent('PreVote')).toMatchObject([2, 3, 4, 5].map((to) => ({ to, term: 5 })))
     bench.receive(preVoteReply({ from: 3, term: 4 }))
@@ -77,7 +77,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     const bench = preCandidate({ term: 4, servers: 4 }).receive(preVoteReply({ from: 2, term: 4 }))
     bench.receive(preVoteReply({ from: 3, term: 4, voteGranted: false })).wait(80_000)
     expect(bench.sent('PreVote')).toMatchObject([{ to: 4, term: 5 }])
-    expect(bench.told('VoteRetried')).toMatchObject([{ to: 4, rule: 'D 9.6' }])
+    expect(bench.factsOfKind('VoteRetried')).toMatchObject([{ to: 4, rule: 'D 9.6' }])
   })
 
   it('after a failed election, it asks first, too', () => {
@@ -101,11 +101,11 @@ describe('the answer promises nothing (D 9.6)', () => {
     ['leader', 9, () => leader({ term: 4, log: '13' }), false],
   ] as const)('a %s asked about term %i stays just as it is', (_, term, make, granted) => {
     const bench = make()
-    bench.wait(30_000).forget()
+    bench.wait(30_000).clearEffects()
     const before = stateOf(bench)
     bench.receive(preVote({ term, log: '13' }))
     expect(stateOf(bench)).toEqual(before)
-    expect(bench.deeds.some(({ kind }) => kind === 'stored')).toBe(false)
+    expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
     const answer = { voteGranted: granted, term: 4, requestTerm: term }
     expect(bench.sent('PreVoteReply')).toMatchObject([{ to: 2, ...answer }])
   })
@@ -131,7 +131,9 @@ describe('the answer is no where the vote would be refused, or a leader is heard
   ])('%s', (_, bench, question, why) => {
     bench.receive(preVote(question))
     expect(bench.sent('PreVoteReply')).toMatchObject([{ voteGranted: false }])
-    expect(bench.told('PreVoteRefused')).toMatchObject([{ candidate: 2, rule: 'D 9.6', why: { kind: why } }])
+    expect(bench.factsOfKind('PreVoteRefused')).toMatchObject([
+      { candidate: 2, rule: 'D 9.6', why: { kind: why } },
+    ])
   })
 
   it.each([
@@ -161,10 +163,12 @@ describe('a pre-candidate and what it gets', () => {
       .receive(appendEntries({ from: 3, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, leaderId: 3 })
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
-    expect(bench.told('YieldedToLeader')).toMatchObject([{ leader: 3, term: 4 }])
+    expect(bench.factsOfKind('YieldedToLeader')).toMatchObject([{ leader: 3, term: 4 }])
     bench.receive(preVoteReply({ from: 2, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4 })
-    expect(bench.told('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'OldElection', rule: 'D 9.6' }])
+    expect(bench.factsOfKind('VoteReplyIgnored')).toMatchObject([
+      { voter: 2, why: 'OldElection', rule: 'D 9.6' },
+    ])
   })
 
   it('an AppendEntries of an earlier term: it refuses it, and stays a pre-candidate', () => {
@@ -224,10 +228,10 @@ describe('a pre-candidate and what it gets', () => {
 describe('an answer counts for the question it answers, once, and is never a vote', () => {
   it('a late grant does not elect the candidate', () => {
     const bench = preCandidate({ term: 4, servers: 5 })
-    bench.receive(...[2, 3].map((from) => preVoteReply({ from, term: 4 }))).forget()
+    bench.receive(...[2, 3].map((from) => preVoteReply({ from, term: 4 }))).clearEffects()
     bench.receive(...[4, 5, 2, 3].map((from) => preVoteReply({ from, term: 4 })))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
-    expect(bench.told('VoteReplyIgnored').map(({ why }) => why)).toEqual(Array(4).fill('OldElection'))
+    expect(bench.factsOfKind('VoteReplyIgnored').map(({ why }) => why)).toEqual(Array(4).fill('OldElection'))
     bench.receive(...[4, 5].map((from) => voteReply({ from, term: 5 })))
     expect(bench.server.role).toBe('leader')
   })
@@ -242,7 +246,7 @@ describe('an answer counts for the question it answers, once, and is never a vot
     const bench = candidate({ term: 4, servers: 3 }).change(settings).wait(200_000)
     bench.receive(voteReply({ from: 2, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
-    expect(bench.told('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'NotCandidate' }])
+    expect(bench.factsOfKind('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'NotCandidate' }])
   })
 
   it('one for another term does not count', () => {
@@ -254,15 +258,15 @@ describe('an answer counts for the question it answers, once, and is never a vot
     const bench = preCandidate({ term: 4, servers: 5 })
     bench.receive(...[2, 2, 2].map((from) => preVoteReply({ from, term: 4 })))
     expect(bench.server.role).toBe('pre-candidate')
-    expect(bench.told('PreVoteCounted')).toMatchObject([{ voter: 2, term: 5, votes: 2, needed: 3 }])
-    expect(bench.told('VoteReplyIgnored')).toHaveLength(2)
+    expect(bench.factsOfKind('PreVoteCounted')).toMatchObject([{ voter: 2, term: 5, votes: 2, needed: 3 }])
+    expect(bench.factsOfKind('VoteReplyIgnored')).toHaveLength(2)
   })
 
   it('a refusal counts for nothing', () => {
     const bench = preCandidate({ term: 4, servers: 3 })
     bench.receive(...[2, 3].map((from) => preVoteReply({ from, term: 4, voteGranted: false })))
     expect(bench.server.role).toBe('pre-candidate')
-    expect(bench.told('PreVoteDenied')).toMatchObject([{ voter: 2 }, { voter: 3 }])
+    expect(bench.factsOfKind('PreVoteDenied')).toMatchObject([{ voter: 2 }, { voter: 3 }])
   })
 
   it('one of a server that is no member does not count', () => {
@@ -293,14 +297,14 @@ describe('what it is for', () => {
 
   it('back again, it deposes the leader without, and is told no with it', () => {
     const one = leader({ term: 4, log: '13' }).receive(
-      ...back(false).forget().wait(200_000).sent('RequestVote').slice(0, 1),
+      ...back(false).clearEffects().wait(200_000).sent('RequestVote').slice(0, 1),
     )
     expect(one.server).toMatchObject({ role: 'follower', currentTerm: 14 })
     const other = leader({ term: 4, log: '13' }).receive(
-      ...back(true).forget().wait(200_000).sent('PreVote').slice(0, 1),
+      ...back(true).clearEffects().wait(200_000).sent('PreVote').slice(0, 1),
     )
     expect(other.server).toMatchObject({ role: 'leader', currentTerm: 4 })
-    expect(other.told('PreVoteRefused')).toMatchObject([
+    expect(other.factsOfKind('PreVoteRefused')).toMatchObject([
       { candidate: 3, why: { kind: 'HearsLeader', leader: 1 } },
     ])
   })
@@ -317,8 +321,8 @@ describe('what it is for', () => {
 it('its timer starts anew as it asks, and it asks again when that runs out', () => {
   const bench = follower({ term: 4, settings: { preVote: true } }).wait(200_000)
   expect(bench.server.electionDue).toBe(bench.now + 200_000)
-  expect(bench.forget().wait(199_999).told('PreVoteStarted')).toEqual([])
-  expect(bench.wait(1).told('PreVoteStarted')).toMatchObject([{ again: true }])
+  expect(bench.clearEffects().wait(199_999).factsOfKind('PreVoteStarted')).toEqual([])
+  expect(bench.wait(1).factsOfKind('PreVoteStarted')).toMatchObject([{ again: true }])
 })
 
 it('a server that refused first and then would vote for it counts', () => {

@@ -1,35 +1,35 @@
 import { assert } from '../base/assert.ts'
 import { type Micros, micros, NEVER } from '../base/ids.ts'
-import { type Ballot, brokenRulesOf, decideVote, refuse } from './ballot.ts'
-import { hearsLeader } from './check-quorum.ts'
+import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { hasRecentLeaderContact } from './check-quorum.ts'
 import { hasQuorum } from './configuration.ts'
-import type { Context } from './effects.ts'
-import { oldVotes, startElection, tallyOf } from './election.ts'
+import type { RaftContext } from './effects.ts'
+import { previousElectionVotes, startElection, tallyVotes } from './election.ts'
 import { setElectionTimer } from './election-timer.ts'
 import { lastIndex, lastTerm } from './log.ts'
 import type { PreVote, PreVoteReply } from './messages.ts'
-import { isEnough } from './quorum.ts'
-import { configuration, NO_VOTES, type Peer, peerOf, renewPeers, type Server } from './server.ts'
+import { isQuorumReached } from './quorum.ts'
+import { currentConfiguration, findPeer, NO_VOTES, type Peer, resetPeers, type Server } from './server.ts'
 import { nextTerm } from './terms.ts'
 
 /** D 9.6: before a server raises its term, it asks whether it could win an election. Nothing durable changes. */
-export function startPreVote(server: Server, context: Context, forced: boolean): void {
+export function startPreVote(server: Server, context: RaftContext, forced: boolean): void {
   const again = server.role === 'pre-candidate'
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
-  server.oldVotes = context.settings.keepOldVotes ? oldVotes(server) : NO_VOTES
+  server.oldVotes = context.settings.keepOldVotes ? previousElectionVotes(server) : NO_VOTES
   server.role = 'pre-candidate'
   server.leaderId = null
-  renewPeers(server)
+  resetPeers(server)
   setElectionTimer(server, context)
   const { id, currentTerm } = server
   const term = nextTerm(currentTerm)
   context.out.fact({ kind: 'PreVoteStarted', server: id, rule: 'D 9.6', term, again, waited, forced })
-  for (const peer of server.peers) askForPreVote(server, peer, context)
+  for (const peer of server.peers) sendPreVote(server, peer, context)
   startElectionOnMajority(server, context)
 }
 
 /** Also repeats an unanswered question. */
-export function askForPreVote(server: Server, peer: Peer, context: Context): void {
+export function sendPreVote(server: Server, peer: Peer, context: RaftContext): void {
   assert(server.role === 'pre-candidate', 'only a pre-candidate asks')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
   context.out.send({
@@ -45,13 +45,13 @@ export function askForPreVote(server: Server, peer: Peer, context: Context): voi
 }
 
 /** D 9.6: the answer promises nothing, so this server's term, vote and timer stay as they are. */
-export function onPreVote(server: Server, request: PreVote, context: Context): void {
+export function onPreVote(server: Server, request: PreVote, context: RaftContext): void {
   const { candidateId: candidate, term } = request
-  const ballot = ballotFor(server, request, context)
+  const ballot = decidePreVote(server, request, context)
   const { why } = ballot
   const { id, currentTerm } = server
   const about = { server: id, rule: 'D 9.6', candidate, term } as const
-  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...about, ...brokenRulesOf(ballot) })
+  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...about, ...brokenRulesField(ballot) })
   else context.out.fact({ kind: 'PreVoteRefused', ...about, why })
   context.out.send({
     kind: 'PreVoteReply',
@@ -65,20 +65,20 @@ export function onPreVote(server: Server, request: PreVote, context: Context): v
 }
 
 /** How this server would answer a RequestVote of that term. */
-function ballotFor(server: Server, request: PreVote, context: Context): Ballot {
+function decidePreVote(server: Server, request: PreVote, context: RaftContext): VoteDecision {
   const { currentTerm, votedFor, leaderId } = server
-  if (request.term < currentTerm) return refuse({ kind: 'StaleTerm', mine: currentTerm })
-  if (hearsLeader(server, context)) return refuse({ kind: 'HearsLeader', leader: leaderId })
+  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
+  if (hasRecentLeaderContact(server, context)) return refuseVote({ kind: 'HearsLeader', leader: leaderId })
   const isTaken = request.term === currentTerm && votedFor !== request.candidateId
   return decideVote(server, request, isTaken ? votedFor : null, context)
 }
 
 /** D 9.6: if a majority would vote for it, the server starts an election. The answers do not count as votes. */
-export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Context): void {
+export function onPreVoteReply(server: Server, reply: PreVoteReply, context: RaftContext): void {
   const { out } = context
   const { id } = server
   const { from: voter, voteGranted: granted, requestTerm: term } = reply
-  const peer = peerOf(server, voter)
+  const peer = findPeer(server, voter)
   const stale = server.role !== 'pre-candidate' || term !== nextTerm(server.currentTerm)
   if (stale || peer === undefined || peer.vote === 'granted') {
     const why = stale || peer === undefined ? 'OldElection' : 'CountedBefore'
@@ -91,13 +91,13 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Con
     out.fact({ kind: 'PreVoteDenied', server: id, rule: 'D 9.6', voter, term })
     return
   }
-  out.fact({ kind: 'PreVoteCounted', server: id, rule: 'D 9.6', voter, term, ...tallyOf(server, context) })
+  out.fact({ kind: 'PreVoteCounted', server: id, rule: 'D 9.6', voter, term, ...tallyVotes(server, context) })
   startElectionOnMajority(server, context)
 }
 
-function startElectionOnMajority(server: Server, context: Context): void {
+function startElectionOnMajority(server: Server, context: RaftContext): void {
   const { id } = server
-  const agrees = (one: Server['id']) => one === id || peerOf(server, one)?.vote === 'granted'
-  if (!isEnough(server, agrees, context)) return
-  startElection(server, context, hasQuorum(configuration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
+  const agrees = (one: Server['id']) => one === id || findPeer(server, one)?.vote === 'granted'
+  if (!isQuorumReached(server, agrees, context)) return
+  startElection(server, context, hasQuorum(currentConfiguration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
 }

@@ -1,39 +1,39 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, micros, serverId, term } from '../base/ids.ts'
 import type { AppendEntries } from './messages.ts'
-import { matchPeers } from './server.ts'
-import { acknowledge, changeMembers, members } from './testing/members-kit.ts'
-import { installReply, newest, refuse } from './testing/snapshot-kit.ts'
+import { syncPeersWithConfiguration } from './server.ts'
+import { acknowledgeEntries, changeMembersRequest, testConfiguration } from './testing/members-kit.ts'
+import { installSnapshotReply, lastSentToS2, rejectWithEmptyLog } from './testing/snapshot-kit.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   clientRequest,
   follower,
   leader,
   requestVote,
-  type Start,
+  type ServerTestBench,
+  type TestServerOptions,
   voteReply,
 } from './testing/test-kit.ts'
 
-type Way = 'log' | 'readIndex' | 'lease' | 'local'
+type ReadMode = 'log' | 'readIndex' | 'lease' | 'local'
 const get = (serial = 7) => clientRequest(serial, { kind: 'Get', key: 'x' })
 
 /** A leader of term 4 that has committed x = 1 in that term, but has sent nothing since. */
-function leading(reads: Way, start: Start = {}): Bench {
+function leading(reads: ReadMode, start: TestServerOptions = {}): ServerTestBench {
   const settings = { reads, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000, ...start.settings }
   const bench = leader({ term: 4, ...start, settings }).receive(clientRequest())
-  for (const { id } of bench.server.peers) acknowledge(bench, id)
-  return bench.forget()
+  for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
+  return bench.clearEffects()
 }
 
 /** The AppendEntries sent to one follower since the last `forget`, oldest first. */
-const sentTo = (bench: Bench, id: number): AppendEntries[] =>
+const sentTo = (bench: ServerTestBench, id: number): AppendEntries[] =>
   bench.sent('AppendEntries').filter(({ to }) => to === id)
 
 /** These answer the newest heartbeat that was sent to them. */
-function confirm(bench: Bench, ...ids: readonly number[]): Bench {
+function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench {
   for (const id of ids) {
     const request = sentTo(bench, id).at(-1)
     if (request === undefined) throw new Error(`nothing was sent to S${id}`)
@@ -43,8 +43,8 @@ function confirm(bench: Bench, ...ids: readonly number[]): Bench {
 }
 
 /** A heartbeat goes out now; these answer it. */
-const beat = (bench: Bench, ...ids: readonly number[]): Bench =>
-  confirm(bench.forget().step({ kind: 'Heartbeat' }), ...ids)
+const heartbeatRound = (bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench =>
+  confirm(bench.clearEffects().step({ kind: 'Heartbeat' }), ...ids)
 
 const voteFrom = (from: number, term: number) => voteReply({ from, term })
 
@@ -53,12 +53,14 @@ const found = (value: string | null, serial = 7) => ({ serial, result: { kind: '
 describe('a get by ReadIndex (§8, D 6.4)', () => {
   it('puts nothing into the log, and is answered from the state machine after a round of heartbeats', () => {
     const bench = leading('readIndex').receive(get())
-    expect(bench.told('ReadStarted')).toMatchObject([{ key: 'x', index: 1, rule: 'D 6.4' }])
+    expect(bench.factsOfKind('ReadStarted')).toMatchObject([{ key: 'x', index: 1, rule: 'D 6.4' }])
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2 }, { to: 3 }])
     expect(bench.sent('ClientReply')).toEqual([])
     confirm(bench, 2)
     expect(bench.sent('ClientReply')).toMatchObject([{ to: 11, leader: 1, upTo: 1, ...found('1') }])
-    expect(bench.told('ReadAnswered')).toMatchObject([{ value: '1', way: { kind: 'readIndex', heard: [2] } }])
+    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([
+      { value: '1', way: { kind: 'readIndex', heard: [2] } },
+    ])
     expect(bench.log).toBe('4')
   })
 
@@ -87,7 +89,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
   it('only heartbeats sent after it count, not those that are under way', () => {
     const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
     const early = bench.sent('AppendEntries')
-    bench.forget().receive(get())
+    bench.clearEffects().receive(get())
     bench.receive(...early.map((request) => appendReply(request)))
     expect(bench.sent('ClientReply')).toEqual([])
     confirm(bench, 2)
@@ -128,13 +130,13 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
 
   it('so does the answer to a snapshot (§7)', () => {
     const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
-    const bench = acknowledge(leader({ ...start, servers: 3 }), 3).wait(50_000)
-    refuse(bench)
-      .forget()
+    const bench = acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000)
+    rejectWithEmptyLog(bench)
+      .clearEffects()
       .receive(get())
       .step({ kind: 'Retry', peer: serverId(2) })
     expect(bench.sent('ClientReply')).toEqual([])
-    bench.receive(installReply(newest(bench, 'InstallSnapshot')))
+    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
@@ -146,14 +148,17 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
   })
 
   it('nor does a learner (D 4.2.1)', () => {
-    const bench = leading('readIndex', { servers: 3, log: '1' }).receive(changeMembers([4], [], 1), get())
+    const bench = leading('readIndex', { servers: 3, log: '1' }).receive(
+      changeMembersRequest([4], [], 1),
+      get(),
+    )
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     const [asked] = sentTo(bench, 4).slice(-1)
     if (asked === undefined) throw new Error('nothing was sent to S4')
     bench.receive(appendReply(asked, { conflict }))
     expect(bench.sent('ClientReply')).toEqual([])
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1')])
-    expect(bench.told('ReadAnswered')).toMatchObject([{ way: { heard: [2] } }])
+    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { heard: [2] } }])
   })
 
   it.each([
@@ -162,9 +167,9 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     { heard: [2, 5], answered: true },
   ])('in joint consensus $heard confirm: $answered (§6)', ({ heard, answered }) => {
     const bench = leading('readIndex', { servers: 5 })
-    const joint = { index: logIndex(2), configuration: members([1, 2, 3], [1, 4, 5]) } // not committed yet
+    const joint = { index: logIndex(2), configuration: testConfiguration([1, 2, 3], [1, 4, 5]) } // not committed yet
     bench.server.configurations = [...bench.server.configurations, joint]
-    matchPeers(bench.server, bench.now)
+    syncPeersWithConfiguration(bench.server, bench.now)
     confirm(bench.receive(get()), ...heard)
     expect(bench.sent('ClientReply')).toHaveLength(answered ? 1 : 0)
   })
@@ -172,7 +177,9 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
   it('sees all that was committed before it is answered', () => {
     const bench = leading('readIndex').receive(get())
     bench.receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
-    expect(acknowledge(bench, 2).sent('ClientReply').slice(-1)).toMatchObject([{ upTo: 2, ...found('2') }])
+    expect(acknowledgeEntries(bench, 2).sent('ClientReply').slice(-1)).toMatchObject([
+      { upTo: 2, ...found('2') },
+    ])
   })
 
   it('and tells what is not there', () => {
@@ -187,33 +194,33 @@ describe.each(['readIndex', 'lease'] as const)(
     const start = { term: 4, log: '13', settings: { reads, heartbeatInterval: 10_000_000 } }
 
     it('what is committed it cannot know before (D 6.4, step 1)', () => {
-      const bench = acknowledge(leader(start), 2).forget().receive(get())
-      expect(bench.told('ReadHeld')).toMatchObject([{ key: 'x', term: 4 }])
-      beat(bench, 2, 3)
+      const bench = acknowledgeEntries(leader(start), 2).clearEffects().receive(get())
+      expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ key: 'x', term: 4 }])
+      heartbeatRound(bench, 2, 3)
       expect(bench.sent('ClientReply')).toEqual([])
     })
 
     it('then it starts, with a round of heartbeats of its own', () => {
       const bench = leader(start)
         .receive(get(), clientRequest(8, { kind: 'Put', key: 'x', value: '8' }))
-        .forget()
-      const entry = acknowledge(bench, 2)
+        .clearEffects()
+      const entry = acknowledgeEntries(bench, 2)
       expect(entry.server.commitIndex).toBe(3)
-      expect(entry.told('ReadStarted')).toMatchObject([{ index: 3 }])
+      expect(entry.factsOfKind('ReadStarted')).toMatchObject([{ index: 3 }])
       expect(entry.sent('ClientReply')).toMatchObject([{ serial: 8 }])
       expect(confirm(entry, 3).sent('ClientReply')[1]).toMatchObject({ upTo: 3, ...found('8') })
     })
 
     it('the entry may be the no-op', () => {
       const bench = leader({ ...start, settings: { ...start.settings, noOp: true } }).receive(get())
-      expect(acknowledge(bench, 2).told('ReadStarted')).toMatchObject([{ index: 3 }])
+      expect(acknowledgeEntries(bench, 2).factsOfKind('ReadStarted')).toMatchObject([{ index: 3 }])
     })
 
     it('a commit that a previous leader told of is not enough', () => {
       const bench = follower(start).receive(appendEntries({ term: 4, log: '13', prev: 2, leaderCommit: 2 }))
-      bench.wait(200_000).receive(voteFrom(2, 5)).forget().receive(get())
+      bench.wait(200_000).receive(voteFrom(2, 5)).clearEffects().receive(get())
       expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 5, commitIndex: 2 })
-      expect(bench.told('ReadHeld')).toMatchObject([{ term: 5 }])
+      expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ term: 5 }])
     })
 
     it('alone in its cluster it is answered as the entry is committed', () => {
@@ -232,9 +239,9 @@ describe('only a leader answers a get (D 6.4)', () => {
     for (const bench of reads === 'lease' ? [held] : [held, started]) {
       expect(bench.server.reads).toHaveLength(1)
       // A vote request would not do it under a lease.
-      bench.forget().receive(voteReply({ from: 2, term: 5 }))
+      bench.clearEffects().receive(voteReply({ from: 2, term: 5 }))
       expect(bench.server.reads).toEqual([])
-      expect(bench.told('ReadsDropped')).toMatchObject([{ count: 1 }])
+      expect(bench.factsOfKind('ReadsDropped')).toMatchObject([{ count: 1 }])
       expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, result: null, leader: null, upTo: 0 }])
     }
   })
@@ -242,7 +249,7 @@ describe('only a leader answers a get (D 6.4)', () => {
   it('answers that come after that answer nothing', () => {
     const bench = leading('readIndex').receive(get())
     const asked = bench.sent('AppendEntries')
-    bench.receive(requestVote({ term: 5, log: '44444' })).forget()
+    bench.receive(requestVote({ term: 5, log: '44444' })).clearEffects()
     bench.receive(...asked.map((request) => appendReply(request)))
     expect(bench.sent('ClientReply')).toEqual([])
   })
@@ -259,31 +266,31 @@ describe('only a leader answers a get (D 6.4)', () => {
 })
 
 describe('a get by lease (D 6.4.1)', () => {
-  const protectedly = { settings: { checkQuorum: true } }
+  const withCheckQuorum = { settings: { checkQuorum: true } }
   /** What is left of a lease, or `null` if it is over. */
-  function left(bench: Bench): number | null {
-    const [answered] = bench.forget().receive(get()).told('ReadAnswered')
+  function left(bench: ServerTestBench): number | null {
+    const [answered] = bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
     return answered?.way.kind === 'lease' ? answered.way.left : null
   }
 
   it('is answered at once while a majority is bound', () => {
-    const bench = beat(leading('lease', protectedly), 2).forget().receive(get())
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).clearEffects().receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([{ leader: 1, upTo: 1, ...found('1') }])
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
   it('the lease runs from when the heartbeat was sent, for the shortest election timeout', () => {
-    const bench = leading('lease', protectedly)
-    bench.wait(100_000).forget().step({ kind: 'Heartbeat' }).wait(40_000)
+    const bench = leading('lease', withCheckQuorum)
+    bench.wait(100_000).clearEffects().step({ kind: 'Heartbeat' }).wait(40_000)
     confirm(bench, 2)
     expect(left(bench)).toBe(110_000)
     expect(left(bench.wait(109_999))).toBe(1)
     expect(left(bench.wait(1))).toBeNull()
-    expect(bench.told('LeaseOver')).toMatchObject([{ key: 'x', rule: 'D 6.4.1' }])
+    expect(bench.factsOfKind('LeaseOver')).toMatchObject([{ key: 'x', rule: 'D 6.4.1' }])
   })
 
   it('when it is over, a round of heartbeats answers, and renews it', () => {
-    const bench = beat(leading('lease', protectedly), 2).forget().wait(149_000).wait(1000)
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).clearEffects().wait(149_000).wait(1000)
     bench.receive(get())
     expect(bench.sent('ClientReply')).toEqual([])
     expect(confirm(bench, 3).sent('ClientReply')).toMatchObject([found('1')])
@@ -291,10 +298,10 @@ describe('a get by lease (D 6.4.1)', () => {
   })
 
   it('an answer to an old heartbeat binds from then only, and late ones shorten nothing', () => {
-    const bench = leading('lease', protectedly).wait(1000).forget().step({ kind: 'Heartbeat' })
+    const bench = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
     const [old] = sentTo(bench, 2)
     if (old === undefined) throw new Error('nothing was sent to S2')
-    beat(bench.wait(50_000), 2)
+    heartbeatRound(bench.wait(50_000), 2)
     expect(left(bench)).toBe(150_000)
     bench.receive(appendReply(old))
     expect(left(bench)).toBe(150_000)
@@ -308,48 +315,54 @@ describe('a get by lease (D 6.4.1)', () => {
     { servers: 5, heard: { S2: 0, S4: 20_000, S3: 30_000 }, expected: 80_000 },
     { servers: 4, heard: { S2: 0, S4: 20_000, S3: 30_000 }, expected: 80_000 },
   ])('of $servers servers, the majority that was heard last counts: $heard', (row) => {
-    const bench = leading('lease', { servers: row.servers, ...protectedly })
+    const bench = leading('lease', { servers: row.servers, ...withCheckQuorum })
     const start = bench.now + 200_000 // what was acknowledged before is past
     for (const [name, at] of Object.entries(row.heard)) {
       bench.now = micros(start + at)
-      beat(bench, Number(name.slice(1)))
+      heartbeatRound(bench, Number(name.slice(1)))
     }
     bench.now = micros(start + 90_000)
     expect(left(bench)).toBe(row.expected)
   })
 
   it('a transfer ends it for the rest of the term: voters do not wait for it then', () => {
-    const bench = beat(leading('lease', protectedly), 2, 3)
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2, 3)
     expect(left(bench)).toBe(150_000)
     bench.step({ kind: 'Transfer', to: serverId(2) })
-    beat(beat(bench.wait(100_000), 2).wait(100_000), 2).wait(100_000)
-    expect(bench.told('TransferAbandoned')).toHaveLength(1)
-    expect(left(beat(bench, 2, 3))).toBeNull()
+    heartbeatRound(heartbeatRound(bench.wait(100_000), 2).wait(100_000), 2).wait(100_000)
+    expect(bench.factsOfKind('TransferAbandoned')).toHaveLength(1)
+    expect(left(heartbeatRound(bench, 2, 3))).toBeNull()
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1')])
     expect(left(bench)).toBeNull()
   })
 
   it('a transfer that was refused ends nothing', () => {
-    const bench = beat(leading('lease', protectedly), 2).step({ kind: 'Transfer', to: serverId(9) })
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
+      kind: 'Transfer',
+      to: serverId(9),
+    })
     expect(left(bench)).toBe(150_000)
   })
 
   it('the next term begins a new one', () => {
-    const bench = beat(leading('lease', protectedly), 2).step({ kind: 'Transfer', to: serverId(2) })
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
+      kind: 'Transfer',
+      to: serverId(2),
+    })
     bench.receive({ ...requestVote({ term: 5, log: '44' }), transfer: true }).wait(200_000)
-    bench.receive(voteFrom(3, 6)).forget().receive(clientRequest(9))
-    acknowledge(bench, 2)
+    bench.receive(voteFrom(3, 6)).clearEffects().receive(clientRequest(9))
+    acknowledgeEntries(bench, 2)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6, leaseOver: false })
-    expect(left(beat(bench, 2))).toBe(150_000)
+    expect(left(heartbeatRound(bench, 2))).toBe(150_000)
   })
 
   it('alone in its cluster, it is always bound to itself', () => {
-    expect(left(leading('lease', { servers: 1, ...protectedly }).wait(1_000_000))).toBe(150_000)
+    expect(left(leading('lease', { servers: 1, ...withCheckQuorum }).wait(1_000_000))).toBe(150_000)
   })
 
   it('is over before any of those that are bound grants a vote (D 4.2.3)', () => {
-    const one = leading('lease', protectedly).wait(1000).forget().step({ kind: 'Heartbeat' })
-    const two = follower({ id: 2, term: 4, ...protectedly })
+    const one = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
+    const two = follower({ id: 2, term: 4, ...withCheckQuorum })
     two.now = micros(one.now + 20_000)
     two.receive(...sentTo(one, 2))
     one.receive(...two.sent('AppendEntriesReply'))
@@ -365,7 +378,7 @@ describe('a local get', () => {
   it('is answered from the local store, without asking other servers: unsafe', () => {
     const bench = leader({ term: 4, settings: { reads: 'local' } }).receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
-    expect(bench.told('ReadAnswered')).toMatchObject([{ way: { kind: 'local' } }])
+    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { kind: 'local' } }])
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
@@ -373,7 +386,7 @@ describe('a local get', () => {
     for (const reads of ['local', 'readIndex'] as const) {
       const bench = leading(reads)
         .receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
-        .forget()
+        .clearEffects()
       bench.wait(1_000_000).receive(get())
       expect(bench.sent('ClientReply')).toMatchObject(reads === 'local' ? [found('1')] : [])
     }
@@ -385,7 +398,7 @@ describe('a get through the log', () => {
     const bench = leading('log').receive(get())
     expect(bench.log).toBe('44')
     expect(bench.server.reads).toEqual([])
-    expect(acknowledge(bench, 2).sent('ClientReply')).toMatchObject([{ upTo: 2, ...found('1') }])
+    expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([{ upTo: 2, ...found('1') }])
   })
 })
 
@@ -397,9 +410,13 @@ describe('other commands never take these ways', () => {
 
 it('the answer to a snapshot of an earlier term confirms nothing (D 6.4)', () => {
   const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
-  const bench = refuse(acknowledge(leader({ ...start, servers: 3 }), 3).wait(50_000))
-  const old = { ...installReply(newest(bench, 'InstallSnapshot')), requestTerm: term(6), rpcId: 99 }
-  bench.receive(get()).forget().receive(old)
+  const bench = rejectWithEmptyLog(acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000))
+  const old = {
+    ...installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')),
+    requestTerm: term(6),
+    rpcId: 99,
+  }
+  bench.receive(get()).clearEffects().receive(old)
   expect(bench.sent('ClientReply')).toEqual([])
 })
 
@@ -408,11 +425,11 @@ it('a get that comes again is answered once', () => {
   expect(confirm(bench, 2).sent('ClientReply')).toHaveLength(1)
 })
 
-const lastsFor = (bench: Bench) =>
+const lastsFor = (bench: ServerTestBench) =>
   bench
-    .forget()
+    .clearEffects()
     .receive(get())
-    .told('ReadAnswered')
+    .factsOfKind('ReadAnswered')
     .map(({ way }) => (way.kind === 'lease' ? way.left : way.kind))
 
 it.each([{ pipeline: 0 }, { pipeline: 4 }])(
@@ -433,16 +450,16 @@ it.each([
   'in joint consensus a lease takes a majority of both, not of the union: $heard (§6)',
   ({ heard, left }) => {
     const bench = leading('lease')
-    const configuration = members([1, 2, 3], [1, 4, 5])
+    const configuration = testConfiguration([1, 2, 3], [1, 4, 5])
     bench.server.configurations = [...bench.server.configurations, { index: logIndex(2), configuration }]
     bench.now = micros(bench.now + 200_000)
-    matchPeers(bench.server, bench.now)
-    expect(lastsFor(beat(bench, ...heard))).toEqual(left)
+    syncPeersWithConfiguration(bench.server, bench.now)
+    expect(lastsFor(heartbeatRound(bench, ...heard))).toEqual(left)
   },
 )
 
 it('a read is answered when the leader becomes its own majority (§6)', () => {
-  const bench = leading('readIndex', { servers: 2 }).receive(get(), changeMembers([], [2], 9))
+  const bench = leading('readIndex', { servers: 2 }).receive(get(), changeMembersRequest([], [2], 9))
   expect(bench.sent('ClientReply')).toContainEqual(expect.objectContaining(found('1')))
   expect(bench.server.reads).toEqual([])
 })
@@ -453,7 +470,7 @@ it('a server that may have extended a lease starts no election, even if it is ma
     .receive(appendEntries({ from: 3, term: 4 }))
     .wait(149_999)
     .step({ kind: 'ElectionTimeout' })
-  expect(bench.told('NotStanding')).toMatchObject([{ rule: 'D 6.4.1', why: 'Lends' }])
+  expect(bench.factsOfKind('NotStanding')).toMatchObject([{ rule: 'D 6.4.1', why: 'Lends' }])
   expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, electionDue: bench.now + 50_001 })
   expect(bench.wait(1).step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })

@@ -1,28 +1,28 @@
 import type { Micros, ServerId } from '../base/ids.ts'
-import { breaks, reportBroken } from './broken-rules.ts'
+import { breaksRule, reportBrokenRule } from './broken-rules.ts'
 import type { ReadFact } from './client-facts.ts'
-import { hasCommittedOwn } from './commit.ts'
-import { quorumValue, votersOf } from './configuration.ts'
-import type { Context } from './effects.ts'
+import { hasCommittedInCurrentTerm } from './commit.ts'
+import { highestQuorumValue, listVoters } from './configuration.ts'
+import type { RaftContext } from './effects.ts'
 import type { ClientRequest } from './messages.ts'
-import { isEnough, shortOf } from './quorum.ts'
-import type { OtherQuorum } from './replication-facts.ts'
-import { configuration, type PendingRead, peerOf, queueSend, type Server } from './server.ts'
+import { allowedQuorumShortfall, isQuorumReached } from './quorum.ts'
+import type { NonstandardQuorum } from './replication-facts.ts'
+import { currentConfiguration, findPeer, type PendingRead, queueSend, type Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
 /** §8, D 6.4: a get that does not go through the log. */
-export function onRead(
+export function onReadRequest(
   server: Server,
   { from: client, serial }: ClientRequest,
   key: string,
   way: 'readIndex' | 'lease' | 'local',
-  context: Context,
+  context: RaftContext,
 ): void {
   const read: PendingRead = { client, serial, key, index: null, after: server.lastRpcId }
-  if (way === 'local') return answer(server, read, { kind: 'local' }, context)
+  if (way === 'local') return answerRead(server, read, { kind: 'local' }, context)
   // A retried get replaces the earlier one: one answer is enough.
   server.reads = server.reads.filter((other) => other.client !== client || other.serial !== serial)
-  if (!hasCommittedOwn(server) && !breaks(server, 'readBeforeOwnEntry', context)) {
+  if (!hasCommittedInCurrentTerm(server) && !breaksRule(server, 'readBeforeOwnEntry', context)) {
     const { id, currentTerm: term } = server
     server.reads = [...server.reads, read]
     context.out.fact({ kind: 'ReadHeld', server: id, rule: 'D 6.4', client, key, term })
@@ -31,8 +31,8 @@ export function onRead(
   if (way === 'lease') {
     const left = leaseLeft(server, context)
     if (left > 0) {
-      if (!majorityLends(server, context)) reportBroken(server, 'countMinority', context)
-      return answer(server, read, { kind: 'lease', left }, context)
+      if (!hasMajorityLease(server, context)) reportBrokenRule(server, 'countMinority', context)
+      return answerRead(server, read, { kind: 'lease', left }, context)
     }
     context.out.fact({ kind: 'LeaseOver', server: server.id, rule: 'D 6.4.1', client, key })
   }
@@ -40,7 +40,7 @@ export function onRead(
 }
 
 /** D 6.4, steps 2 and 3: notes the readIndex, and asks the followers whether this server still leads. */
-function startRead(server: Server, read: PendingRead, { out, settings }: Context): PendingRead {
+function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key } = read
   const by = askedOf(server, settings)
@@ -50,8 +50,8 @@ function startRead(server: Server, read: PendingRead, { out, settings }: Context
 }
 
 /** Which servers have to confirm the leader, if it is not a majority of one set. */
-function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: OtherQuorum } {
-  const { voters, next } = configuration(server)
+function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
+  const { voters, next } = currentConfiguration(server)
   if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
   return next === null ? {} : { askedOf: 'Majorities' }
 }
@@ -60,27 +60,27 @@ function askedOf(server: Server, { countMinority }: RaftSettings): { readonly as
  * D 6.4. Step 1: held reads start once the leader has committed an entry of its own term. Steps 4 and 5: it answers a
  * read once a majority has confirmed, after the read came, that this server still leads.
  */
-export function answerReads(server: Server, context: Context): void {
+export function answerPendingReads(server: Server, context: RaftContext): void {
   if (server.reads.length === 0) return
-  if (server.reads.some(({ index }) => index === null) && hasCommittedOwn(server))
+  if (server.reads.some(({ index }) => index === null) && hasCommittedInCurrentTerm(server))
     server.reads = server.reads.map((read) => (read.index === null ? startRead(server, read, context) : read))
   for (const read of server.reads) {
     if (read.index === null) continue
-    const agrees = (id: ServerId) => id === server.id || (peerOf(server, id)?.ackedRpc ?? 0) > read.after
-    if (!isEnough(server, agrees, context)) continue
+    const agrees = (id: ServerId) => id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
+    if (!isQuorumReached(server, agrees, context)) continue
     server.reads = server.reads.filter((other) => other !== read)
-    const heard = votersOf(configuration(server)).filter((id) => id !== server.id && agrees(id))
+    const heard = listVoters(currentConfiguration(server)).filter((id) => id !== server.id && agrees(id))
     const unchecked = context.settings.ignoreTermsInReplies ? { unchecked: true as const } : {}
-    answer(server, read, { kind: 'readIndex', heard, ...unchecked }, context)
+    answerRead(server, read, { kind: 'readIndex', heard, ...unchecked }, context)
   }
 }
 
 /** All committed entries are applied, so the state machine includes everything up to the readIndex. */
-function answer(
+function answerRead(
   server: Server,
   { client, serial, key }: PendingRead,
   way: (ReadFact & { kind: 'ReadAnswered' })['way'],
-  { out }: Context,
+  { out }: RaftContext,
 ): void {
   const { id, lastApplied: index } = server
   const value = server.store.get(key) ?? null
@@ -95,24 +95,24 @@ function answer(
  * sends heartbeats that a majority then answers. It lasts for the shortest election timeout: those followers grant no
  * vote before.
  */
-const leaseLeft = (server: Server, { now, settings }: Context): Micros =>
-  Math.max(0, leaseEnd(server, settings, now) - now) as Micros
+const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
+  Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
 
 /** Whether the lease would hold without `countMinority`. */
-const majorityLends = (server: Server, { now, settings }: Context): boolean =>
-  leaseEnd(server, { ...settings, countMinority: false }, now) > now
+const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
+  leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 
 /** When the lease ends unless more answers come, by the server's own clock; at most `now` if it has ended. */
-export function leaseEnd(server: Server, settings: RaftSettings, now: Micros): Micros {
+export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
   if (server.leaseOver) return now
   const { id } = server
-  const sentAt = (one: ServerId) => (one === id ? now : (peerOf(server, one)?.ackedSentAt ?? 0))
-  const since = quorumValue(configuration(server), sentAt, shortOf(settings))
+  const sentAt = (one: ServerId) => (one === id ? now : (findPeer(server, one)?.ackedSentAt ?? 0))
+  const since = highestQuorumValue(currentConfiguration(server), sentAt, allowedQuorumShortfall(settings))
   return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
 }
 
 /** D 6.4.1: earlier answers promised no lease, or a shorter one. Only answers to new RPCs extend it. */
-export function forgetLease(server: Server, { now }: Context): void {
+export function invalidateLease(server: Server, { now }: RaftContext): void {
   if (server.role !== 'leader') server.heardAt = now
   for (const peer of server.peers) {
     peer.ackedSentAt = NOT_SENT

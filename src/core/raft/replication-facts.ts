@@ -91,7 +91,7 @@ export type AppendRefusal =
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
 /** If not one majority decides: two, in joint consensus (§6), or fewer servers, with `countMinority`. */
-export type OtherQuorum = 'Majorities' | 'Minority'
+export type NonstandardQuorum = 'Majorities' | 'Minority'
 
 export type CommitFact =
   | {
@@ -109,7 +109,7 @@ export type CommitFact =
       readonly index: LogIndex
       readonly entryTerm: Term
       readonly term: Term
-      readonly storedBy?: OtherQuorum
+      readonly storedBy?: NonstandardQuorum
     }
   | {
       readonly kind: 'CommitLearned'

@@ -1,23 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
 import type { AppendEntries } from './messages.ts'
-import { nextDue } from './server.ts'
-import { acknowledge } from './testing/members-kit.ts'
-import { appendReply, type Bench, clientRequest, follower, leader, voteReply } from './testing/test-kit.ts'
+import { nextServerDeadline } from './server.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
+import {
+  appendReply,
+  clientRequest,
+  follower,
+  leader,
+  type ServerTestBench,
+  voteReply,
+} from './testing/test-kit.ts'
 
 /** The newest AppendEntries that a leader sent to S2. */
-function newest(bench: Bench): AppendEntries {
+function newest(bench: ServerTestBench): AppendEntries {
   const request = bench.sent('AppendEntries').findLast(({ to }) => to === 2)
   if (request === undefined) throw new Error('nothing was sent to S2')
   return request
 }
 
 /** A leader S1 that has `known` entries acknowledged by S2, and has sent it the rest. */
-function leaderWith(log: string, known: number, settings = {}): Bench {
+function leaderWith(log: string, known: number, settings = {}): ServerTestBench {
   const bench = leader({ term: 4, log, settings })
   const ack = { ...newest(bench.wait(50_000)), entries: [], prevLogIndex: logIndex(known) }
   bench.receive(appendReply(ack))
-  return bench.forget()
+  return bench.clearEffects()
 }
 
 describe('sending entries (§5.3)', () => {
@@ -28,38 +35,38 @@ describe('sending entries (§5.3)', () => {
   })
 
   it('it is on the leader’s own disk before any request leaves (§5.1)', () => {
-    const { deeds } = leader({ term: 4, log: '11' }).receive(clientRequest())
-    expect(deeds[0]).toMatchObject({ kind: 'stored', log: '114' })
+    const { effects } = leader({ term: 4, log: '11' }).receive(clientRequest())
+    expect(effects[0]).toMatchObject({ kind: 'stored', log: '114' })
   })
 
   it('heartbeats go out at the interval, empty to those that have everything', () => {
     const bench = leader({ term: 4, log: '11', settings: { heartbeatInterval: 50_000 } })
     bench.wait(49_999)
-    expect(bench.deeds).toEqual([])
+    expect(bench.effects).toEqual([])
     bench.wait(1)
     expect(bench.sent('AppendEntries')).toMatchObject(
       [2, 3].map((to) => ({ to, prevLogIndex: 2, entries: [] })),
     )
-    expect(bench.told('HeartbeatsSent')).toMatchObject([{ to: [2, 3], behind: [] }])
+    expect(bench.factsOfKind('HeartbeatsSent')).toMatchObject([{ to: [2, 3], behind: [] }])
   })
 
   it('a heartbeat carries the entries that a follower has not acknowledged', () => {
     const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
     const request = newest(bench)
-    bench.receive(appendReply(request)).forget().wait(50_000)
+    bench.receive(appendReply(request)).clearEffects().wait(50_000)
     const sent = bench.sent('AppendEntries').map(({ to, entries }) => [to, entries.length])
     expect(sent).toEqual([
       [2, 0],
       [3, 1],
     ])
-    expect(bench.told('HeartbeatsSent')).toMatchObject([{ to: [2, 3], behind: [3] }])
+    expect(bench.factsOfKind('HeartbeatsSent')).toMatchObject([{ to: [2, 3], behind: [3] }])
   })
 
   it('sending anything to a follower puts off its heartbeat (§5.2: heartbeats are for idle periods)', () => {
     const bench = leader({ term: 4 })
-    bench.wait(30_000).receive(clientRequest()).forget()
+    bench.wait(30_000).receive(clientRequest()).clearEffects()
     bench.wait(20_000)
-    expect(bench.deeds).toEqual([])
+    expect(bench.effects).toEqual([])
     bench.wait(30_000)
     expect(bench.sent('AppendEntries')).toHaveLength(2)
   })
@@ -69,11 +76,11 @@ describe('sending entries (§5.3)', () => {
     const bench = leader({ term: 4, settings }).receive(clientRequest())
     bench.receive(appendReply(newest(bench)))
     for (let round = 1; round <= 30; round++) {
-      bench.forget().wait(79_999)
-      expect(bench.deeds).toEqual([])
+      bench.clearEffects().wait(79_999)
+      expect(bench.effects).toEqual([])
       bench.wait(1)
       expect(bench.sent('AppendEntries')).toMatchObject([{ to: 3, prevLogIndex: 0, entries: [{ index: 1 }] }])
-      expect(bench.told('EntriesSent')).toMatchObject([{ to: 3, why: 'Unanswered' }])
+      expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 3, why: 'Unanswered' }])
     }
   })
 
@@ -84,7 +91,7 @@ describe('sending entries (§5.3)', () => {
     const received: number[][] = []
     for (let request = newest(bench); request.entries.length > 0; ) {
       received.push(request.entries.map(({ index }) => index))
-      bench.forget().receive(appendReply(request))
+      bench.clearEffects().receive(appendReply(request))
       if (bench.sent('AppendEntries').length === 0) break
       request = newest(bench)
     }
@@ -113,8 +120,8 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     const second = newest(bench.receive(clientRequest(2)))
     bench.receive(appendReply(second), appendReply(first), appendReply(second), appendReply(first))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 4, nextIndex: 5 })
-    expect(bench.told('MatchAdvanced')).toMatchObject([{ follower: 2, from: 0, to: 4 }])
-    expect(bench.told('AppendReplyIgnored')).toHaveLength(3)
+    expect(bench.factsOfKind('MatchAdvanced')).toMatchObject([{ follower: 2, from: 0, to: 4 }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toHaveLength(3)
   })
 
   it('an acknowledgement from an earlier term of the same leader counts for nothing', () => {
@@ -122,14 +129,14 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     const old = { ...appendReply(newest(bench)), requestTerm: term(3) }
     bench.receive(old)
     expect(bench.peer(2).matchIndex).toBe(0)
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
   })
 
   it('an acknowledgement of an earlier request does not end the wait for the newest', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
     const bench = leader({ term: 4, settings, servers: 2 }).receive(clientRequest(1))
     const first = newest(bench)
-    bench.receive(clientRequest(2)).forget().receive(appendReply(first))
+    bench.receive(clientRequest(2)).clearEffects().receive(appendReply(first))
     expect(bench.peer(2).matchIndex).toBe(1)
     expect(bench.sent('AppendEntries')).toEqual([])
     const again = { prevLogIndex: 1, entries: [{ index: 2 }] }
@@ -142,11 +149,11 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     const first = newest(bench)
     const second = newest(bench.wait(80_000))
     expect(second).toMatchObject({ entries: first.entries, rpcId: first.rpcId + 1 })
-    bench.receive(appendReply(first)).forget()
+    bench.receive(appendReply(first)).clearEffects()
     expect(bench.peer(2)).toMatchObject({ matchIndex: 1, retryDue: Infinity })
     bench.wait(80_000)
-    expect(bench.deeds).toEqual([])
-    expect(nextDue(bench.server)).toBeGreaterThan(bench.now)
+    expect(bench.effects).toEqual([])
+    expect(nextServerDeadline(bench.server)).toBeGreaterThan(bench.now)
   })
 
   it.each([
@@ -162,10 +169,10 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
       expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6 })
       expect(newest(bench).rpcId).toBeLessThanOrEqual(old.rpcId)
       const before = structuredClone(bench.peer(2))
-      bench.forget().receive(appendReply(old, { term: replyTerm }))
+      bench.clearEffects().receive(appendReply(old, { term: replyTerm }))
       expect(bench.peer(2)).toEqual(before)
       expect(bench.server.commitIndex).toBe(0)
-      expect(bench.told('AppendReplyIgnored')).toMatchObject([{ follower: 2, why: 'OldTerm' }])
+      expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ follower: 2, why: 'OldTerm' }])
     },
   )
 
@@ -174,9 +181,9 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     const request = newest(bench.wait(50_000))
     bench
       .receive(voteReply({ term: 5, voteGranted: false }))
-      .forget()
+      .clearEffects()
       .receive(appendReply(request))
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
     expect(bench.server.role).toBe('follower')
   })
 })
@@ -185,10 +192,10 @@ describe('hearing a refusal (§5.3)', () => {
   it('nextIndex goes back, and the next try leaves at once', () => {
     const bench = leader({ term: 4, log: '1122' })
     const request = newest(bench.wait(50_000))
-    bench.forget().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
+    bench.clearEffects().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
     expect(bench.peer(2)).toMatchObject({ nextIndex: 2, matchIndex: 0 })
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, prevLogIndex: 1, entries: [{}, {}, {}] }])
-    expect(bench.told('NextBackedUp')).toMatchObject([{ from: 5, to: 2, why: 'LogEnds' }])
+    expect(bench.factsOfKind('NextBackedUp')).toMatchObject([{ from: 5, to: 2, why: 'LogEnds' }])
   })
 
   it('the same refusal twice moves nextIndex once', () => {
@@ -198,7 +205,9 @@ describe('hearing a refusal (§5.3)', () => {
     })
     bench.receive(refusal, refusal)
     expect(bench.peer(2).nextIndex).toBe(4)
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ success: false, why: 'AlreadyBackedUp' }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([
+      { success: false, why: 'AlreadyBackedUp' },
+    ])
   })
 
   it('a refusal from before what is known to match moves nothing', () => {
@@ -206,7 +215,7 @@ describe('hearing a refusal (§5.3)', () => {
     const old = { ...newest(bench.wait(50_000)), prevLogIndex: logIndex(3) }
     bench.receive(appendReply(old, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
     expect(bench.peer(2)).toMatchObject({ nextIndex: 5, matchIndex: 4 })
-    expect(bench.told('AppendReplyIgnored')).toMatchObject([{ why: 'KnownToMatch' }])
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'KnownToMatch' }])
   })
 
   it('nextIndex never goes back to what is known to match', () => {
@@ -229,10 +238,10 @@ const canCoexist = (one: string, two: string): boolean =>
   [...one].every((digit, i) => digit !== two[i] || one.slice(0, i) === two.slice(0, i))
 
 /** Lets S1 (the leader) and S2 talk until S2 stores all; returns how often S2 refused. */
-function repair(one: Bench, two: Bench): number {
+function repair(one: ServerTestBench, two: ServerTestBench): number {
   let refusals = 0
   for (let request = newest(one.wait(50_000)); ; request = newest(one)) {
-    const [reply] = two.forget().receive(request).sent('AppendEntriesReply')
+    const [reply] = two.clearEffects().receive(request).sent('AppendEntriesReply')
     if (reply === undefined) throw new Error('no reply')
     if (!reply.success) refusals++
     one.receive(reply)
@@ -277,7 +286,7 @@ describe('Figure 7: a new leader brings every follower to its own log (§5.3)', 
     const one = leader({ term: 8, log: mine })
     const two = follower({ id: 2, term: 7, log: theirs }).receive(newest(one.wait(50_000)))
     one.receive(...two.sent('AppendEntriesReply'))
-    expect(one.told('NextBackedUp')).toMatchObject([{ from, to, why }])
+    expect(one.factsOfKind('NextBackedUp')).toMatchObject([{ from, to, why }])
   })
 
   it('any two logs come to agree both ways, and going back by terms never takes more refusals', () => {
@@ -314,7 +323,7 @@ describe('Figure 7: a new leader brings every follower to its own log (§5.3)', 
 
 it('every AppendEntries carries the commit index, even with old entries (Figure 2)', () => {
   const bench = leader({ term: 4, servers: 2 }).receive(clientRequest(1), clientRequest(2))
-  acknowledge(bench, 2)
+  acknowledgeEntries(bench, 2)
   bench.peer(2).nextIndex = logIndex(1)
   expect(newest(bench.step({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
 })
@@ -323,9 +332,9 @@ it('a new command that has to wait is not what is sent', () => {
   const bench = leader({ term: 4, log: '11', servers: 2, settings: { maxEntries: 2 } })
   bench.peer(2).nextIndex = logIndex(1)
   bench.receive(clientRequest())
-  expect(bench.told('EntriesSent')).toMatchObject([{ first: 1, last: 2, why: 'StillBehind' }])
+  expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ first: 1, last: 2, why: 'StillBehind' }])
 })
 
 it('only a leader sends heartbeats (§5.2)', () => {
-  expect(follower({ term: 4 }).step({ kind: 'Heartbeat' }).deeds).toEqual([])
+  expect(follower({ term: 4 }).step({ kind: 'Heartbeat' }).effects).toEqual([])
 })

@@ -1,23 +1,29 @@
 import { assert, unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../base/ids.ts'
-import { type Context, Impossible } from './effects.ts'
+import { InvariantViolationError, type RaftContext } from './effects.ts'
 import { lastIndex, lastIndexOfTerm } from './log.ts'
-import type { AppendEntriesReply, Conflict } from './messages.ts'
-import { acknowledge, awaitsMore, forgetInFlight, onMatched, onMismatch } from './pipeline.ts'
+import type { AppendEntriesReply, LogConflictHint } from './messages.ts'
+import {
+  advancePipeline,
+  clearInFlightRpcs,
+  hasUnacknowledgedData,
+  recordRpcReply,
+  resetPipeline,
+} from './pipeline.ts'
 import type { ReplicationFact } from './replication-facts.ts'
-import { type Peer, peerOf, type Server } from './server.ts'
+import { findPeer, type Peer, type Server } from './server.ts'
 
-type WhyIgnored = (ReplicationFact & { kind: 'AppendReplyIgnored' })['why']
+type IgnoreReason = (ReplicationFact & { kind: 'AppendReplyIgnored' })['why']
 
 /** §5.3; Figure 2, "Leaders": what a leader does when a follower answers. A higher term has been adopted already. */
-export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: Context): void {
-  const peer = peerOf(server, reply.from)
+export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
+  const peer = findPeer(server, reply.from)
   const { currentTerm, role } = server
   // With `ignoreTermsInReplies`, a reply of a later term still counts as an answer, but for nothing else.
   const isCurrent = role === 'leader' && reply.requestTerm === currentTerm && reply.term >= currentTerm
-  if (isCurrent && peer !== undefined) acknowledge(peer, reply.rpcId, context)
+  if (isCurrent && peer !== undefined) recordRpcReply(peer, reply.rpcId, context)
   const ignored = reasonToIgnore(server, reply, peer)
-  if (ignored === null && peer !== undefined) return takeReply(server, peer, reply, context)
+  if (ignored === null && peer !== undefined) return handleReply(server, peer, reply, context)
   const { from: follower, success } = reply
   const why = ignored ?? 'OldTerm'
   context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
@@ -28,7 +34,7 @@ function reasonToIgnore(
   server: Server,
   reply: AppendEntriesReply,
   peer: Peer | undefined,
-): WhyIgnored | null {
+): IgnoreReason | null {
   if (reply.requestTerm !== server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
   if (reply.term > server.currentTerm) return 'LaterTerm'
   if (server.role !== 'leader' || peer === undefined) return 'NotLeader'
@@ -39,10 +45,11 @@ function reasonToIgnore(
   return reply.prevLogIndex === peer.nextIndex - 1 ? null : 'AlreadyBackedUp'
 }
 
-function takeReply(server: Server, peer: Peer, reply: AppendEntriesReply, context: Context): void {
+function handleReply(server: Server, peer: Peer, reply: AppendEntriesReply, context: RaftContext): void {
   const { rpcId, success, conflict, lastVouchedIndex: vouched } = reply
   assert(success === (conflict === null), 'a refusal in the current term names the conflict')
-  if (rpcId >= peer.unanswered && (conflict !== null || !awaitsMore(peer, vouched))) stopWaiting(peer)
+  if (rpcId >= peer.unanswered && (conflict !== null || !hasUnacknowledgedData(peer, vouched)))
+    stopWaiting(peer)
   if (conflict === null) onSuccess(server, peer, vouched, context)
   else onRefusal(server, peer, reply, conflict, context)
 }
@@ -56,15 +63,20 @@ function stopWaiting(peer: Peer): void {
  * Figure 2, "If successful: update nextIndex and matchIndex for follower". matchIndex is the last entry that the
  * request named, never the end of the follower's log, and never falls.
  */
-function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: Context): void {
+function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const { id: follower, matchIndex: from } = peer
   const { id, log } = server
   if (vouched > log.length)
-    throw new Impossible(server, { kind: 'VouchesForMore', follower, vouched, lastIndex: lastIndex(log) })
-  onMatched(server, peer, vouched, context)
+    throw new InvariantViolationError(server, {
+      kind: 'VouchesForMore',
+      follower,
+      vouched,
+      lastIndex: lastIndex(log),
+    })
+  advancePipeline(server, peer, vouched, context)
   if (vouched > from) {
     context.out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from, to: vouched })
-    advanceMatch(peer, vouched)
+    advanceMatchIndex(peer, vouched)
   } else {
     const why = 'NothingNew'
     context.out.fact({ kind: 'AppendReplyIgnored', server: id, rule: '§5.3', follower, success: true, why })
@@ -76,15 +88,15 @@ function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: Conte
 }
 
 /** More of a follower's log is known to match the leader's. */
-export function advanceMatch(peer: Peer, to: LogIndex): void {
+export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
   peer.matchIndex = to
   peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
   // The snapshot has arrived, even if its answer has not.
-  if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshot(peer)
+  if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
 }
 
 /** The follower needs no snapshot any longer: the leader sends entries again. */
-export function endSnapshot(peer: Peer): void {
+export function endSnapshotTransfer(peer: Peer): void {
   peer.mode = 'probe'
   peer.sending = null
   stopWaiting(peer)
@@ -99,12 +111,12 @@ function onRefusal(
   server: Server,
   peer: Peer,
   { prevLogIndex }: AppendEntriesReply,
-  conflict: Conflict,
-  context: Context,
+  conflict: LogConflictHint,
+  context: RaftContext,
 ): void {
   const from = logIndex(prevLogIndex + 1)
   const { to, why } = backUp(server, from, conflict, context.settings.backUp)
-  onMismatch(server, peer, 'Refused', context)
+  resetPipeline(server, peer, 'Refused', context)
   peer.nextIndex = logIndex(Math.max(to, peer.matchIndex + 1))
   assert(peer.nextIndex < from, 'a refusal always moves nextIndex back')
   const { id: follower, nextIndex } = peer
@@ -121,7 +133,7 @@ function onRefusal(
 function backUp(
   server: Server,
   nextIndex: LogIndex,
-  { conflictTerm, conflictIndex }: Conflict,
+  { conflictTerm, conflictIndex }: LogConflictHint,
   way: 'term' | 'one',
 ): { to: LogIndex; why: (ReplicationFact & { kind: 'NextBackedUp' })['why'] } {
   switch (way) {
@@ -140,8 +152,8 @@ function backUp(
 }
 
 /** §5.1: the leader repeats entries that were not answered in time. */
-export function retryEntries(server: Server, peer: Peer, context: Context): void {
-  onMismatch(server, peer, 'Unanswered', context)
-  forgetInFlight(peer)
+export function retryEntries(server: Server, peer: Peer, context: RaftContext): void {
+  resetPipeline(server, peer, 'Unanswered', context)
+  clearInFlightRpcs(peer)
   peer.sendReason = 'Unanswered'
 }

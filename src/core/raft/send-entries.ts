@@ -1,8 +1,8 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
-import type { Context } from './effects.ts'
+import type { RaftContext } from './effects.ts'
 import { sendSnapshot } from './install-snapshot.ts'
-import { type Entry, entriesBetween, termAt } from './log.ts'
-import { hasRoom, remember } from './pipeline.ts'
+import { entriesBetween, type LogEntry, termAt } from './log.ts'
+import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 import type { Peer, SendReason, Server } from './server.ts'
 
 /**
@@ -10,7 +10,7 @@ import type { Peer, SendReason, Server } from './server.ts'
  * RPC with log entries starting at nextIndex". Handlers only note the reason, so each message carries the newest
  * commitIndex.
  */
-export function sendToFollowers(server: Server, context: Context): void {
+export function sendToFollowers(server: Server, context: RaftContext): void {
   let heartbeats: Peer[] | null = null
   for (const peer of server.peers) {
     const { sendReason } = peer
@@ -24,12 +24,13 @@ export function sendToFollowers(server: Server, context: Context): void {
 }
 
 /** §5.2: a heartbeat keeps a follower from starting an election. It also carries entries that the follower lacks. */
-function sendHeartbeats(server: Server, to: readonly Peer[], context: Context): void {
+function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContext): void {
   const behind: ServerId[] = []
   for (const peer of to) {
     if (peer.nextIndex <= server.log.length) behind.push(peer.id)
     if (isTooFarBehind(server, peer)) sendSnapshot(server, peer, 'TooFarBehind', context)
-    else if (peer.mode === 'snapshot' || !hasRoom(peer, context)) sendBareHeartbeat(server, peer, context)
+    else if (peer.mode === 'snapshot' || !hasPipelineCapacity(peer, context))
+      sendBareHeartbeat(server, peer, context)
     else sendAppendEntries(server, peer, context)
   }
   const ids = to.map((peer) => peer.id)
@@ -45,13 +46,13 @@ function sendEntries(
   server: Server,
   peer: Peer,
   reason: Exclude<SendReason, 'Heartbeat'>,
-  context: Context,
+  context: RaftContext,
 ): void {
   if (peer.mode === 'snapshot' || peer.nextIndex > server.log.length) return
   if (isTooFarBehind(server, peer)) return sendSnapshot(server, peer, 'TooFarBehind', context)
   const { id } = server
   do {
-    if (!hasRoom(peer, context)) {
+    if (!hasPipelineCapacity(peer, context)) {
       const inFlight = peer.inFlight.filter(({ last }) => last > 0).length
       context.out.fact({ kind: 'PipelineFull', server: id, rule: 'D 10.2.2', to: peer.id, inFlight })
       return
@@ -61,11 +62,15 @@ function sendEntries(
     // Older entries may fill the message, so that the new one has to wait.
     const why = reason === 'NewCommand' && last < server.log.length ? 'StillBehind' : reason
     context.out.fact({ kind: 'EntriesSent', server: id, rule: '§5.3', to: peer.id, first, last, why })
-  } while (peer.mode === 'replicate' && peer.nextIndex <= server.log.length && hasRoom(peer, context))
+  } while (
+    peer.mode === 'replicate' &&
+    peer.nextIndex <= server.log.length &&
+    hasPipelineCapacity(peer, context)
+  )
 }
 
 /** Figure 2, "AppendEntries RPC", from the sender's side. Returns the index of the last entry it carries. */
-function sendAppendEntries(server: Server, peer: Peer, context: Context): LogIndex {
+function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): LogIndex {
   const prevLogIndex = logIndex(peer.nextIndex - 1)
   const to = logIndex(prevLogIndex + context.settings.maxEntries)
   const entries = entriesBetween(server.log, peer.nextIndex, to)
@@ -80,7 +85,7 @@ function sendAppendEntries(server: Server, peer: Peer, context: Context): LogInd
 }
 
 /** For a follower that can take no entries now. It names an entry that is known to match. */
-function sendBareHeartbeat(server: Server, peer: Peer, context: Context): void {
+function sendBareHeartbeat(server: Server, peer: Peer, context: RaftContext): void {
   transmit(server, peer, logIndex(Math.max(peer.matchIndex, server.log.base)), [], context)
 }
 
@@ -88,14 +93,14 @@ function transmit(
   server: Server,
   peer: Peer,
   prevLogIndex: LogIndex,
-  entries: readonly Entry[],
-  context: Context,
+  entries: readonly LogEntry[],
+  context: RaftContext,
 ): void {
   const { settings, now, out } = context
   server.lastRpcId++
   peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
   const last = entries.length === 0 ? logIndex(0) : logIndex(prevLogIndex + entries.length)
-  remember(server, peer, last, context)
+  trackSentRpc(server, peer, last, context)
   out.send({
     kind: 'AppendEntries',
     from: server.id,

@@ -11,23 +11,23 @@ import {
 import type { RequestId } from './commands.ts'
 import {
   type Configuration,
-  type ConfigurationAt,
-  configurationOf,
+  createConfiguration,
+  type IndexedConfiguration,
   isVoter,
-  votersOf,
+  listVoters,
 } from './configuration.ts'
-import type { KeyValues } from './key-value.ts'
-import { emptyLog, type Log, lastIndex, sliceOf } from './log.ts'
+import type { KeyValueStore } from './key-value.ts'
+import { copyLog, emptyLog, type Log, lastIndex } from './log.ts'
 import type { ReplicationFact } from './replication-facts.ts'
-import type { Sessions } from './sessions.ts'
+import type { ClientSessions } from './sessions.ts'
 import type { RaftSettings } from './settings.ts'
-import { configurationsOn, type Snapshot } from './snapshot.ts'
+import { listStoredConfigurations, type Snapshot } from './snapshot.ts'
 
 /** `pre-candidate`: it asks whether it could win an election before it raises its term (D 9.6). */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
 /** Figure 2, "Persistent state on all servers", and the snapshot that replaces the start of the log (§7). */
-export interface Persistent {
+export interface PersistentState {
   currentTerm: Term
   votedFor: ServerId | null
   log: Log
@@ -35,17 +35,17 @@ export interface Persistent {
 }
 
 /** One server, with the state of Figure 2. Plain data. Times are by its own clock. */
-export interface Server extends Persistent {
+export interface Server extends PersistentState {
   readonly id: ServerId
   role: Role
   /** The leader of currentTerm, if this server knows it. */
   leaderId: ServerId | null
   commitIndex: LogIndex
   lastApplied: LogIndex
-  store: KeyValues
-  sessions: Sessions
+  store: KeyValueStore
+  sessions: ClientSessions
   /** All configurations it knows. The last one applies, committed or not (§6). Replaced, never changed. */
-  configurations: readonly ConfigurationAt[]
+  configurations: readonly IndexedConfiguration[]
   /** The other members, and the learners, in the order of their ids. */
   peers: Peer[]
 
@@ -86,7 +86,7 @@ export interface Server extends Persistent {
   /** It is handing over its leadership (D 3.10). */
   transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
   /** It is bringing new members up to date (D 4.2.1). */
-  change: PendingChange | null
+  change: PendingMembershipChange | null
   /** Reads without an answer, oldest first (D 6.4). Replaced, never changed. */
   reads: readonly PendingRead[]
 }
@@ -111,7 +111,7 @@ export interface Peer {
   /** Whether the leader looks for where the logs agree, knows it, or has to send a snapshot (D 10.2.2, §7). */
   mode: 'probe' | 'replicate' | 'snapshot'
   /** Unanswered AppendEntries, oldest first, if the settings need them. Replaced, never changed. */
-  inFlight: readonly InFlight[]
+  inFlight: readonly InFlightRpc[]
   /** When the leader last heard from it in this term. */
   heardAt: Micros
   /** The newest RPC of this term that it has answered, and when that was sent. */
@@ -124,7 +124,7 @@ export interface Peer {
 export type SendReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
 
 /** An AppendEntries that a follower has not answered. */
-export interface InFlight {
+export interface InFlightRpc {
   readonly rpcId: number
   readonly sentAt: Micros
   /** The last entry it carries; 0 for a heartbeat. */
@@ -132,7 +132,7 @@ export interface InFlight {
 }
 
 /** New members receive the log as learners before they get a vote (D 4.2.1). Replaced each round, never changed. */
-export interface PendingChange {
+export interface PendingMembershipChange {
   readonly request: RequestId
   readonly way: RaftSettings['membership']
   /** The voters after the change. */
@@ -158,7 +158,7 @@ export interface PendingRead {
 }
 
 /** A server with an empty disk. */
-export const emptyPersistent = (): Persistent => ({
+export const emptyPersistentState = (): PersistentState => ({
   currentTerm: term(0),
   votedFor: null,
   log: emptyLog(),
@@ -166,15 +166,15 @@ export const emptyPersistent = (): Persistent => ({
 })
 
 /** The configuration of a new cluster. */
-export const firstConfiguration = (voters: readonly ServerId[]): ConfigurationAt => ({
+export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfiguration => ({
   index: logIndex(0),
-  configuration: configurationOf(voters),
+  configuration: createConfiguration(voters),
 })
 
 /** §5.1: a server starts, or restarts, as a follower that knows only what is on its disk. */
-export function startServer(id: ServerId, first: ConfigurationAt, disk: Persistent): Server {
+export function startServer(id: ServerId, first: IndexedConfiguration, disk: PersistentState): Server {
   const { currentTerm, votedFor, snapshot } = disk
-  const log = sliceOf(disk.log)
+  const log = copyLog(disk.log)
   const server: Server = {
     id,
     currentTerm,
@@ -187,7 +187,7 @@ export function startServer(id: ServerId, first: ConfigurationAt, disk: Persiste
     lastApplied: logIndex(0),
     store: new Map(),
     sessions: new Map(),
-    configurations: configurationsOn(first, disk),
+    configurations: listStoredConfigurations(first, disk),
     peers: [],
     electionDue: NEVER,
     electionSetAt: 0 as Micros,
@@ -210,7 +210,7 @@ export function startServer(id: ServerId, first: ConfigurationAt, disk: Persiste
     reads: NO_READS,
   }
   if (snapshot !== null) loadSnapshot(server, snapshot)
-  renewPeers(server)
+  resetPeers(server)
   return server
 }
 
@@ -226,24 +226,24 @@ export function loadSnapshot(server: Server, snapshot: Snapshot): void {
   server.commitIndex = snapshot.lastIncludedIndex
 }
 
-export function peerOf(server: Server, id: ServerId): Peer | undefined {
+export function findPeer(server: Server, id: ServerId): Peer | undefined {
   for (const peer of server.peers) if (peer.id === id) return peer
   return undefined
 }
 
 /** §6: a server uses the latest configuration in its log, committed or not. */
-export function configuration(server: Server): Configuration {
-  return (server.configurations[server.configurations.length - 1] as ConfigurationAt).configuration
+export function currentConfiguration(server: Server): Configuration {
+  return (server.configurations[server.configurations.length - 1] as IndexedConfiguration).configuration
 }
 
 /** Whether this server has a vote. */
-export const isMember = (server: Server): boolean => isVoter(configuration(server), server.id)
+export const isVotingMember = (server: Server): boolean => isVoter(currentConfiguration(server), server.id)
 
 /** Forgets everything about the other servers, for a new election or a new leader. */
-export function renewPeers(server: Server): void {
+export function resetPeers(server: Server): void {
   const last = lastIndex(server.log)
   server.peers = []
-  for (const id of votersOf(configuration(server)))
+  for (const id of listVoters(currentConfiguration(server)))
     if (id !== server.id) server.peers.push(newPeer(id, last, 0 as Micros))
 }
 
@@ -251,10 +251,10 @@ export function renewPeers(server: Server): void {
  * After a change of members or learners: keeps what is known about the peers that stay. New ones first get the entry
  * after `last`, and count as heard `now`.
  */
-export function matchPeers(server: Server, now: Micros, last = lastIndex(server.log)): void {
-  const ids = new Set([...votersOf(configuration(server)), ...(server.change?.learners ?? [])])
+export function syncPeersWithConfiguration(server: Server, now: Micros, last = lastIndex(server.log)): void {
+  const ids = new Set([...listVoters(currentConfiguration(server)), ...(server.change?.learners ?? [])])
   ids.delete(server.id)
-  server.peers = [...ids].sort((a, b) => a - b).map((id) => peerOf(server, id) ?? newPeer(id, last, now))
+  server.peers = [...ids].sort((a, b) => a - b).map((id) => findPeer(server, id) ?? newPeer(id, last, now))
 }
 
 /** Figure 2, "Volatile state on leaders": nextIndex starts at the leader's last log index + 1. */
@@ -269,7 +269,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
     heartbeatDue: NEVER,
     retryDue: NEVER,
     mode: 'probe',
-    inFlight: NONE_IN_FLIGHT,
+    inFlight: NO_IN_FLIGHT_RPCS,
     heardAt,
     ackedRpc: 0,
     ackedSentAt: -1 as Micros,
@@ -277,7 +277,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
   }
 }
 
-export const NONE_IN_FLIGHT: readonly InFlight[] = []
+export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
 /** Has the leader send these peers a message at the end of this step. */
 export function queueSend(peers: readonly Peer[], reason: SendReason): void {
@@ -285,7 +285,7 @@ export function queueSend(peers: readonly Peer[], reason: SendReason): void {
 }
 
 /** When the server next has to act by itself. */
-export function nextDue(server: Server): Micros {
+export function nextServerDeadline(server: Server): Micros {
   let due = server.electionDue < server.compactDue ? server.electionDue : server.compactDue
   if (server.role === 'follower') return due
   for (const peer of server.peers) {
@@ -304,7 +304,7 @@ export function nextDue(server: Server): Micros {
 export function copyServer(server: Server): Server {
   return {
     ...server,
-    log: sliceOf(server.log),
+    log: copyLog(server.log),
     store: new Map(server.store),
     sessions: new Map(server.sessions),
     peers: server.peers.map((peer) => ({ ...peer })),

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { clientId, logIndex, serverId, term } from '../base/ids.ts'
-import type { Payload } from './commands.ts'
-import type { Entry } from './log.ts'
-import { copyServer, firstConfiguration, startServer } from './server.ts'
-import { applyEntry, type Outcome, type StateMachine } from './sessions.ts'
-import { acknowledge } from './testing/members-kit.ts'
+import type { EntryPayload } from './commands.ts'
+import type { LogEntry } from './log.ts'
+import { copyServer, initialConfiguration, startServer } from './server.ts'
+import { type ApplyOutcome, applyEntry, type StateMachine } from './sessions.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
 import { installSnapshot } from './testing/snapshot-kit.ts'
-import { appendEntries, type Bench, clientRequest, follower, leader } from './testing/test-kit.ts'
+import { appendEntries, clientRequest, follower, leader, type ServerTestBench } from './testing/test-kit.ts'
 
 const settings = { sessions: true }
 const empty = (): StateMachine => ({ store: new Map(), sessions: new Map() })
 
 /** What clients ask, as the entries of a log: a session; or to put a command's serial number into x. */
-type Asked =
+type RequestSpec =
   | { readonly opens: number; readonly most?: number }
   | {
       readonly serial: number
@@ -21,7 +21,7 @@ type Asked =
       readonly by?: number
     }
 
-function entryOf(asked: Asked, index: number): Entry {
+function entryOf(asked: RequestSpec, index: number): LogEntry {
   const of = term(4)
   const base = { index: logIndex(index), term: of }
   if ('opens' in asked) {
@@ -29,7 +29,7 @@ function entryOf(asked: Asked, index: number): Entry {
     return { ...base, command: { kind: 'OpenSession', most: asked.most ?? 8 }, request }
   }
   const { serial, session, firstOpen = serial, by = 11 } = asked
-  const command: Payload = { kind: 'Put', key: 'x', value: `${serial}` }
+  const command: EntryPayload = { kind: 'Put', key: 'x', value: `${serial}` }
   const request = {
     client: clientId(by),
     serial,
@@ -40,15 +40,15 @@ function entryOf(asked: Asked, index: number): Entry {
 }
 
 /** Applies them in order, from index 1 on; tells what came of the last. */
-function apply(state: StateMachine, ...asked: readonly Asked[]): Outcome {
+function apply(state: StateMachine, ...asked: readonly RequestSpec[]): ApplyOutcome {
   const outcomes = asked.map((one, i) => applyEntry(state, entryOf(one, i + 1)))
-  return outcomes.at(-1) as Outcome
+  return outcomes.at(-1) as ApplyOutcome
 }
 
-const opened: Asked = { opens: 11 }
+const opened: RequestSpec = { opens: 11 }
 
 describe('a command in a session is applied once (§8, D 6.3)', () => {
-  const counter = (serial: number, expected: string, value: string, firstOpen = serial): Entry => ({
+  const counter = (serial: number, expected: string, value: string, firstOpen = serial): LogEntry => ({
     ...{ index: logIndex(serial + 1), term: term(4) },
     command: { kind: 'CompareAndSet', key: 'x', expected, value },
     request: { client: clientId(11), serial, session: logIndex(1), firstOpen },
@@ -73,7 +73,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
   it('also where the answer was a get’s: it stays what it was', () => {
     const state = empty()
     apply(state, opened, { serial: 2, session: 1 })
-    const read: Entry = { ...entryOf({ serial: 3, session: 1 }, 3), command: { kind: 'Get', key: 'x' } }
+    const read: LogEntry = { ...entryOf({ serial: 3, session: 1 }, 3), command: { kind: 'Get', key: 'x' } }
     expect(applyEntry(state, read).result).toEqual({ kind: 'Found', value: '2' })
     state.store.set('x', 'later')
     expect(applyEntry(state, { ...read, index: logIndex(4) })).toMatchObject({
@@ -89,7 +89,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
 
   it.each<{
     why: string
-    log: readonly Asked[]
+    log: readonly RequestSpec[]
     skipped: string | null
     answer: object | null
     x: string | null
@@ -184,7 +184,7 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
     expect([...state.sessions.keys()]).toEqual([1, 2])
   })
 
-  it.each<{ why: string; log: readonly Asked[]; ended: object[]; left: number[] }>([
+  it.each<{ why: string; log: readonly RequestSpec[]; ended: object[]; left: number[] }>([
     {
       why: 'of more than there may be, the longest unused ends',
       log: [{ opens: 1 }, { opens: 2 }, { opens: 3, most: 2 }],
@@ -230,7 +230,7 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
 
   it('a session that ended applies nothing any more, not even a retry', () => {
     const state = empty()
-    const log: Asked[] = [
+    const log: RequestSpec[] = [
       opened,
       { serial: 2, session: 1 },
       { opens: 12, most: 1 },
@@ -275,7 +275,7 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
     const request = appendEntries({ term: 4, leaderCommit: 4 })
     bench.receive({ ...request, entries: [...log, put] })
     expect(bench.sent('ClientReply')).toEqual([])
-    expect(bench.told('CommandSkipped')).toEqual([])
+    expect(bench.factsOfKind('CommandSkipped')).toEqual([])
   })
 
   it('a copy of a server keeps its own', () => {
@@ -288,9 +288,9 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
 })
 
 /** A leader alone, with a session that C1 opened. */
-function withSession(more: object = {}): Bench {
+function withSession(more: object = {}): ServerTestBench {
   const bench = leader({ term: 4, servers: 1, settings: { ...settings, ...more } })
-  return bench.receive(clientRequest(1, { kind: 'OpenSession' })).forget()
+  return bench.receive(clientRequest(1, { kind: 'OpenSession' })).clearEffects()
 }
 const put1 = (serial: number, firstOpen = serial) =>
   clientRequest(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
@@ -301,10 +301,10 @@ describe('through a leader (§8)', () => {
     bench.receive(clientRequest(1, { kind: 'OpenSession' }))
     expect(bench.server.log.buffer[0]?.command).toEqual({ kind: 'OpenSession', most: 3 })
     expect(bench.sent('ClientReply')).toEqual([])
-    expect(acknowledge(bench, 2).sent('ClientReply')).toMatchObject([
+    expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
       { serial: 1, result: { kind: 'SessionOpened', session: 1 } },
     ])
-    expect(bench.told('SessionOpened')).toMatchObject([{ client: 11, session: 1, rule: 'D 6.3' }])
+    expect(bench.factsOfKind('SessionOpened')).toMatchObject([{ client: 11, session: 1, rule: 'D 6.3' }])
   })
 
   it('a command that is asked for twice is in the log twice, applied once, and answered both times', () => {
@@ -315,7 +315,7 @@ describe('through a leader (§8)', () => {
     expect(bench.server.store.get('x')).toBe('since then')
     const done = { serial: 2, result: { kind: 'Done' } }
     expect(bench.sent('ClientReply')).toMatchObject([done, done])
-    expect(bench.told('CommandSkipped')).toMatchObject([{ index: 3, serial: 2, why: 'Repeated' }])
+    expect(bench.factsOfKind('CommandSkipped')).toMatchObject([{ index: 3, serial: 2, why: 'Repeated' }])
   })
 
   it('without sessions it is applied twice', () => {
@@ -334,8 +334,8 @@ describe('through a leader (§8)', () => {
       ...{ term: term(5), voteGranted: true, requestTerm: term(5) },
     })
     bench.server.store.set('x', 'since then')
-    bench.forget().receive(put1(2))
-    acknowledge(bench, 2)
+    bench.clearEffects().receive(put1(2))
+    acknowledgeEntries(bench, 2)
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 2, result: { kind: 'Done' } }])
     expect(bench.server.store.get('x')).toBe('since then')
   })
@@ -343,9 +343,9 @@ describe('through a leader (§8)', () => {
   it('a fact tells which client’s session ended', () => {
     const bench = withSession({ mostSessions: 1 })
     bench.receive({ ...clientRequest(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
-    expect(bench.told('SessionEnded')).toMatchObject([{ client: 11, session: 1 }])
+    expect(bench.factsOfKind('SessionEnded')).toMatchObject([{ client: 11, session: 1 }])
     expect(bench.sent('ClientReply')[1]).toMatchObject({ serial: 2, result: { kind: 'SessionExpired' } })
-    expect(bench.told('CommandSkipped')).toMatchObject([{ serial: 2, why: 'SessionExpired' }])
+    expect(bench.factsOfKind('CommandSkipped')).toMatchObject([{ serial: 2, why: 'SessionExpired' }])
     expect(bench.server.store.get('x')).toBeUndefined()
   })
 })
@@ -357,7 +357,7 @@ describe('snapshots carry them (§7, D 6.3)', () => {
   it('after a restart, a retry is still known', () => {
     const { server } = compacted()
     expect(server.log.base).toBeGreaterThanOrEqual(2)
-    const again = startServer(serverId(1), firstConfiguration([serverId(1)]), server)
+    const again = startServer(serverId(1), initialConfiguration([serverId(1)]), server)
     expect(again.sessions).toEqual(server.snapshot?.sessions)
     expect(again.sessions.get(logIndex(1))?.answers.get(2)).toEqual({ kind: 'Done' })
   })

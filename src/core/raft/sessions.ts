@@ -1,27 +1,27 @@
 import { assert } from '../base/assert.ts'
 import type { ClientId, LogIndex } from '../base/ids.ts'
-import { isCommand, type Result } from './commands.ts'
-import { applyCommand, type KeyValues } from './key-value.ts'
-import type { Entry } from './log.ts'
+import { type CommandResult, isKeyValueCommand } from './commands.ts'
+import { applyCommand, type KeyValueStore } from './key-value.ts'
+import type { LogEntry } from './log.ts'
 
 /** A client's session (D 6.3), part of the replicated state. Replaced, never changed. */
-export interface Session {
+export interface ClientSession {
   readonly client: ClientId
   /** The last entry that used it. */
   readonly usedAt: LogIndex
   /** The client has the answers to all earlier requests, so none of them is applied again. */
   readonly firstOpen: number
   /** The answers that the client may still ask for, by serial number. */
-  readonly answers: ReadonlyMap<number, Result>
+  readonly answers: ReadonlyMap<number, CommandResult>
 }
 
 /** By the index of the entry that opened the session, oldest first. */
-export type Sessions = Map<LogIndex, Session>
+export type ClientSessions = Map<LogIndex, ClientSession>
 
 /** The replicated state: servers that have applied the same entries have the same state. */
 export interface StateMachine {
-  readonly store: KeyValues
-  readonly sessions: Sessions
+  readonly store: KeyValueStore
+  readonly sessions: ClientSessions
 }
 
 export interface EndedSession {
@@ -30,9 +30,9 @@ export interface EndedSession {
 }
 
 /** What happened when an entry was applied. */
-export interface Outcome {
+export interface ApplyOutcome {
   /** The answer; `null` if no client waits for one. */
-  readonly result: Result | null
+  readonly result: CommandResult | null
   /** Why the command changed nothing: it was applied before, or its session has ended. */
   readonly skipped: 'Repeated' | 'SessionExpired' | null
   /** The sessions that ended to make room for a new one. */
@@ -40,53 +40,61 @@ export interface Outcome {
 }
 
 /** Applies one committed entry. The outcome depends only on state and entry, so it is the same on all servers. */
-export function applyEntry(state: StateMachine, entry: Entry): Outcome {
+export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
   const { command, request } = entry
   if (command.kind === 'OpenSession') return openSession(state, entry, command.most)
-  if (command.kind === 'Configuration') return { result: DONE, skipped: null, ended: NONE }
-  if (!isCommand(command)) return NOTHING
+  if (command.kind === 'Configuration') return { result: DONE, skipped: null, ended: NO_SESSIONS }
+  if (!isKeyValueCommand(command)) return NO_EFFECT
   const session = request?.session ?? null
   if (request === null || session === null)
-    return { result: applyCommand(state.store, command), skipped: null, ended: NONE }
+    return { result: applyCommand(state.store, command), skipped: null, ended: NO_SESSIONS }
   const open = state.sessions.get(session)
   if (open === undefined) return EXPIRED
   if (request.serial < open.firstOpen) return ANSWERED
   const known = open.answers.get(request.serial)
   const result = known ?? applyCommand(state.store, command)
   const firstOpen = Math.max(open.firstOpen, request.firstOpen)
-  const answers = new Map<number, Result>()
+  const answers = new Map<number, CommandResult>()
   for (const [serial, answer] of open.answers) if (serial >= firstOpen) answers.set(serial, answer)
   answers.set(request.serial, result)
   state.sessions.set(session, { client: open.client, usedAt: entry.index, firstOpen, answers })
-  return { result, skipped: known === undefined ? null : 'Repeated', ended: NONE }
+  return { result, skipped: known === undefined ? null : 'Repeated', ended: NO_SESSIONS }
 }
 
-const DONE: Result = { kind: 'Done' }
-const NONE: readonly EndedSession[] = []
-const NOTHING: Outcome = { result: null, skipped: null, ended: NONE }
-const ANSWERED: Outcome = { result: null, skipped: 'Repeated', ended: NONE }
-const EXPIRED: Outcome = { result: { kind: 'SessionExpired' }, skipped: 'SessionExpired', ended: NONE }
+const DONE: CommandResult = { kind: 'Done' }
+const NO_SESSIONS: readonly EndedSession[] = []
+const NO_EFFECT: ApplyOutcome = { result: null, skipped: null, ended: NO_SESSIONS }
+const ANSWERED: ApplyOutcome = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
+const EXPIRED: ApplyOutcome = {
+  result: { kind: 'SessionExpired' },
+  skipped: 'SessionExpired',
+  ended: NO_SESSIONS,
+}
 
 /** D 6.3: the limit is part of the entry, so every server ends the same session at the same entry. */
-function openSession({ sessions }: StateMachine, { index, request }: Entry, most: number): Outcome {
-  if (request === null) return NOTHING
+function openSession(
+  { sessions }: StateMachine,
+  { index, request }: LogEntry,
+  maxSessions: number,
+): ApplyOutcome {
+  if (request === null) return NO_EFFECT
   const ended: EndedSession[] = []
   // The limit may have been higher when the others were opened.
-  while (sessions.size > 0 && sessions.size >= most) {
-    const longest = leastRecentlyUsed(sessions)
-    ended.push(longest)
-    sessions.delete(longest.session)
+  while (sessions.size > 0 && sessions.size >= maxSessions) {
+    const oldest = leastRecentlyUsed(sessions)
+    ended.push(oldest)
+    sessions.delete(oldest.session)
   }
   sessions.set(index, { client: request.client, usedAt: index, firstOpen: 0, answers: new Map() })
   return { result: { kind: 'SessionOpened', session: index }, skipped: null, ended }
 }
 
-function leastRecentlyUsed(sessions: Sessions): EndedSession {
+function leastRecentlyUsed(sessions: ClientSessions): EndedSession {
   let found: EndedSession | null = null
-  let least = Infinity
+  let oldestUse = Infinity
   for (const [session, { client, usedAt }] of sessions) {
-    if (usedAt >= least) continue
-    least = usedAt
+    if (usedAt >= oldestUse) continue
+    oldestUse = usedAt
     found = { session, client }
   }
   assert(found !== null, 'there are sessions')

@@ -1,30 +1,33 @@
 import { describe, expect, it } from 'vitest'
 import type { RaftSettings } from './settings.ts'
-import { acknowledge } from './testing/members-kit.ts'
-import { appendReply, type Bench, clientRequest, leader } from './testing/test-kit.ts'
+import { acknowledgeEntries } from './testing/members-kit.ts'
+import { appendReply, clientRequest, leader, type ServerTestBench } from './testing/test-kit.ts'
 
 const get = (serial = 7) => clientRequest(serial, { kind: 'Get', key: 'x' })
 
 describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
   const quiet = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
   /** A leader that may read, with a heartbeat on its way to each follower. */
-  function beating(settings: Partial<RaftSettings>): Bench {
+  function beating(settings: Partial<RaftSettings>): ServerTestBench {
     const bench = leader({ term: 4, settings: { ...quiet, ...settings } }).receive(clientRequest())
-    for (const { id } of bench.server.peers) acknowledge(bench, id)
-    return bench.forget().step({ kind: 'Heartbeat' })
+    for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
+    return bench.clearEffects().step({ kind: 'Heartbeat' })
   }
-  const changeTo = (bench: Bench, settings: Parameters<Bench['change']>[0]): Bench => {
+  const changeTo = (
+    bench: ServerTestBench,
+    settings: Parameters<ServerTestBench['change']>[0],
+  ): ServerTestBench => {
     const was = { ...bench.settings }
     return bench.change(settings).step({ kind: 'SettingsChanged', was })
   }
-  const answers = (bench: Bench) =>
+  const answers = (bench: ServerTestBench) =>
     bench.receive(...bench.sent('AppendEntries').map((one) => appendReply(one)))
-  const waysOf = (bench: Bench) => bench.forget().receive(get()).told('ReadAnswered')
+  const waysOf = (bench: ServerTestBench) => bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
 
   it('answers to earlier messages promise no lease', () => {
     const bench = answers(changeTo(beating({ reads: 'readIndex', pipeline: 4 }), { reads: 'lease' }))
     expect(waysOf(bench)).toEqual([])
-    expect(waysOf(answers(bench.forget().step({ kind: 'Heartbeat' })))).toMatchObject([
+    expect(waysOf(answers(bench.clearEffects().step({ kind: 'Heartbeat' })))).toMatchObject([
       { way: { kind: 'lease' } },
     ])
   })

@@ -1,15 +1,15 @@
 import { NEVER } from '../base/ids.ts'
-import type { Context } from './effects.ts'
+import type { RaftContext } from './effects.ts'
 import { stopPipelining } from './pipeline.ts'
-import { forgetLease } from './reads.ts'
+import { invalidateLease } from './reads.ts'
 import type { Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
 /** The settings have changed: promises made under the old ones do not count under the new ones. */
-export function onSettingsChanged(server: Server, was: RaftSettings, context: Context): void {
+export function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
   const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
   if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))
-    forgetLease(server, context)
+    invalidateLease(server, context)
   // Without batching, the commands collected so far go out now.
   if (batchDelay === 0 && server.batchDue !== NEVER) server.batchDue = context.now
   if (pipeline === 0 && was.pipeline !== 0)

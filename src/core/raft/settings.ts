@@ -41,7 +41,7 @@ export interface BreakableRules {
 }
 export type BreakableRule = keyof BreakableRules
 
-export const ALL_RULES_KEPT: BreakableRules = {
+export const NO_BROKEN_RULES: BreakableRules = {
   voteWithoutComparing: false,
   voteTwice: false,
   forgetVote: false,
@@ -57,7 +57,7 @@ export const ALL_RULES_KEPT: BreakableRules = {
   keepOldVotes: false,
   ignoreTermsInReplies: false,
 }
-export const BREAKABLE_RULES = Object.keys(ALL_RULES_KEPT) as readonly BreakableRule[]
+export const BREAKABLE_RULES = Object.keys(NO_BROKEN_RULES) as readonly BreakableRule[]
 
 /** Adjustable protocol settings. Times are by the server's own clock. */
 export interface RaftSettings extends BreakableRules {
@@ -105,7 +105,7 @@ export interface RaftSettings extends BreakableRules {
 }
 
 /** §5 alone: everything beyond it is off. */
-export const section5Settings: RaftSettings = {
+export const BASIC_RAFT_SETTINGS: RaftSettings = {
   electionTimeoutMin: millis(150),
   electionTimeoutMax: millis(300),
   heartbeatInterval: millis(50),
@@ -126,5 +126,5 @@ export const section5Settings: RaftSettings = {
   batchDelay: micros(0),
   pipeline: 0,
   parallelWrite: false,
-  ...ALL_RULES_KEPT,
+  ...NO_BROKEN_RULES,
 }

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
-import { Impossible } from './effects.ts'
-import { copyServer, firstConfiguration, startServer } from './server.ts'
-import { appendMembers, members, membersOf } from './testing/members-kit.ts'
+import { InvariantViolationError } from './effects.ts'
+import { copyServer, initialConfiguration, startServer } from './server.ts'
+import { appendEntriesWithConfiguration, membersOf, testConfiguration } from './testing/members-kit.ts'
 import { installSnapshot } from './testing/snapshot-kit.ts'
 import {
   appendEntries,
-  type Bench,
   candidate,
   clientRequest,
   follower,
+  formatLogTerms,
   leader,
   requestVote,
-  termsOf,
+  type ServerTestBench,
 } from './testing/test-kit.ts'
 
 /** A follower with that log that learns that so much of it is committed. */
-function committed(log: string, commit: number, snapshotAt: number): Bench {
+function committed(log: string, commit: number, snapshotAt: number): ServerTestBench {
   const bench = follower({ term: 7, log, settings: { snapshotAt } })
   bench.receive(appendEntries({ term: 7, log, prev: log.length, leaderCommit: commit }))
   return bench.wait(0)
@@ -39,8 +39,8 @@ describe('each server compacts its log by itself (§7)', () => {
     const bench = committed('112233', 4, 3)
     expect(bench.server.snapshot).toMatchObject({ lastIncludedIndex: 4, lastIncludedTerm: 2 })
     expect(bench.server.snapshot?.store).toEqual(new Map([['x', '2.4']]))
-    expect(bench.told('SnapshotTaken')).toMatchObject([{ first: 1, last: 4, rule: '§7' }])
-    expect(bench.deeds.some((deed) => deed.kind === 'stored' && deed.log === '33')).toBe(true)
+    expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ first: 1, last: 4, rule: '§7' }])
+    expect(bench.effects.some((deed) => deed.kind === 'stored' && deed.log === '33')).toBe(true)
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4 })
   })
 
@@ -50,7 +50,7 @@ describe('each server compacts its log by itself (§7)', () => {
       bench.receive(appendEntries({ term: 7, log, prev: 6, leaderCommit })).wait(0)
     expect(commit(6, '112233').server.log.base).toBe(4)
     expect(commit(7, '1122333').server.log.base).toBe(7)
-    expect(bench.told('SnapshotTaken')).toMatchObject([{ last: 4 }, { first: 5, last: 7 }])
+    expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ last: 4 }, { first: 5, last: 7 }])
   })
 
   it('what is applied later is not in it', () => {
@@ -97,22 +97,29 @@ describe('what a snapshot carries', () => {
 
   it('the latest configuration in it, not one that may still be rolled back (§7)', () => {
     const bench = follower({ term: 7, settings: { snapshotAt: 2 } })
-    bench.receive(appendMembers(members([1, 2, 3, 4]), { term: 7, log: '1', leaderCommit: 2 }))
-    const entries = appendMembers(members([1, 2, 3]), { term: 7, log: '177', prev: 2, leaderCommit: 3 })
+    bench.receive(
+      appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { term: 7, log: '1', leaderCommit: 2 }),
+    )
+    const entries = appendEntriesWithConfiguration(testConfiguration([1, 2, 3]), {
+      term: 7,
+      log: '177',
+      prev: 2,
+      leaderCommit: 3,
+    })
     bench.receive(entries).wait(0)
     const { snapshot } = bench.server
     expect(snapshot).toMatchObject({ lastIncludedIndex: 3, configuration: { index: 2 } })
-    expect(snapshot?.configuration.configuration).toEqual(members([1, 2, 3, 4]))
-    expect(membersOf(bench)).toEqual(members([1, 2, 3]))
+    expect(snapshot?.configuration.configuration).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
     // The one behind it goes, and the snapshot's holds.
     bench.receive(appendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
-    expect(membersOf(bench)).toEqual(members([1, 2, 3, 4]))
+    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 
 /** What is left of a server after a crash. */
-const restarted = ({ server }: Bench) =>
-  startServer(server.id, firstConfiguration([1, 2, 3].map(serverId)), server)
+const restarted = ({ server }: ServerTestBench) =>
+  startServer(server.id, initialConfiguration([1, 2, 3].map(serverId)), server)
 
 describe('a restart (§7)', () => {
   it('begins with the snapshot and what is in the log behind it', () => {
@@ -120,7 +127,7 @@ describe('a restart (§7)', () => {
     const again = restarted(bench)
     expect(again).toMatchObject({ commitIndex: 4, lastApplied: 4, role: 'follower' })
     expect(again.store).toEqual(new Map([['x', '2.4']]))
-    expect([again.log.base, again.log.baseTerm, termsOf(again.log)]).toEqual([4, 2, '33'])
+    expect([again.log.base, again.log.baseTerm, formatLogTerms(again.log)]).toEqual([4, 2, '33'])
   })
 
   it('what it applies then does not change the snapshot', () => {
@@ -133,10 +140,16 @@ describe('a restart (§7)', () => {
 
   it('knows the configuration of the snapshot, and those behind it, though the first one says otherwise', () => {
     const bench = follower({ term: 7, voters: [], settings: { snapshotAt: 2 } })
-    bench.receive(appendMembers(members([1, 2]), { term: 7, log: '1', leaderCommit: 2 })).wait(0)
+    bench
+      .receive(
+        appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log: '1', leaderCommit: 2 }),
+      )
+      .wait(0)
     expect(bench.server.log.base).toBe(2)
     expect(restarted(bench).configurations).toEqual(bench.server.configurations)
-    bench.receive(appendMembers(members([1, 2, 3]), { term: 7, log: '177', prev: 2 }))
+    bench.receive(
+      appendEntriesWithConfiguration(testConfiguration([1, 2, 3]), { term: 7, log: '177', prev: 2 }),
+    )
     expect(restarted(bench).configurations).toMatchObject([{ index: 2 }, { index: 4 }])
   })
 })
@@ -189,7 +202,7 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
     const bench = overlap(row)
     expect(bench.log).toBe(after)
     expect(bench.server.log.base).toBe(4)
-    expect(bench.told('EntriesErased').flatMap(({ first, last }) => [first, last])).toEqual(erased)
+    expect(bench.factsOfKind('EntriesErased').flatMap(({ first, last }) => [first, last])).toEqual(erased)
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
       { success: true, conflict: null, lastVouchedIndex: row.theirs.length },
     ])
@@ -232,11 +245,11 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
   it('a request across it commits and applies only what is behind it', () => {
     const bench = follower({ term: 7, log: '112233', base: 4 })
     bench.receive(appendEntries({ term: 7, log: '112233', prev: 2, leaderCommit: 6 }))
-    expect(bench.told('Applied')).toMatchObject([{ first: 5, last: 6 }])
+    expect(bench.factsOfKind('Applied')).toMatchObject([{ first: 5, last: 6 }])
   })
 
   it('no leader’s log can conflict with it: it would lack committed entries (Figure 3)', () => {
-    expect(() => overlap({ mine: '112233', theirs: '1133', prev: 2 })).toThrow(Impossible)
+    expect(() => overlap({ mine: '112233', theirs: '1133', prev: 2 })).toThrow(InvariantViolationError)
   })
 })
 
@@ -271,6 +284,6 @@ it('where one has come from the leader meanwhile, none is taken', () => {
   const bench = follower({ term: 7, settings: { snapshotAt: 1 } })
   bench.receive(appendEntries({ term: 7, log: '1', leaderCommit: 1 }), installSnapshot({ log: '1122' }))
   expect(bench.server.compactDue).toBe(bench.now)
-  expect(bench.wait(0).told('SnapshotTaken')).toEqual([])
+  expect(bench.wait(0).factsOfKind('SnapshotTaken')).toEqual([])
   expect(bench.server).toMatchObject({ compactDue: Infinity, log: { base: 4 } })
 })

@@ -1,29 +1,34 @@
 import { unreachable } from '../base/assert.ts'
 import { NEVER, type ServerId } from '../base/ids.ts'
 import { onAppendEntries } from './append-entries.ts'
-import { abandonChange, continueChange } from './change-members.ts'
-import { checkQuorum, disregards, isBoundByLease, setQuorumTimer } from './check-quorum.ts'
+import { abandonMembershipChange, continueMembershipChange } from './change-members.ts'
+import { checkQuorum, isBoundByLease, setQuorumTimer, shouldDisregardVoteRequest } from './check-quorum.ts'
 import { onClientRequest, sendBatch } from './clients.ts'
 import { advanceCommitIndex, applyCommitted } from './commit.ts'
-import { compact } from './compaction.ts'
-import { onWriteDone, type Written } from './durable.ts'
-import type { Context } from './effects.ts'
-import { askForVote, onRequestVote, onRequestVoteReply, startElection } from './election.ts'
-import { reasonForNoElection, setElectionTimer } from './election-timer.ts'
+import { compactLog } from './compaction.ts'
+import { type CompletedWrite, onWriteDone } from './durable.ts'
+import type { RaftContext } from './effects.ts'
+import { onRequestVote, onRequestVoteReply, sendRequestVote, startElection } from './election.ts'
+import { findIneligibilityReason, setElectionTimer } from './election-timer.ts'
 import { onInstallSnapshot, onInstallSnapshotReply, sendSnapshot } from './install-snapshot.ts'
 import type { PeerMessage, ServerMessage } from './messages.ts'
-import { askForPreVote, onPreVote, onPreVoteReply, startPreVote } from './pre-vote.ts'
-import { answerReads } from './reads.ts'
+import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './pre-vote.ts'
+import { answerPendingReads } from './reads.ts'
 import { onAppendEntriesReply, retryEntries } from './replication.ts'
 import { sendToFollowers } from './send-entries.ts'
-import { type Peer, peerOf, queueSend, type Server } from './server.ts'
+import { findPeer, type Peer, queueSend, type Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 import { onSettingsChanged } from './settings-changed.ts'
-import { adoptHigherTerm, recallTermAndVote } from './terms.ts'
-import { abandonTransfer, continueTransfer, onTimeoutNow, startTransfer } from './transfer.ts'
+import { adoptHigherTerm, restoreTermAndVote } from './terms.ts'
+import {
+  abandonLeadershipTransfer,
+  continueLeadershipTransfer,
+  onTimeoutNow,
+  startLeadershipTransfer,
+} from './transfer.ts'
 
 /** Everything that can happen to a running server. */
-export type Input =
+export type ServerInput =
   /** It has started for the first time. */
   | { readonly kind: 'Started' }
   /** It has restarted, with what is on its disk. */
@@ -32,7 +37,7 @@ export type Input =
   /** Its clock has reached one or more of its deadlines. */
   | { readonly kind: 'Tick' }
   /** Its disk has finished a write. */
-  | ({ readonly kind: 'Written' } & Written)
+  | ({ readonly kind: 'Written' } & CompletedWrite)
   /** The user fires a timer early. */
   | { readonly kind: 'ElectionTimeout' }
   | { readonly kind: 'Heartbeat' }
@@ -43,30 +48,30 @@ export type Input =
   | { readonly kind: 'SettingsChanged'; readonly was: RaftSettings }
 
 /** One transition of one server: changes `server`, and reports to `context.out` what it sends, stores and did. */
-export function step(server: Server, input: Input, context: Context): void {
+export function stepServer(server: Server, input: ServerInput, context: RaftContext): void {
   handle(server, input, context)
   settle(server, context)
 }
 
 /** Figure 2, "Rules for Servers": what a server does as soon as it can, whichever input made it possible. */
-function settle(server: Server, context: Context): void {
+function settle(server: Server, context: RaftContext): void {
   do {
     if (server.role === 'leader') advanceCommitIndex(server, context)
     applyCommitted(server, context)
     // A membership change may add an entry that the leader can commit alone.
-  } while (server.role === 'leader' && continueChange(server, context))
+  } while (server.role === 'leader' && continueMembershipChange(server, context))
   if (server.role !== 'leader') return
-  continueTransfer(server, context)
-  answerReads(server, context)
+  continueLeadershipTransfer(server, context)
+  answerPendingReads(server, context)
   sendToFollowers(server, context)
 }
 
-function handle(server: Server, input: Input, context: Context): void {
+function handle(server: Server, input: ServerInput, context: RaftContext): void {
   switch (input.kind) {
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      recallTermAndVote(server, context)
+      restoreTermAndVote(server, context)
       return onStart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
@@ -80,12 +85,12 @@ function handle(server: Server, input: Input, context: Context): void {
       if (server.role === 'leader') queueSend(server.peers, 'Heartbeat')
       return
     case 'Retry': {
-      const peer = peerOf(server, input.peer)
+      const peer = findPeer(server, input.peer)
       if (peer !== undefined) retry(server, peer, context)
       return
     }
     case 'Transfer':
-      return startTransfer(server, input.to, context)
+      return startLeadershipTransfer(server, input.to, context)
     case 'SettingsChanged':
       return onSettingsChanged(server, input.was, context)
     default:
@@ -93,23 +98,23 @@ function handle(server: Server, input: Input, context: Context): void {
   }
 }
 
-function onStart(server: Server, context: Context): void {
+function onStart(server: Server, context: RaftContext): void {
   // It may have extended a leader's lease just before it went down, so it acts as if it had (D 6.4.1).
   if (context.settings.reads === 'lease') server.heardAt = context.now
   setElectionTimer(server, context)
 }
 
-function onMessage(server: Server, message: ServerMessage, context: Context): void {
+function onMessage(server: Server, message: ServerMessage, context: RaftContext): void {
   if (message.kind === 'ClientRequest') {
     onClientRequest(server, message, context)
     return
   }
-  if (message.kind !== 'RequestVote' || !disregards(server, message, context))
+  if (message.kind !== 'RequestVote' || !shouldDisregardVoteRequest(server, message, context))
     adoptHigherTerm(server, message, context)
   onPeerMessage(server, message, context)
 }
 
-function onPeerMessage(server: Server, message: PeerMessage, context: Context): void {
+function onPeerMessage(server: Server, message: PeerMessage, context: RaftContext): void {
   switch (message.kind) {
     case 'RequestVote':
       return onRequestVote(server, message, context)
@@ -134,10 +139,10 @@ function onPeerMessage(server: Server, message: PeerMessage, context: Context): 
   }
 }
 
-function onTick(server: Server, context: Context): void {
+function onTick(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.compactDue <= now) {
-    compact(server, context)
+    compactLog(server, context)
     return
   }
   if (server.electionDue <= now) {
@@ -154,9 +159,9 @@ function onTick(server: Server, context: Context): void {
 }
 
 /** §5.2; Figure 2, "If election timeout elapses": a follower or a candidate starts an election. */
-function onElectionTimeout(server: Server, context: Context, forced: boolean): void {
+function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
   const { id, currentTerm: term } = server
-  const why = reasonForNoElection(server)
+  const why = findIneligibilityReason(server)
   if (server.role === 'leader') {
     context.out.fact({ kind: 'LeaderHasNoElectionTimer', server: id, rule: '§5.2', term })
   } else if (why !== null) {
@@ -169,17 +174,17 @@ function onElectionTimeout(server: Server, context: Context, forced: boolean): v
 }
 
 /** The leader may step down at the first of these. */
-function onLeaderTick(server: Server, context: Context): void {
+function onLeaderTick(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.quorumDue <= now) checkQuorum(server, context)
   else if (server.quorumDue === NEVER) setQuorumTimer(server, context) // the setting may have been turned on
   if (server.batchDue <= now) sendBatch(server, context)
-  if (server.transfer !== null && server.transfer.due <= now) abandonTransfer(server, context)
-  if (server.change !== null && server.change.due <= now) abandonChange(server, context)
+  if (server.transfer !== null && server.transfer.due <= now) abandonLeadershipTransfer(server, context)
+  if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 
 /** §5.1: a server repeats an RPC that was not answered in time. */
-function retry(server: Server, peer: Peer, context: Context): void {
+function retry(server: Server, peer: Peer, context: RaftContext): void {
   const { id: to } = peer
   const { id, currentTerm: term } = server
   switch (server.role) {
@@ -188,11 +193,11 @@ function retry(server: Server, peer: Peer, context: Context): void {
       else retryEntries(server, peer, context)
       return
     case 'candidate':
-      askForVote(server, peer, context)
+      sendRequestVote(server, peer, context)
       context.out.fact({ kind: 'VoteRetried', server: id, rule: '§5.1', to, term })
       return
     case 'pre-candidate':
-      askForPreVote(server, peer, context)
+      sendPreVote(server, peer, context)
       context.out.fact({ kind: 'VoteRetried', server: id, rule: 'D 9.6', to, term })
       return
     case 'follower':

@@ -3,11 +3,11 @@ import type { PeerMessage } from './messages.ts'
 import {
   appendEntries,
   appendReply,
-  type Bench,
   candidate,
   follower,
   leader,
   requestVote,
+  type ServerTestBench,
   voteReply,
 } from './testing/test-kit.ts'
 
@@ -31,20 +31,20 @@ const cases = (term: number): [keyof typeof roles, PeerMessage['kind'], PeerMess
     ]),
   )
 
-const bench = (role: keyof typeof roles): Bench => roles[role]({ term: 4, log: '13', servers: 5 })
+const bench = (role: keyof typeof roles): ServerTestBench => roles[role]({ term: 4, log: '13', servers: 5 })
 
 describe('a later term makes any server a follower in that term (§5.1; Figure 2, All Servers)', () => {
   it.each(cases(6))('a %s that gets %s', (role, _, message) => {
-    const { server, deeds } = bench(role).receive(message)
+    const { server, effects } = bench(role).receive(message)
     expect(server).toMatchObject({ role: 'follower', currentTerm: 6 })
     expect(server.votedFor).toBe(null)
     expect(server.leaderId).toBe(message.kind === 'AppendEntries' ? 2 : null)
     expect(server.electionDue).toBeLessThan(Infinity)
-    expect(deeds[0]).toEqual({ kind: 'stored', term: 6, votedFor: null, log: '13' })
+    expect(effects[0]).toEqual({ kind: 'stored', term: 6, votedFor: null, log: '13' })
   })
 
   it.each(cases(6))('a %s that gets %s says so, and what it was', (role, kind, message) => {
-    const told = bench(role).receive(message).told('TermAdopted')
+    const told = bench(role).receive(message).factsOfKind('TermAdopted')
     expect(told).toEqual([
       { kind: 'TermAdopted', server: 1, rule: '§5.1', was: 4, term: 6, role, from: 2, message: kind },
     ])
@@ -57,7 +57,7 @@ describe('an earlier term changes no server (§5.1)', () => {
     const before = JSON.stringify(subject.server)
     subject.receive(message)
     expect(JSON.stringify(subject.server)).toBe(before)
-    expect(subject.deeds.some((deed) => deed.kind === 'stored')).toBe(false)
+    expect(subject.effects.some((deed) => deed.kind === 'stored')).toBe(false)
   })
 
   it.each(['follower', 'candidate', 'leader'] as const)(

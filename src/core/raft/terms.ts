@@ -1,18 +1,18 @@
 import { NEVER, type Term, term } from '../base/ids.ts'
-import { breaks } from './broken-rules.ts'
-import { type Context, Impossible } from './effects.ts'
+import { breaksRule } from './broken-rules.ts'
+import { InvariantViolationError, type RaftContext } from './effects.ts'
 import { setElectionTimer } from './election-timer.ts'
 import type { AppendEntries, InstallSnapshot, PeerMessage } from './messages.ts'
-import { rejectPending } from './reject.ts'
+import { rejectPendingRequests } from './reject.ts'
 import type { Server } from './server.ts'
 
 /**
  * §5.1; Figure 2, "Rules for Servers: All Servers": a server adopts any higher term, in a request or a reply, and
  * becomes a follower. It handles the message after that. A PreVote names a term that no server has yet (D 9.6).
  */
-export function adoptHigherTerm(server: Server, message: PeerMessage, context: Context): void {
+export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
   if (message.term <= server.currentTerm || message.kind === 'PreVote') return
-  if (isReply(message) && breaks(server, 'ignoreTermsInReplies', context)) return
+  if (isReply(message) && breaksRule(server, 'ignoreTermsInReplies', context)) return
   const { role, currentTerm: was } = server
   server.currentTerm = message.term
   server.votedFor = null
@@ -34,11 +34,11 @@ export function adoptHigherTerm(server: Server, message: PeerMessage, context: C
 const isReply = (message: PeerMessage): boolean => 'requestTerm' in message
 
 /** Only a leader, which has no election timer, gets a new one: a higher term alone is no reason to wait longer. */
-export function becomeFollower(server: Server, context: Context): void {
+export function becomeFollower(server: Server, context: RaftContext): void {
   const wasLeader = server.role === 'leader'
   server.role = 'follower'
   if (!wasLeader) return
-  rejectPending(server, context)
+  rejectPendingRequests(server, context)
   for (const peer of server.peers) peer.sendReason = null
   server.quorumDue = NEVER
   server.batchDue = NEVER
@@ -50,10 +50,11 @@ export function becomeFollower(server: Server, context: Context): void {
 export function acknowledgeLeader(
   server: Server,
   request: AppendEntries | InstallSnapshot,
-  context: Context,
+  context: RaftContext,
 ): void {
   const { leaderId: leader, term } = request
-  if (server.role === 'leader') throw new Impossible(server, { kind: 'TwoLeaders', term, other: leader })
+  if (server.role === 'leader')
+    throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leader })
   if (server.role !== 'follower') {
     // votedFor stays: a candidate has voted for itself in this term, and a term has one vote.
     const rule = server.role === 'candidate' ? '§5.2' : 'D 9.6'
@@ -66,13 +67,13 @@ export function acknowledgeLeader(
 }
 
 /** Figure 2, "Persistent state on all servers": a restarted server still has its term and its vote. */
-export function recallTermAndVote(server: Server, context: Context): void {
-  if (server.currentTerm > 0 && breaks(server, 'forgetTerm', context)) {
+export function restoreTermAndVote(server: Server, context: RaftContext): void {
+  if (server.currentTerm > 0 && breaksRule(server, 'forgetTerm', context)) {
     server.currentTerm = term(0)
     server.durableTerm = term(0)
     server.votedFor = null // a vote belongs to a term
   }
-  if (server.votedFor !== null && breaks(server, 'forgetVote', context)) server.votedFor = null
+  if (server.votedFor !== null && breaksRule(server, 'forgetVote', context)) server.votedFor = null
 }
 
 export const nextTerm = (current: Term): Term => (current + 1) as Term

@@ -1,18 +1,18 @@
 import type { Micros, ServerId } from '../base/ids.ts'
 import { isVoter } from './configuration.ts'
-import type { Context } from './effects.ts'
+import type { RaftContext } from './effects.ts'
 import { startElection } from './election.ts'
-import { reasonForNoElection } from './election-timer.ts'
+import { findIneligibilityReason } from './election-timer.ts'
 import type { TransferFact } from './membership-facts.ts'
 import type { TimeoutNow } from './messages.ts'
-import { configuration, peerOf, type Server } from './server.ts'
+import { currentConfiguration, findPeer, type Server } from './server.ts'
 
 /** D 3.10: a leader is asked to hand over to another server. Until that is done, it takes no new commands. */
-export function startTransfer(server: Server, to: ServerId, context: Context): void {
+export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
   const { now, settings, out } = context
   const { id } = server
   const why = reasonToRefuse(server, to)
-  const peer = peerOf(server, to)
+  const peer = findPeer(server, to)
   if (why !== null || peer === undefined) {
     out.fact({ kind: 'TransferRefused', server: id, rule: 'D 3.10', to, why: why ?? 'NotAVoter' })
     return
@@ -31,16 +31,16 @@ function reasonToRefuse(
 ): (TransferFact & { kind: 'TransferRefused' })['why'] | null {
   if (server.role !== 'leader') return 'NotLeader'
   if (to === server.id) return 'Itself'
-  if (!isVoter(configuration(server), to)) return 'NotAVoter'
+  if (!isVoter(currentConfiguration(server), to)) return 'NotAVoter'
   return server.transfer === null ? null : 'UnderWay'
 }
 
 /** D 3.10: once the target has the whole log, it is told to start an election, and will win it. */
-export function continueTransfer(server: Server, { out }: Context): void {
+export function continueLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id, currentTerm: term, log } = server
   if (transfer === null || transfer.told) return
   const { to } = transfer
-  const peer = peerOf(server, to)
+  const peer = findPeer(server, to)
   if (peer === undefined || peer.matchIndex < log.length) return
   server.transfer = { ...transfer, told: true }
   out.fact({ kind: 'TimeoutNowSent', server: id, rule: 'D 3.10', to })
@@ -48,7 +48,7 @@ export function continueTransfer(server: Server, { out }: Context): void {
 }
 
 /** D 3.10: after an election timeout, the leader takes commands again. */
-export function abandonTransfer(server: Server, { out }: Context): void {
+export function abandonLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id } = server
   if (transfer === null) return
   server.transfer = null
@@ -59,7 +59,7 @@ export function abandonTransfer(server: Server, { out }: Context): void {
  * D 3.10: the target acts as if its election timer had run out. It needs no pre-vote: its leader knows that it can
  * win.
  */
-export function onTimeoutNow(server: Server, message: TimeoutNow, context: Context): void {
+export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftContext): void {
   const { from: leader } = message
   const why = reasonToIgnore(server, message)
   const { id } = server
@@ -77,5 +77,5 @@ function reasonToIgnore(
 ): (TransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
-  return reasonForNoElection(server) === null ? null : 'NotAMember'
+  return findIneligibilityReason(server) === null ? null : 'NotAMember'
 }

@@ -1,4 +1,4 @@
-import type { InitialServer, Intervention, ScriptItem } from '../simulation/script.ts'
+import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
 import { interventionCodec } from './intervention.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './shape.ts'
@@ -20,7 +20,7 @@ export function findScenarioInconsistency(scenario: Scenario): string | null {
   return pointedAt === null ? null : `stops: ${pointedAt}.`
 }
 
-function checkInitialState(initial: readonly InitialServer[] | null, servers: number): string | null {
+function checkInitialState(initial: readonly InitialServerState[] | null, servers: number): string | null {
   if (initial === null) return null
   if (initial.length !== servers)
     return `initial describes ${initial.length} servers, but the cluster has ${servers}.`
@@ -32,7 +32,7 @@ function checkInitialState(initial: readonly InitialServer[] | null, servers: nu
 }
 
 /** §5.2: a term with an entry had a leader, so a majority has reached that term. */
-function checkLatestTerm(initial: readonly InitialServer[]): string | null {
+function checkLatestTerm(initial: readonly InitialServerState[]): string | null {
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
   if (reached > initial.length / 2) return null
@@ -42,7 +42,10 @@ function checkLatestTerm(initial: readonly InitialServer[]): string | null {
   )
 }
 
-function checkInitialServer({ currentTerm, votedFor, log }: InitialServer, servers: number): string | null {
+function checkInitialServer(
+  { currentTerm, votedFor, log }: InitialServerState,
+  servers: number,
+): string | null {
   if (votedFor !== null && votedFor > servers) return checkServersExist([votedFor], servers)
   if (votedFor !== null && currentTerm === 0) return 'there are no votes in term 0'
   let last = 0
@@ -58,7 +61,7 @@ function checkInitialServer({ currentTerm, votedFor, log }: InitialServer, serve
  * The Log Matching Property (§5.3): if two logs have an entry with the same index and term, they are the same up to that
  * entry. By induction it is enough to compare each entry and the term before it.
  */
-function checkLogMatching(initial: readonly InitialServer[]): string | null {
+function checkLogMatching(initial: readonly InitialServerState[]): string | null {
   const seen = new Map<string, { readonly entry: string; readonly server: number }>()
   for (const [s, { log }] of initial.entries()) {
     let before = 0

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { runTo } from '../simulation/position.ts'
-import { stateHash } from '../simulation/state-hash.ts'
+import { advanceWorldTo } from '../simulation/position.ts'
+import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { decodeScenarioLink } from './link.ts'
 import { ENGINE_VERSION } from './scenario.ts'
@@ -27,8 +27,8 @@ describe('old links', () => {
     if (!opened.ok) throw new Error(opened.sentence)
     const { scenario } = opened
     const world = new World(scenario)
-    runTo(world, scenario.view.at, scenario.view.skip)
+    advanceWorldTo(world, scenario.view.at, scenario.view.skip)
     expect(scenario.engine).toBeLessThanOrEqual(ENGINE_VERSION)
-    if (!CHANGED_HISTORIES.includes(name)) expect(stateHash(world)).toBe(opened.stateHash)
+    if (!CHANGED_HISTORIES.includes(name)) expect(hashWorldState(world)).toBe(opened.stateHash)
   })
 })

@@ -1,4 +1,4 @@
-import { revealed } from '../base/visible.ts'
+import { revealInvisibleChars } from '../base/visible.ts'
 
 /** What is wrong with a value from outside, and where in it. */
 export interface ValidationIssue {
@@ -15,7 +15,7 @@ export const nestIssue = (location: string | number, { path, text }: ValidationI
 })
 
 /** Something from outside, as a sentence can hold it. */
-export const quoted = (text: string): string => `"${revealed(text.slice(0, 40))}"`
+export const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
 
 /** `Script line 3: act.server must be a whole number from 1 to 9.` */
 export function formatValidationIssue({ path, text }: ValidationIssue): string {

@@ -1,5 +1,5 @@
 import { millis } from '../base/ids.ts'
-import { defaultSettings } from '../simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '../simulation/settings.ts'
 import { ENGINE_VERSION, type Scenario } from './scenario.ts'
 
 export const DEFAULT_SERVER_COUNT = 5
@@ -10,7 +10,7 @@ export const DEFAULT_SCENARIO: Scenario = {
   name: 'Fresh cluster',
   seed: 31,
   servers: DEFAULT_SERVER_COUNT,
-  settings: defaultSettings,
+  settings: DEFAULT_SETTINGS,
   initial: null,
   script: [],
   view: { at: millis(0), skip: null, selection: null, slowdown: 10 },

@@ -1,15 +1,20 @@
 import {
-  type Address,
   type ClientId,
   isServer,
+  MAX_MESSAGE_COPIES,
+  MAX_SERVERS,
   type Micros,
-  MOST_COPIES,
-  MOST_SERVERS,
+  type NodeId,
   type ServerId,
 } from '../base/ids.ts'
-import { revealed } from '../base/visible.ts'
-import type { Command } from '../raft/commands.ts'
-import { type FieldTypes, INTERVENTIONS, type Intervention, type MessageName } from '../simulation/script.ts'
+import { revealInvisibleChars } from '../base/visible.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import {
+  INTERVENTION_SCHEMAS,
+  type Intervention,
+  type InterventionFieldTypes,
+  type MessageId,
+} from '../simulation/script.ts'
 import { createValidationIssue } from './fault.ts'
 import {
   arrayCodec,
@@ -32,26 +37,27 @@ const MAX_WORD_LENGTH = 16
 export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
 export const countCodec = integerCodec<number>(0, MAX_COUNT)
 export const serverIdCodec: Codec<ServerId> = {
-  ...integerCodec(1, MOST_SERVERS),
+  ...integerCodec(1, MAX_SERVERS),
   referencedServers: (id) => [id],
 }
 
 /** Counts characters as people do: an emoji is one. */
-const isWord = (value: string): boolean => [...value].length <= MAX_WORD_LENGTH && revealed(value) === value
+const isWord = (value: string): boolean =>
+  [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
 const key = stringCodec(
   (value) => isWord(value) && value.trim() !== '',
   `must be 1 to ${MAX_WORD_LENGTH} visible characters`,
 )
 const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
 
-export const commandCodec = taggedUnionCodec<Command>('command', {
+export const commandCodec = taggedUnionCodec<KeyValueCommand>('command', {
   Put: [1, { key, value }],
   Get: [2, { key }],
   Delete: [3, { key }],
   CompareAndSet: [4, { key, expected: value, value }],
 })
 
-const address: Codec<Address> = {
+const address: Codec<NodeId> = {
   ...integerCodec(1, 16),
   validate: (id) =>
     Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
@@ -60,18 +66,18 @@ const address: Codec<Address> = {
 }
 
 /** As links named messages at first. */
-export const legacyMessageIdCodec: Codec<MessageName> = {
-  ...objectCodec<MessageName>({
+export const legacyMessageIdCodec: Codec<MessageId> = {
+  ...objectCodec<MessageId>({
     from: address,
     to: address,
     n: integerCodec(1, MAX_COUNT),
-    copy: integerCodec(0, MOST_COPIES),
+    copy: integerCodec(0, MAX_MESSAGE_COPIES),
   }),
-  referencedServers: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as Address)),
+  referencedServers: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as NodeId)),
 }
 
 /** Both ends, from 1 to 16, in one byte. Most messages are no copies; the lowest bit says which are. */
-export const messageIdCodec: Codec<MessageName> = {
+export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
   write(to, { from: sender, to: receiver, n, copy }) {
     to.byte((sender - 1) * 16 + receiver - 1).varint(n * 2 + (copy > 0 ? 1 : 0))
@@ -85,11 +91,11 @@ export const messageIdCodec: Codec<MessageName> = {
   },
 }
 
-const FIELDS: { readonly [Type in keyof FieldTypes]: Codec<FieldTypes[Type]> } = {
+const FIELDS: { readonly [Type in keyof InterventionFieldTypes]: Codec<InterventionFieldTypes[Type]> } = {
   server: serverIdCodec,
   anyServer: nullableIntegerCodec(serverIdCodec),
-  servers: arrayCodec(serverIdCodec, MOST_SERVERS),
-  groups: arrayCodec(arrayCodec(serverIdCodec, MOST_SERVERS), MOST_SERVERS),
+  servers: arrayCodec(serverIdCodec, MAX_SERVERS),
+  groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
   client: integerCodec<ClientId>(11, 12),
   serial: integerCodec(1, MAX_COUNT),
   command: commandCodec,
@@ -103,7 +109,7 @@ const FIELDS: { readonly [Type in keyof FieldTypes]: Codec<FieldTypes[Type]> } =
 }
 
 const kinds = Object.fromEntries(
-  Object.entries(INTERVENTIONS).map(([kind, [number, fields]]) => {
+  Object.entries(INTERVENTION_SCHEMAS).map(([kind, [number, fields]]) => {
     const parts = Object.entries(fields).map(([name, type]) => [name, FIELDS[type]])
     return [kind, [number, Object.fromEntries(parts)]]
   }),
@@ -127,14 +133,14 @@ export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
   write(to, act) {
     if (!isOnServer(act)) anyKind.write(to, act)
-    else to.varint(FIRST_ON_SERVER + ON_SERVER.indexOf(act.kind) * MOST_SERVERS + act.server - 1)
+    else to.varint(FIRST_ON_SERVER + ON_SERVER.indexOf(act.kind) * MAX_SERVERS + act.server - 1)
   },
   read(from) {
     const number = from.varint()
     const offset = number - FIRST_ON_SERVER
-    const kind = ON_SERVER[Math.floor(offset / MOST_SERVERS)]
+    const kind = ON_SERVER[Math.floor(offset / MAX_SERVERS)]
     return kind === undefined
       ? anyKind.readFields(number, from)
-      : { kind, server: (offset % MOST_SERVERS) + 1 }
+      : { kind, server: (offset % MAX_SERVERS) + 1 }
   },
 }

@@ -1,4 +1,4 @@
-import { cleanName, revealed } from '../base/visible.ts'
+import { revealInvisibleChars, sanitizeName } from '../base/visible.ts'
 import { createValidationIssue, formatValidationIssue } from './fault.ts'
 import {
   arrayCodec,
@@ -31,7 +31,8 @@ export const MAX_LECTURE_PARTS = 40
 export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
 export const MAX_LECTURE_NOTES_LENGTH = 2000
 
-const isVisible = (value: string): boolean => value.split('\n').every((line) => revealed(line) === line)
+const isVisible = (value: string): boolean =>
+  value.split('\n').every((line) => revealInvisibleChars(line) === line)
 const visibleText = (maxLength: number) =>
   stringCodec(
     (value) => value.length <= maxLength && isVisible(value),
@@ -97,5 +98,5 @@ export function validateLecture(value: unknown, errorPrefix: string): LectureVal
     return { ok: false, sentence: `${errorPrefix} ${location}${sentence}` }
   }
   const lecture = value as Lecture
-  return { ok: true, lecture: { ...lecture, name: cleanName(lecture.name) } }
+  return { ok: true, lecture: { ...lecture, name: sanitizeName(lecture.name) } }
 }

@@ -1,6 +1,6 @@
 import type { Micros, ServerId } from '../base/ids.ts'
-import type { MessageName, Setup } from '../simulation/script.ts'
-import { section5Defaults } from '../simulation/settings.ts'
+import type { MessageId, SimulationConfig } from '../simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
 import type { TourStep } from './stops.ts'
 
 /**
@@ -27,7 +27,7 @@ export const slowdownForDuration = (duration: Micros): number =>
 /** What the viewer has selected. */
 export type ScenarioSelection =
   | { readonly kind: 'server'; readonly server: ServerId }
-  | { readonly kind: 'message'; readonly message: MessageName }
+  | { readonly kind: 'message'; readonly message: MessageId }
 
 /** The moment and the selection that a scenario opens with. */
 export interface ScenarioViewState {
@@ -40,7 +40,7 @@ export interface ScenarioViewState {
 }
 
 /** The shared document: everything that decides a history, and where to look at it. */
-export interface Scenario extends Setup {
+export interface Scenario extends SimulationConfig {
   readonly engine: number
   readonly name: string
   readonly view: ScenarioViewState
@@ -52,7 +52,7 @@ export interface Scenario extends Setup {
 export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   name: '',
   servers: 5,
-  settings: section5Defaults,
+  settings: BASIC_CLUSTER_SETTINGS,
   initial: null,
   script: [],
   view: { at: 0 as Micros, skip: null, selection: null, slowdown: null },

@@ -1,6 +1,6 @@
-import { type Address, clientId, millis, type ServerId, serverId, term } from '../base/ids.ts'
-import type { Command } from '../raft/commands.ts'
-import type { InitialServer, Intervention, ScriptItem } from '../simulation/script.ts'
+import { clientId, millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
 import type { Settings } from '../simulation/settings.ts'
 import {
   ENGINE_VERSION,
@@ -66,7 +66,7 @@ export const setClockRate = (server: number, rate: number): Intervention => ({
 export const settingsChange = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
 
 /** The nth message from one to another is lost. */
-export const dropNthMessage = (from: number, to: Address | number, n: number): Intervention => ({
+export const dropNthMessage = (from: number, to: NodeId | number, n: number): Intervention => ({
   kind: 'Drop',
   message: { from, to, n, copy: 0 },
 })
@@ -76,11 +76,11 @@ export const partitionNetwork = (...groups: readonly (readonly number[])[]): Int
   groups: groups.map(ids),
 })
 
-export const putCommand = (key: string, value: string): Command => ({ kind: 'Put', key, value })
-export const getCommand = (key: string): Command => ({ kind: 'Get', key })
+export const putCommand = (key: string, value: string): KeyValueCommand => ({ kind: 'Put', key, value })
+export const getCommand = (key: string): KeyValueCommand => ({ kind: 'Get', key })
 
 /** A client's command to one server. */
-export const clientRequest = (server: number, command: Command): Intervention => ({
+export const clientRequest = (server: number, command: KeyValueCommand): Intervention => ({
   kind: 'Command',
   server: serverId(server),
   command,
@@ -98,7 +98,7 @@ export const initialDiskState = (
   currentTerm: number,
   votedFor: number | null,
   terms: string,
-): InitialServer => ({
+): InitialServerState => ({
   currentTerm: term(currentTerm),
   votedFor: votedFor === null ? null : serverId(votedFor),
   log: Array.from(terms, (digit, i) => ({ term: term(Number(digit)), command: putCommand(keyAt(i), digit) })),
@@ -121,7 +121,7 @@ export interface ScenarioOptions {
   readonly view: ScenarioViewState
   readonly servers?: number
   readonly settings?: Partial<Settings>
-  readonly initial?: readonly InitialServer[]
+  readonly initial?: readonly InitialServerState[]
   readonly script?: readonly ScriptItem[]
 }
 

@@ -1,4 +1,4 @@
-import type { Rule } from '../raft/facts.ts'
+import type { PaperSection } from '../raft/facts.ts'
 import type { Settings } from '../simulation/settings.ts'
 
 export type SettingKey = keyof Settings
@@ -26,7 +26,7 @@ interface BaseDefinition {
   /** What it is for, in one line. */
   readonly about: string
   /** Where it is written about; `null` for what no protocol has a say in. */
-  readonly rule: Rule | null
+  readonly rule: PaperSection | null
 }
 
 interface NumericDefinition extends BaseDefinition {

@@ -1,4 +1,4 @@
-import { type LinkSettings, type Settings, section5Defaults } from '../simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, type LinkSettings, type Settings } from '../simulation/settings.ts'
 import { DecodeError } from './bytes.ts'
 import { diffSettings } from './differences.ts'
 import {
@@ -48,8 +48,12 @@ export const partialSettingsCodec: Codec<Partial<Settings>> = {
 /** All settings; links hold those that differ from §5. */
 export const settingsCodec: Codec<Settings> = {
   validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
-  write: (writer, settings) => partialSettingsCodec.write(writer, diffSettings(section5Defaults, settings)),
-  read: (reader) => ({ ...section5Defaults, ...(partialSettingsCodec.read(reader) as Partial<Settings>) }),
+  write: (writer, settings) =>
+    partialSettingsCodec.write(writer, diffSettings(BASIC_CLUSTER_SETTINGS, settings)),
+  read: (reader) => ({
+    ...BASIC_CLUSTER_SETTINGS,
+    ...(partialSettingsCodec.read(reader) as Partial<Settings>),
+  }),
   referencedServers: () => [],
 }
 

@@ -1,4 +1,4 @@
-import { FORBIDDEN_BY } from '../raft/broken-rules.ts'
+import { SECTION_BY_BREAKABLE_RULE } from '../raft/broken-rules.ts'
 import type { BreakableRule } from '../raft/settings.ts'
 import type { SwitchSettingDefinition } from './setting-row.ts'
 
@@ -116,5 +116,5 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<SwitchSettingDefinition, 'ru
 /** The rules of Raft that can be broken: on is broken, and `rule` says where that is forbidden. */
 export const BREAKABLE_RULE_SETTINGS = BREAKABLE_ROWS_WITHOUT_SOURCE.map((row) => ({
   ...row,
-  rule: FORBIDDEN_BY[row.key],
+  rule: SECTION_BY_BREAKABLE_RULE[row.key],
 })) satisfies SwitchSettingDefinition[]

@@ -1,5 +1,5 @@
-import { MOST_SERVERS, type Term } from '../base/ids.ts'
-import type { InitialServer, ScriptItem } from '../simulation/script.ts'
+import { MAX_SERVERS, type Term } from '../base/ids.ts'
+import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
 import { DecodeError } from './bytes.ts'
 import {
   commandCodec,
@@ -56,7 +56,7 @@ const seed: Codec<number> = {
 }
 
 const logs = arrayCodec(
-  objectCodec<InitialServer>({
+  objectCodec<InitialServerState>({
     currentTerm: integerCodec<Term>(0, MAX_TERM),
     votedFor: nullableIntegerCodec(serverIdCodec),
     log: arrayCodec(
@@ -64,7 +64,7 @@ const logs = arrayCodec(
       MAX_INITIAL_ENTRIES,
     ),
   }),
-  MOST_SERVERS,
+  MAX_SERVERS,
 )
 
 /** Times as what lies between them. Most lines have no `skip`; the lowest bit says which have. */
@@ -113,7 +113,7 @@ export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
   engine,
   name,
   seed,
-  servers: integerCodec(1, MOST_SERVERS),
+  servers: integerCodec(1, MAX_SERVERS),
   settings: settingsCodec,
   // Links leave it out where it is `null`.
   initial: {

@@ -1,5 +1,5 @@
 import type { LogIndex, ServerId } from '../base/ids.ts'
-import { revealed } from '../base/visible.ts'
+import { revealInvisibleChars } from '../base/visible.ts'
 import {
   countCodec,
   interventionCodec,
@@ -32,7 +32,8 @@ import {
 /** Line breaks and whatever else shows; nothing that reorders or hides. */
 const visibleText = (maxLength: number) =>
   stringCodec(
-    (value) => value.length <= maxLength && value.split('\n').every((line) => revealed(line) === line),
+    (value) =>
+      value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
     `must be a text of at most ${maxLength} visible characters`,
   )
 const stepText = visibleText(MAX_STEP_TEXT_LENGTH)

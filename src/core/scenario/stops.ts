@@ -1,5 +1,5 @@
 import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
-import type { Intervention, MessageName } from '../simulation/script.ts'
+import type { Intervention, MessageId } from '../simulation/script.ts'
 
 export const MAX_TOUR_STEPS = 100
 export const MAX_QUESTION_OPTIONS = 9
@@ -14,7 +14,7 @@ export type HighlightTarget =
   /** An entry of one server's log, or of every log that has it. */
   | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
-  | { readonly kind: 'message'; readonly message: MessageName }
+  | { readonly kind: 'message'; readonly message: MessageId }
 
 /** What a stop shows beside the ring of servers. */
 export type TourPanelId = 'logs' | 'timeline' | 'clients'

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSettings, section5Defaults } from '../simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/settings.ts'
 import { getSettingDefinition } from './settings-table.ts'
 import { isUnsafeVariantActive, listActiveUnsafeVariants, UNSAFE_RAFT_VARIANTS } from './unsafe-ways.ts'
 
 const EQUAL_CLOCKS = [1000, 1000, 1000]
 const DRIFTING_CLOCKS = [1000, 900, 1000]
 const activeIds = (settings: object, clocks: readonly number[] = EQUAL_CLOCKS) =>
-  listActiveUnsafeVariants({ ...defaultSettings, ...settings }, clocks).map(({ id }) => id)
+  listActiveUnsafeVariants({ ...DEFAULT_SETTINGS, ...settings }, clocks).map(({ id }) => id)
 
 describe('the ways to break what Raft promises', () => {
   it('have names that commands know', () => {
@@ -35,12 +35,12 @@ describe('the ways to break what Raft promises', () => {
 
   it.each(UNSAFE_RAFT_VARIANTS)('$id: is broken, and kept, by its settings', (variant) => {
     expect(
-      isUnsafeVariantActive(variant, { ...defaultSettings, ...variant.unsafeSettings }, DRIFTING_CLOCKS),
+      isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...variant.unsafeSettings }, DRIFTING_CLOCKS),
     ).toBe(true)
     expect(
       isUnsafeVariantActive(
         variant,
-        { ...defaultSettings, ...variant.unsafeSettings, ...variant.safeSettings },
+        { ...DEFAULT_SETTINGS, ...variant.unsafeSettings, ...variant.safeSettings },
         DRIFTING_CLOCKS,
       ),
     ).toBe(false)
@@ -55,6 +55,6 @@ describe('the ways to break what Raft promises', () => {
     expect(activeIds({ reads: 'lease' })).toEqual([])
     expect(activeIds({ reads: 'lease' }, DRIFTING_CLOCKS)).toEqual(['drifting-clocks'])
     expect(activeIds({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
-    expect(listActiveUnsafeVariants(section5Defaults, EQUAL_CLOCKS)).toEqual([])
+    expect(listActiveUnsafeVariants(BASIC_CLUSTER_SETTINGS, EQUAL_CLOCKS)).toEqual([])
   })
 })

@@ -1,4 +1,4 @@
-import type { Rule } from '../raft/facts.ts'
+import type { PaperSection } from '../raft/facts.ts'
 import { BREAKABLE_RULES } from '../raft/settings.ts'
 import type { Settings } from '../simulation/settings.ts'
 import type { SettingKey } from './setting-row.ts'
@@ -14,7 +14,7 @@ export interface UnsafeRaftVariant {
   /** What it breaks, in one line. */
   readonly about: string
   /** Where it is forbidden, or its cure described; or what it belongs to, if the rule against it is younger. */
-  readonly rule: Rule
+  readonly rule: PaperSection
   /** What breaks it. */
   readonly unsafeSettings: Partial<Settings>
   /** What keeps it. */

@@ -1,4 +1,4 @@
-import { cleanName } from '../base/visible.ts'
+import { sanitizeName } from '../base/visible.ts'
 import { findScenarioInconsistency } from './consistency.ts'
 import { formatValidationIssue } from './fault.ts'
 import { validateFields } from './part.ts'
@@ -17,5 +17,5 @@ export function validateScenario(value: unknown): ScenarioValidationResult {
   const problem = findScenarioInconsistency(scenario)
   if (problem !== null) return { ok: false, sentence: problem }
   // An odd name must not cost anyone a scenario, so it is cleaned instead of refused.
-  return { ok: true, scenario: { ...scenario, name: cleanName(scenario.name) } }
+  return { ok: true, scenario: { ...scenario, name: sanitizeName(scenario.name) } }
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it, test } from 'vitest'
 import { BREAKABLE_RULES } from '../raft/settings.ts'
-import { defaultSettings, type Settings } from '../simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../simulation/settings.ts'
 import { getSettingDefinition, LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings-table.ts'
 import { findSettingsWarnings } from './warnings.ts'
 
 const warningsFor = (changed: object, clocks?: readonly number[]) =>
-  findSettingsWarnings({ ...defaultSettings, ...changed } as Settings, clocks)
+  findSettingsWarnings({ ...DEFAULT_SETTINGS, ...changed } as Settings, clocks)
 
 test('the defaults are sound', () => {
-  expect(findSettingsWarnings(defaultSettings)).toEqual([])
+  expect(findSettingsWarnings(DEFAULT_SETTINGS)).toEqual([])
 })
 
 test.each([
@@ -103,7 +103,7 @@ describe('what breaks Raft’s promises', () => {
 
 describe('the table of settings', () => {
   it('has every setting once, with a number of its own', () => {
-    expect(SETTING_DEFINITIONS.map(({ key }) => key).sort()).toEqual(Object.keys(defaultSettings).sort())
+    expect(SETTING_DEFINITIONS.map(({ key }) => key).sort()).toEqual(Object.keys(DEFAULT_SETTINGS).sort())
     expect(new Set(SETTING_DEFINITIONS.map((row) => row.number)).size).toBe(SETTING_DEFINITIONS.length)
   })
 
@@ -159,7 +159,7 @@ describe('the table of settings', () => {
   it.each(SETTING_DEFINITIONS.map((row) => [row.key, row] as const))(
     '%s: the default is in its bounds',
     (key, row) => {
-      const defaultValue = defaultSettings[key]
+      const defaultValue = DEFAULT_SETTINGS[key]
       if (row.kind === 'choice') expect(row.choices.map(({ value }) => value)).toContain(defaultValue)
       else if (row.kind === 'switch') expect(defaultValue).toBeTypeOf('boolean')
       else

@@ -1,7 +1,7 @@
 import type { LogIndex, ServerId } from '../base/ids.ts'
 import type { RaftFact } from '../raft/facts.ts'
 import { termAt } from '../raft/log.ts'
-import { peerOf, type Server } from '../raft/server.ts'
+import { findPeer, type Server } from '../raft/server.ts'
 import type { EventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
 import type { Host } from './host.ts'
@@ -90,7 +90,7 @@ function correctBelief(
 function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {
   if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm)
     return null
-  const peer = peerOf(leader, follower.id)
+  const peer = findPeer(leader, follower.id)
   // A snapshot replaces the follower's log whatever matchIndex says.
   if (peer === undefined || peer.mode === 'snapshot') return null
   return lacksEntry(follower, leader, peer.matchIndex) ? { staleMatchIndex: peer.matchIndex } : null

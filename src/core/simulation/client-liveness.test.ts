@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
-import { MANUAL_CLIENT } from './clients.ts'
-import { at, firstLeader, put, Run } from './testing/test-kit.ts'
+import { MANUAL_CLIENT_ID } from './clients.ts'
+import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testing/test-kit.ts'
 
 const idsUpTo = (servers: number) => Array.from({ length: servers }, (_, i) => i + 1)
-const manualClient = ({ world }: Run) => world.clients.find(({ id }) => id === MANUAL_CLIENT)!
+const manualClient = ({ world }: ObservedRun) => world.clients.find(({ id }) => id === MANUAL_CLIENT_ID)!
 
 test.each([3, 5, 7, 9])(
   'a client escapes every minority of %i servers that holds the old leader',
@@ -15,10 +15,16 @@ test.each([3, 5, 7, 9])(
       const minority = ids.filter((id) => mask & (1 << (id - 1)))
       if (2 * minority.length > servers) continue
       const groups = [minority, ids.filter((id) => !minority.includes(id))]
-      const script = [...firstLeader, at(200, { kind: 'Partition', groups }), at(200, put('1'))]
-      const run = new Run({ servers, settings: { noOp: true }, script }).until(1200)
+      const script = [
+        ...ELECT_S1_SCRIPT,
+        atMillis(200, { kind: 'Partition', groups }),
+        atMillis(200, putIntervention('1')),
+      ]
+      const run = new ObservedRun({ servers, settings: { noOp: true }, script }).until(1200)
       expect(manualClient(run).done, `minority ${minority}`).toMatchObject([{ state: 'answered' }])
-      expect(run.told('CommandAppended').filter(({ server }) => server === 1).length).toBeLessThanOrEqual(2)
+      expect(
+        run.factsOfKind('CommandAppended').filter(({ server }) => server === 1).length,
+      ).toBeLessThanOrEqual(2)
     }
   },
 )
@@ -30,14 +36,14 @@ test('a client leaves a deposed leader that keeps telling it to wait', () => {
     [3, 4, 5, 6, 7],
   ]
   const script = [
-    ...firstLeader,
-    at(150, put('1')),
-    at(200, { kind: 'Partition', groups }),
-    at(700, remove(7)),
-    at(720, remove(6)),
+    ...ELECT_S1_SCRIPT,
+    atMillis(150, putIntervention('1')),
+    atMillis(200, { kind: 'Partition', groups }),
+    atMillis(700, remove(7)),
+    atMillis(720, remove(6)),
   ]
-  const run = new Run({ servers: 7, settings: { noOp: true }, script }).until(3000)
-  expect(run.told('ClientToldToWait')[0]).toMatchObject({ server: 1 })
+  const run = new ObservedRun({ servers: 7, settings: { noOp: true }, script }).until(3000)
+  expect(run.factsOfKind('ClientToldToWait')[0]).toMatchObject({ server: 1 })
   expect(manualClient(run).done.map(({ state }) => state)).toEqual(['answered', 'answered', 'answered'])
 })
 
@@ -67,16 +73,21 @@ test('liveness: while a majority is connected, every request is answered', () =>
       const majority = idsUpTo(servers).filter((id) => !minority.includes(id))
       const command = kind === 'Put' ? { kind, key: 'x', value: '1' } : { kind, key: 'x' }
       const script = [
-        at(1, { kind: 'TimeOut', server: minority[0]! }),
+        atMillis(1, { kind: 'TimeOut', server: minority[0]! }),
         ...(isOneWay
-          ? minority.flatMap((from) => majority.map((to) => at(200, { kind: 'Cut', from, to })))
-          : [at(200, { kind: 'Partition', groups: [minority, majority] })]),
-        ...minority.flatMap((server, i) => (faults[i] ? [at(200, { kind: faults[i], server })] : [])),
-        at(sentAt, { kind: 'Command', server: target, command }),
+          ? minority.flatMap((from) => majority.map((to) => atMillis(200, { kind: 'Cut', from, to })))
+          : [atMillis(200, { kind: 'Partition', groups: [minority, majority] })]),
+        ...minority.flatMap((server, i) => (faults[i] ? [atMillis(200, { kind: faults[i], server })] : [])),
+        atMillis(sentAt, { kind: 'Command', server: target, command }),
       ]
-      const run = new Run({ servers, seed, script, settings: { ...settings, clientPatience: millis(4000) } })
+      const run = new ObservedRun({
+        servers,
+        seed,
+        script,
+        settings: { ...settings, clientPatience: millis(4000) },
+      })
       run.until(sentAt + 4300)
-      expect(run.told('ClientGaveUp')).toEqual([])
+      expect(run.factsOfKind('ClientGaveUp')).toEqual([])
       expect(manualClient(run).done.at(-1)).toMatchObject({ command, state: 'answered' })
     }),
     { numRuns: 500, seed: 1 },

@@ -8,29 +8,34 @@ import {
   type ServerId,
   serverId,
 } from '../base/ids.ts'
-import { draw, drawBetween, Purpose } from '../base/random.ts'
-import { type Command, isCommand, type Request, type Result } from '../raft/commands.ts'
+import { RandomPurpose, randomIntBetween, randomUint32 } from '../base/random.ts'
+import {
+  type ClientCommand,
+  type CommandResult,
+  isKeyValueCommand,
+  type KeyValueCommand,
+} from '../raft/commands.ts'
 import type { ClientReply, ClientRequest } from '../raft/messages.ts'
-import type { ClientWorldFact } from './facts.ts'
+import type { ClientSideFact } from './facts.ts'
 import type { Settings } from './settings.ts'
 
 /** C1 sends the commands of the script; C2 sends a steady stream. */
-export const MANUAL_CLIENT = clientId(11)
-export const STEADY_CLIENT = clientId(12)
+export const MANUAL_CLIENT_ID = clientId(11)
+export const WORKLOAD_CLIENT_ID = clientId(12)
 
 /** The steady client pauses while this many of its commands are open. */
-const MOST_OPEN = 10
+const MAX_OPEN_OPERATIONS = 10
 /** How many finished commands each client remembers for the page. */
-const REMEMBERED = 12
+const MAX_FINISHED_OPERATIONS = 12
 /** Attempts at one server before all others are tried. The second allows for a lost message. */
 const MAX_ATTEMPTS_PER_ROUND = 2
 /** For this many client timeouts, "try again later" from a leader does not count as a failed attempt. */
 const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
 /** One command of one client, from its first attempt to its answer. Replaced, never changed. */
-export interface Operation {
+export interface ClientOperation {
   readonly serial: number
-  readonly command: Request
+  readonly command: ClientCommand
   /** The session it belongs to since its first attempt (D 6.3); `null` without sessions. */
   readonly session: LogIndex | null
   /** For a get: the last write of its key that any client had been told of when the get was first sent. */
@@ -47,7 +52,7 @@ export interface Operation {
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros
-  readonly result: Result | null
+  readonly result: CommandResult | null
   /** The event that led to the present state. */
   readonly cause: number
 }
@@ -59,9 +64,9 @@ export interface Client {
   /** Its open session (D 6.3). */
   session: LogIndex | null
   lastSerial: number
-  open: Operation[]
+  open: ClientOperation[]
   /** The most recent finished operations, oldest first. */
-  done: Operation[]
+  done: ClientOperation[]
   /** When it sends its next steady command; NEVER if it sends none. */
   nextAt: Micros
   ticks: number
@@ -76,7 +81,7 @@ export interface ClientContext {
   readonly servers: number
   readonly settings: Settings
   send(request: ClientRequest): void
-  fact(fact: ClientWorldFact): void
+  fact(fact: ClientSideFact): void
   /** Records that a client was told of an entry that wrote a key. */
   acknowledge(key: string, index: LogIndex): void
   /** The latest such entry; 0 if there is none. */
@@ -92,28 +97,33 @@ export function copyClient(client: Client): Client {
 }
 
 /** When the client next acts on its own. */
-export function clientDue(client: Client): Micros {
+export function nextClientDeadline(client: Client): Micros {
   let due = client.nextAt
   for (const operation of client.open) if (operation.dueAt < due) due = operation.dueAt
   return due
 }
 
 /** Starts, stops or reschedules the steady stream after its rate has changed. */
-export function setRate(client: Client, context: ClientContext): void {
-  const gap = gapOf(context)
+export function rescheduleWorkload(client: Client, context: ClientContext): void {
+  const gap = commandInterval(context)
   client.nextAt = gap === NEVER ? NEVER : (Math.min(client.nextAt, context.now + gap) as Micros)
 }
 
-const gapOf = ({ settings }: ClientContext): Micros =>
+const commandInterval = ({ settings }: ClientContext): Micros =>
   settings.clientRate > 0 ? (Math.max(1, Math.floor(1_000_000 / settings.clientRate)) as Micros) : NEVER
 
 /** Sends a new request: to the given server, else to the leader it knows, else to a random server. */
-export function issue(client: Client, command: Request, to: ServerId | null, context: ClientContext): void {
+export function issueClientCommand(
+  client: Client,
+  command: ClientCommand,
+  to: ServerId | null,
+  context: ClientContext,
+): void {
   const serial = ++client.lastSerial
   const { now, settings } = context
-  const server = to ?? client.leader ?? anyServer(client, serial, context)
+  const server = to ?? client.leader ?? randomServer(client, serial, context)
   const floor = command.kind === 'Get' ? context.acknowledged(command.key) : logIndex(0)
-  const operation: Operation = {
+  const operation: ClientOperation = {
     serial,
     command,
     session: null,
@@ -142,15 +152,15 @@ export function issue(client: Client, command: Request, to: ServerId | null, con
 
 function askForSession(client: Client, server: ServerId, context: ClientContext): void {
   const asks = client.open.some(({ command }) => command.kind === 'OpenSession')
-  if (!asks) issue(client, { kind: 'OpenSession' }, server, context)
+  if (!asks) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
 }
 
 /** D 6.3: a session makes a write apply once. A get that bypasses the log writes nothing. */
-const needsSession = (command: Request, { sessions, reads }: Settings): boolean =>
-  sessions && isCommand(command) && (command.kind !== 'Get' || reads === 'log')
+const needsSession = (command: ClientCommand, { sessions, reads }: Settings): boolean =>
+  sessions && isKeyValueCommand(command) && (command.kind !== 'Get' || reads === 'log')
 
-function anyServer(client: Client, serial: number, { seed, servers }: ClientContext): ServerId {
-  return serverId(drawBetween(seed, Purpose.ClientChoice, client.id, serial, 1, servers))
+function randomServer(client: Client, serial: number, { seed, servers }: ClientContext): ServerId {
+  return serverId(randomIntBetween(seed, RandomPurpose.ClientChoice, client.id, serial, 1, servers))
 }
 
 /**
@@ -160,7 +170,7 @@ function anyServer(client: Client, serial: number, { seed, servers }: ClientCont
  * grouped into rounds. A round ends when every server has been tried, and a server that has used up its attempts is
  * skipped until then. So a working leader is found whatever the other servers say.
  */
-function nextServer({ server, tried }: Operation, leader: ServerId | null, servers: number): ServerId {
+function nextServer({ server, tried }: ClientOperation, leader: ServerId | null, servers: number): ServerId {
   const after = (id: ServerId) => serverId((id % servers) + 1)
   const preferred = leader ?? after(server)
   if (tried.filter((id) => id === preferred).length < MAX_ATTEMPTS_PER_ROUND) return preferred
@@ -170,7 +180,7 @@ function nextServer({ server, tried }: Operation, leader: ServerId | null, serve
   return next
 }
 
-function transmit(client: Client, old: Operation, server: ServerId, context: ClientContext): void {
+function transmit(client: Client, old: ClientOperation, server: ServerId, context: ClientContext): void {
   const { now, settings, event } = context
   const dueAt = (now + settings.clientTimeout) as Micros
   const attempt = old.attempt + 1
@@ -208,7 +218,7 @@ function transmit(client: Client, old: Operation, server: ServerId, context: Cli
 }
 
 /** The reply is an answer, names another leader, or says that none is known (§8). */
-export function onReply(client: Client, reply: ClientReply, context: ClientContext): void {
+export function onClientReply(client: Client, reply: ClientReply, context: ClientContext): void {
   const { from: server, leader, result } = reply
   const operation = client.open.find((open) => open.serial === reply.serial)
   if (operation === undefined) {
@@ -222,9 +232,9 @@ export function onReply(client: Client, reply: ClientReply, context: ClientConte
 
 function finishAnswered(
   client: Client,
-  operation: Operation,
+  operation: ClientOperation,
   { from: server, upTo }: ClientReply,
-  result: Result,
+  result: CommandResult,
   context: ClientContext,
 ): void {
   client.leader = server
@@ -234,7 +244,7 @@ function finishAnswered(
   const took = (context.now - issuedAt) as Micros
   const stale = command.kind === 'Get' && upTo < floor
   context.fact({ kind: 'ClientAnswered', client: client.id, command, server, result, took, stale })
-  if (result.kind === 'Done' && isCommand(command)) context.acknowledge(command.key, upTo)
+  if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, upTo)
   if (result.kind === 'SessionOpened' && session === null) takeSession(client, result.session, context)
 }
 
@@ -251,7 +261,12 @@ function takeSession(client: Client, session: LogIndex, context: ClientContext):
 }
 
 /** D 6.3: the command may have taken effect, so it must not be retried. */
-function loseSession(client: Client, operation: Operation, server: ServerId, context: ClientContext): void {
+function loseSession(
+  client: Client,
+  operation: ClientOperation,
+  server: ServerId,
+  context: ClientContext,
+): void {
   if (client.session === operation.session) client.session = null
   finish(client, { ...operation, state: 'given up', dueAt: context.now, cause: context.event })
   context.fact({ kind: 'ClientLostSession', client: client.id, command: operation.command, server })
@@ -259,7 +274,7 @@ function loseSession(client: Client, operation: Operation, server: ServerId, con
 
 function followRedirect(
   client: Client,
-  operation: Operation,
+  operation: ClientOperation,
   server: ServerId,
   leader: ServerId,
   context: ClientContext,
@@ -276,7 +291,7 @@ function followRedirect(
 /** The server knows no leader, or is the leader and cannot take the command now. */
 function backOff(
   client: Client,
-  operation: Operation,
+  operation: ClientOperation,
   server: ServerId,
   leader: ServerId | null,
   context: ClientContext,
@@ -297,13 +312,14 @@ export function onClientTick(client: Client, context: ClientContext): void {
     if (operation.dueAt <= context.now) retryOrGiveUp(client, operation, context)
   }
   if (client.nextAt > context.now) return
-  client.nextAt = (context.now + gapOf(context)) as Micros
+  client.nextAt = (context.now + commandInterval(context)) as Micros
   client.ticks++
-  if (client.open.length < MOST_OPEN) issue(client, steadyCommand(client, context), null, context)
+  if (client.open.length < MAX_OPEN_OPERATIONS)
+    issueClientCommand(client, randomWorkloadCommand(client, context), null, context)
 }
 
 /** §8: without an answer the server may be down, cut off or slow, so the client tries another. */
-export function retryOrGiveUp(client: Client, operation: Operation, context: ClientContext): void {
+export function retryOrGiveUp(client: Client, operation: ClientOperation, context: ClientContext): void {
   const { now, settings } = context
   const { command, server } = operation
   const waited = (now - operation.issuedAt) as Micros
@@ -336,19 +352,19 @@ export function retryOrGiveUp(client: Client, operation: Operation, context: Cli
 }
 
 /** Mostly puts, some gets, of three keys. */
-function steadyCommand(client: Client, { seed }: ClientContext): Command {
-  const chance = draw(seed, Purpose.ClientCommand, client.id, client.ticks)
+function randomWorkloadCommand(client: Client, { seed }: ClientContext): KeyValueCommand {
+  const chance = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.ticks)
   const key = 'xyz'[chance % 3] as string
   if ((chance >>> 8) % 5 === 0) return { kind: 'Get', key }
   return { kind: 'Put', key, value: String((chance >>> 16) % 10) }
 }
 
-function replace(client: Client, old: Operation, by: Operation): void {
+function replace(client: Client, old: ClientOperation, by: ClientOperation): void {
   client.open = client.open.map((operation) => (operation.serial === old.serial ? by : operation))
 }
 
-function finish(client: Client, operation: Operation): void {
+function finish(client: Client, operation: ClientOperation): void {
   client.open = client.open.filter((open) => open.serial !== operation.serial)
   client.done.push(operation)
-  if (client.done.length > REMEMBERED) client.done.shift()
+  if (client.done.length > MAX_FINISHED_OPERATIONS) client.done.shift()
 }

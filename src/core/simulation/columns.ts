@@ -1,15 +1,15 @@
-import type { Address, Micros, ServerId } from '../base/ids.ts'
+import type { Micros, NodeId, ServerId } from '../base/ids.ts'
 import type { Message, MessageKind } from '../raft/messages.ts'
 import type { Role } from '../raft/server.ts'
 import type { Fact } from './facts.ts'
-import { type Flight, placeAt, WHOLE_WAY } from './flight.ts'
+import { ARRIVAL_PROGRESS, type InFlightMessage, messageProgressAt } from './flight.ts'
 
 /** One message on the timeline. */
-export interface MessageRecord extends MessageEnd {
+export interface MessageRecord extends MessageOutcome {
   /** Counts all messages of a run, in the order of sending. */
   readonly serial: number
-  readonly from: Address
-  readonly to: Address
+  readonly from: NodeId
+  readonly to: NodeId
   /** Which message of its link it is, and which copy of that. */
   readonly n: number
   readonly copy: number
@@ -26,7 +26,7 @@ export interface MessageRecord extends MessageEnd {
 }
 
 /** How a message ends, as far as known: all that can change of its record. */
-export interface MessageEnd {
+export interface MessageOutcome {
   /** When it arrives or is lost. */
   readonly endsAt: Micros
   readonly lost: boolean
@@ -35,7 +35,7 @@ export interface MessageEnd {
 }
 
 /** From this event on, a server is in this condition. */
-export interface Condition {
+export interface ServerStatusChange {
   readonly event: number
   readonly at: Micros
   readonly server: ServerId
@@ -53,20 +53,21 @@ export interface FactRecord {
 }
 
 /** The record of a flight as it stands. */
-export function recordOf(flight: Flight): MessageRecord {
+export function toMessageRecord(flight: InFlightMessage): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight
   const { from, to, kind } = message
   const { n, copy } = name
   const tone = toneOf(message)
   const routine = tone === 'heartbeat' || acceptsHeartbeat(message)
-  return { serial, from, to, n, copy, kind, tone, routine, sentAt, event, ...plannedEnd(flight) }
+  return { serial, from, to, n, copy, kind, tone, routine, sentAt, event, ...plannedMessageOutcome(flight) }
 }
 
 /** Where a flight ends without an intervention. */
-export const plannedEnd = (flight: Flight): MessageEnd => endOf(flight, flight.at, flight.lost !== null)
+export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
+  messageOutcome(flight, flight.at, flight.lost !== null)
 
-export function endOf(flight: Flight, endsAt: Micros, lost: boolean): MessageEnd {
-  return { endsAt, lost, place: lost ? placeAt(flight, endsAt) : WHOLE_WAY }
+export function messageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
+  return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : ARRIVAL_PROGRESS }
 }
 
 function toneOf(message: Message): MessageRecord['tone'] {

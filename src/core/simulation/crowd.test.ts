@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { History } from './history.ts'
+import { SimulationHistory } from './history.ts'
 import type { Keyframe } from './keyframes.ts'
-import { RECORDS } from './records.ts'
-import { stateHash } from './state-hash.ts'
-import { at, firstLeader, Run, setupOf } from './testing/test-kit.ts'
+import { MIN_RETAINED_RECORDS } from './records.ts'
+import { hashWorldState } from './state-hash.ts'
+import { atMillis, createTestConfig, ELECT_S1_SCRIPT, ObservedRun } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
 const FAR = { kind: 'time', at: micros(60_000_000), skip: null } as const
@@ -16,14 +16,17 @@ const timers = (election: number) => ({
   duplicate: 1_000_000,
 })
 /** Everybody stands for election every millisecond, and what they say is long on its way. */
-const storm = setupOf({ servers: 9, settings: { ...timers(1000), latencyMin: 0, latencyMax: 60_000_000 } })
+const storm = createTestConfig({
+  servers: 9,
+  settings: { ...timers(1000), latencyMin: 0, latencyMax: 60_000_000 },
+})
 /** S1 leads, and sends more than arrives. */
-const flood = setupOf({
+const flood = createTestConfig({
   servers: 9,
   settings: { ...timers(10_000_000), latencyMin: 100_000, latencyMax: 1_000_000 },
-  script: firstLeader,
+  script: ELECT_S1_SCRIPT,
 })
-const judge = () => ({
+const createChecker = () => ({
   atStart: null,
   after: () => null,
   mark: () => null,
@@ -41,14 +44,14 @@ describe('a run with too many messages on their way', () => {
     expect(world.network.flights.size).toBeGreaterThan(20_000)
     expect(world.network.flights.size).toBeLessThan(20_100)
     expect(world.halted).toMatchObject({ event: world.events - 1, fact })
-    const history = new History(setup, judge)
+    const history = new SimulationHistory(setup, createChecker)
     history.goTo(FAR)
     expect(history.end).toMatchObject({ event: world.events - 1, at: world.now, fact })
-    expect(stateHash(history.world)).toBe(stateHash(world))
+    expect(hashWorldState(history.world)).toBe(hashWorldState(world))
   })
 
   it('is gone back in, and ends again', () => {
-    const history = new History(flood, judge)
+    const history = new SimulationHistory(flood, createChecker)
     history.goTo(FAR)
     const { count, end } = history
     for (const events of [count - 1, Math.floor(count / 2), 0]) {
@@ -60,16 +63,19 @@ describe('a run with too many messages on their way', () => {
   })
 
   it('counts those that wait for a paused server', () => {
-    const script = [...firstLeader, at(100, { kind: 'Pause', server: 2 })]
+    const script = [...ELECT_S1_SCRIPT, atMillis(100, { kind: 'Pause', server: 2 })]
     const settings = { ...timers(10_000_000), latencyMin: 1000, latencyMax: 1000 }
-    const { world, facts } = new Run({ servers: 2, settings, script }).until(60_000)
+    const { world, facts } = new ObservedRun({ servers: 2, settings, script }).until(60_000)
     expect(world.hosts[1]?.inbox.length).toBeGreaterThan(19_000)
     expect(facts.at(-1)?.fact).toEqual(fact)
   })
 
   it('has keyframes that do not hold all messages over and over', () => {
     // Without a limit on their bytes: their distance alone has to keep them small.
-    const history = new History(flood, judge, { keyframes: Infinity, records: RECORDS })
+    const history = new SimulationHistory(flood, createChecker, {
+      keyframes: Infinity,
+      records: MIN_RETAINED_RECORDS,
+    })
     history.goTo(FAR)
     const keyframes: readonly Keyframe[] = history['keyframes']['made']
     expect(keyframes.length).toBeGreaterThan(5)

@@ -1,17 +1,23 @@
 import { logIndex, type Micros, NEVER } from '../base/ids.ts'
-import type { Written } from '../raft/durable.ts'
-import { sliceOf } from '../raft/log.ts'
+import type { CompletedWrite } from '../raft/durable.ts'
+import { copyLog } from '../raft/log.ts'
 import type { Message } from '../raft/messages.ts'
-import type { Persistent, Server } from '../raft/server.ts'
+import type { PersistentState, Server } from '../raft/server.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
 
 /** Saves a server's persistent state. Once written, it survives a crash; a disk without latency writes at once. */
-export function persist(host: Host, server: Server, settings: Settings, now: Micros, cause: number): void {
+export function persistServerState(
+  host: Host,
+  server: Server,
+  settings: Settings,
+  now: Micros,
+  cause: number,
+): void {
   const { writing } = host
   const latency = writing.latency ?? settings.diskLatency
   if (latency === 0 && writing.content === null) {
-    host.disk = contentOf(server, host.disk)
+    host.disk = copyPersistentState(server, host.disk)
     server.durableIndex = logIndex(server.log.length)
     server.durableTerm = server.currentTerm
     return
@@ -21,15 +27,18 @@ export function persist(host: Host, server: Server, settings: Settings, now: Mic
 }
 
 function beginWrite({ writing }: Host, server: Server, latency: number, now: Micros, cause: number): void {
-  writing.content = { disk: contentOf(server, null), logVersion: server.logVersion }
+  writing.content = { disk: copyPersistentState(server, null), logVersion: server.logVersion }
   writing.covers = writing.asked
   writing.doneAt = (now + latency) as Micros
   writing.cause = cause
 }
 
 /** The persistent state of a server (Figure 2), written into `reuse` if there is one. */
-function contentOf({ currentTerm, votedFor, log, snapshot }: Server, reuse: Persistent | null): Persistent {
-  if (reuse === null) return { currentTerm, votedFor, log: sliceOf(log), snapshot }
+function copyPersistentState(
+  { currentTerm, votedFor, log, snapshot }: Server,
+  reuse: PersistentState | null,
+): PersistentState {
+  if (reuse === null) return { currentTerm, votedFor, log: copyLog(log), snapshot }
   reuse.currentTerm = currentTerm
   reuse.votedFor = votedFor
   reuse.log.buffer = log.buffer
@@ -41,17 +50,17 @@ function contentOf({ currentTerm, votedFor, log, snapshot }: Server, reuse: Pers
 }
 
 /** Ends a write, and begins the next if there is more. Returns the messages that may leave now, and what was written. */
-export function endWrite(
+export function finishDiskWrite(
   host: Host,
   settings: Settings,
   now: Micros,
   cause: number,
-): { readonly released: readonly Message[]; readonly written: Written | null } {
+): { readonly released: readonly Message[]; readonly written: CompletedWrite | null } {
   const { writing, server } = host
   const { content, covers, held } = writing
   if (content === null) return { released: [], written: null }
   // A keyframe may still refer to what was being written.
-  host.disk = { ...content.disk, log: sliceOf(content.disk.log) }
+  host.disk = { ...content.disk, log: copyLog(content.disk.log) }
   writing.content = null
   writing.doneAt = NEVER
   writing.held = held.filter(({ needs }) => needs > covers)
@@ -63,8 +72,8 @@ export function endWrite(
 }
 
 /** Holds a message back if it must wait for the disk, and says whether it did. */
-export function holdForDisk({ writing, server }: Host, message: Message, settings: Settings): boolean {
-  if (writing.content === null || !promises(message)) return false
+export function holdUntilPersisted({ writing, server }: Host, message: Message, settings: Settings): boolean {
+  if (writing.content === null || !requiresPersistence(message)) return false
   // D 10.2.1: a leader's entries promise nothing about its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
   writing.held = [...writing.held, { message, needs: writing.asked }]
@@ -72,7 +81,7 @@ export function holdForDisk({ writing, server }: Host, message: Message, setting
 }
 
 /** Whether the sender must still know after a crash what it says here (Figure 2: "before responding to RPCs"). */
-function promises(message: Message): boolean {
+function requiresPersistence(message: Message): boolean {
   switch (message.kind) {
     case 'RequestVote':
     case 'RequestVoteReply':

@@ -1,13 +1,13 @@
 import type { ClientId, LogIndex, Micros, ServerId } from '../base/ids.ts'
 import type { Message } from '../raft/messages.ts'
-import type { Input } from '../raft/step.ts'
+import type { ServerInput } from '../raft/step.ts'
 import type { Client, ClientContext } from './clients.ts'
-import type { Fact, WhyLost } from './facts.ts'
-import type { Flight } from './flight.ts'
+import type { Fact, MessageLossReason } from './facts.ts'
+import type { InFlightMessage } from './flight.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import type { Settings } from './settings.ts'
-import type { Trace } from './trace.ts'
+import type { SimulationObserver } from './trace.ts'
 
 /** The part of `World` that code may use while it handles an event. It cannot advance or rewind time. */
 export interface EventContext {
@@ -17,7 +17,7 @@ export interface EventContext {
   readonly committed: LogIndex
   readonly hosts: readonly Host[]
   readonly network: Network
-  readonly trace: Trace | null
+  readonly observer: SimulationObserver | null
   settings: Settings
   ids(): readonly ServerId[]
   hostOf(id: ServerId): Host | undefined
@@ -26,7 +26,7 @@ export interface EventContext {
   forClient(): ClientContext
   fact(fact: Fact): void
   send(message: Message): void
-  run(host: Host, input: Input): void
-  arrive(flight: Flight): void
-  lose(flight: Flight, why: WhyLost): void
+  run(host: Host, input: ServerInput): void
+  arrive(flight: InFlightMessage): void
+  lose(flight: InFlightMessage, why: MessageLossReason): void
 }

@@ -1,5 +1,5 @@
-import type { Address, ClientId, LogIndex, Micros, ServerId } from '../base/ids.ts'
-import type { Request, Result } from '../raft/commands.ts'
+import type { ClientId, LogIndex, Micros, NodeId, ServerId } from '../base/ids.ts'
+import type { ClientCommand, CommandResult } from '../raft/commands.ts'
 import type { RaftFact } from '../raft/facts.ts'
 import type { MessageKind } from '../raft/messages.ts'
 import type { LinkSettings, Settings } from './settings.ts'
@@ -28,9 +28,9 @@ export type WorldFact =
   | { readonly kind: 'Healed' }
   | SettingsFact
   | MessageFact
-  | ClientWorldFact
+  | ClientSideFact
   /** An intervention that found nothing to act on, as can be after an earlier one was changed. */
-  | { readonly kind: 'NothingToDo'; readonly why: WhyNothing }
+  | { readonly kind: 'NothingToDo'; readonly why: NoEffectReason }
   /** The run stops: more than `most` messages are on their way. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
   /** The run stops: it has come to so many of something. */
@@ -56,7 +56,7 @@ export type SettingsFact =
       readonly settings: LinkSettings | null
     }
 
-export type WhyNothing =
+export type NoEffectReason =
   | { readonly kind: 'ServerDown'; readonly server: ServerId }
   | { readonly kind: 'ServerUp'; readonly server: ServerId }
   | { readonly kind: 'ServerNotPaused'; readonly server: ServerId }
@@ -64,26 +64,26 @@ export type WhyNothing =
   | { readonly kind: 'NotLeader'; readonly server: ServerId }
   | { readonly kind: 'NothingUnanswered'; readonly server: ServerId; readonly peer: ServerId }
   | { readonly kind: 'NoSuchServer'; readonly server: ServerId }
-  | { readonly kind: 'NoSuchMessage'; readonly from: Address; readonly to: Address }
+  | { readonly kind: 'NoSuchMessage'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'NoSuchCommand'; readonly client: ClientId }
-  | { readonly kind: 'EnoughCopies'; readonly from: Address; readonly to: Address; readonly most: number }
+  | { readonly kind: 'EnoughCopies'; readonly from: NodeId; readonly to: NodeId; readonly most: number }
 
-export type WhyLost = 'Loss' | 'Cut' | 'ServerDown' | 'Dropped' | 'ServerCrashed'
+export type MessageLossReason = 'Loss' | 'Cut' | 'ServerDown' | 'Dropped' | 'ServerCrashed'
 
 export type MessageFact = {
-  readonly from: Address
-  readonly to: Address
+  readonly from: NodeId
+  readonly to: NodeId
   readonly message: MessageKind
 } & (
-  | { readonly kind: 'MessageLost'; readonly why: WhyLost }
+  | { readonly kind: 'MessageLost'; readonly why: MessageLossReason }
   | { readonly kind: 'MessageHeld' }
   | { readonly kind: 'MessageDelayed'; readonly by: Micros }
   | { readonly kind: 'MessageDuplicated'; readonly byHand: boolean }
   | { readonly kind: 'MessageHurried' }
 )
 
-export type ClientWorldFact =
-  | (ClientCommandFact & { readonly client: ClientId; readonly command: Request })
+export type ClientSideFact =
+  | (ClientCommandFact & { readonly client: ClientId; readonly command: ClientCommand })
   | {
       readonly kind: 'ClientReplyIgnored'
       readonly client: ClientId
@@ -113,7 +113,7 @@ type ClientCommandFact =
   | {
       readonly kind: 'ClientAnswered'
       readonly server: ServerId
-      readonly result: Result
+      readonly result: CommandResult
       readonly took: Micros
       /** A read that misses a write which had been answered before it was sent. */
       readonly stale: boolean

@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { requestVote } from '../raft/testing/test-kit.ts'
-import { type Flight, placeAt, planned, reaches, WALL, WHOLE_WAY } from './flight.ts'
+import {
+  ARRIVAL_PROGRESS,
+  type InFlightMessage,
+  messageProgressAt,
+  PARTITION_PROGRESS,
+  scheduleArrivalOrLoss,
+  timeAtMessageProgress,
+} from './flight.ts'
 
 /** On its way from 1000 to 21,000 µs. */
-const flight = (lossPlace = 0): Flight => ({
+const flight = (lossPlace = 0): InFlightMessage => ({
   at: micros(21_000),
   seq: 1,
   name: { from: 1, to: 2, n: 1, copy: 0 },
@@ -24,12 +31,12 @@ describe('a message moves evenly', () => {
   it.each([
     [1000, 0],
     [6000, 250_000],
-    [11_000, WALL],
-    [21_000, WHOLE_WAY],
-    [99_000, WHOLE_WAY],
+    [11_000, PARTITION_PROGRESS],
+    [21_000, ARRIVAL_PROGRESS],
+    [99_000, ARRIVAL_PROGRESS],
   ])('at %i µs it has come to %i', (now, place) => {
-    expect(placeAt(flight(), micros(now))).toBe(place)
-    if (now <= 21_000) expect(reaches(flight(), place)).toBe(now)
+    expect(messageProgressAt(flight(), micros(now))).toBe(place)
+    if (now <= 21_000) expect(timeAtMessageProgress(flight(), place)).toBe(now)
   })
 })
 
@@ -43,6 +50,6 @@ describe('what ends a message is what it meets first', () => {
     { lossPlace: 700_000, cut: true, now: 1000, at: 11_000, lost: 'Cut' },
     { lossPlace: 700_000, cut: true, now: 12_000, at: 15_000, lost: 'Loss' },
   ])('%j', ({ lossPlace, cut, now, at, lost }) => {
-    expect(planned(flight(lossPlace), cut, micros(now))).toMatchObject({ at, lost })
+    expect(scheduleArrivalOrLoss(flight(lossPlace), cut, micros(now))).toMatchObject({ at, lost })
   })
 })

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
-import { History, type Judge } from './history.ts'
+import { type HistoryChecker, SimulationHistory } from './history.ts'
 import type { ScriptItem } from './script.ts'
-import { stateHash } from './state-hash.ts'
-import { at, firstLeader, put, setupOf } from './testing/test-kit.ts'
+import { hashWorldState } from './state-hash.ts'
+import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
 import type { World } from './world.ts'
 
 /** Finds fault with what the run itself stops at, and with nothing else. */
-const judge = (): Judge<string> => ({
+const createChecker = (): HistoryChecker<string> => ({
   atStart: null,
   after: (world: World) => (world.halted === null ? null : 'at fault'),
   mark: () => null,
@@ -15,20 +15,21 @@ const judge = (): Judge<string> => ({
 })
 
 const apart: readonly ScriptItem[] = [
-  at(0.5, { kind: 'Isolate', server: 2 }),
-  ...firstLeader,
-  at(60, put('1')),
+  atMillis(0.5, { kind: 'Isolate', server: 2 }),
+  ...ELECT_S1_SCRIPT,
+  atMillis(60, putIntervention('1')),
 ]
-const together = [...apart, at(6000, { kind: 'Heal' })]
+const together = [...apart, atMillis(6000, { kind: 'Heal' })]
 /**
  * S2 has an entry of a term that nobody else was ever in, which no run of Raft can leave on its disk. When it comes
  * back, its log is the most up-to-date, and it erases what the others have committed meanwhile.
  */
-const doctored = (script: readonly ScriptItem[] = together) => setupOf({ logs: ['', '5', ''], script })
+const doctored = (script: readonly ScriptItem[] = together) =>
+  createTestConfig({ logs: ['', '5', ''], script })
 const FAR = { kind: 'time', at: millis(20_000), skip: null } as const
 
 function ended() {
-  const history = new History(doctored(), judge)
+  const history = new SimulationHistory(doctored(), createChecker)
   history.goTo(FAR)
   if (history.end === null) throw new Error('the run did not end')
   return { history, end: history.end }
@@ -58,7 +59,7 @@ test('nothing lies beyond the end', () => {
 test('one goes back from the end, and comes to the same end again', () => {
   const { history, end } = ended()
   history.seek(1_000_000)
-  const hash = stateHash(history.world)
+  const hash = hashWorldState(history.world)
   for (const events of [end.event, end.event - 3, 256, 0]) {
     expect(history.seek(events)).toBe(events)
     expect(history.world.halted).toBeNull()
@@ -67,7 +68,7 @@ test('one goes back from the end, and comes to the same end again', () => {
     expect(history.world.now).toBe(until)
     expect(history.seek(1_000_000)).toBe(end.event + 1)
     expect(history.happened?.facts.at(-1)).toEqual(end.fact)
-    expect(stateHash(history.world)).toBe(hash)
+    expect(hashWorldState(history.world)).toBe(hash)
     expect(history.end).toEqual(end)
   }
 })
@@ -79,7 +80,7 @@ test('without what led to the end the run goes on', () => {
   expect(history.end).toBeNull()
   expect(history.goTo(FAR)).toBe(true)
   expect(history.end).toBeNull()
-  const straight = new History(doctored(apart), judge)
+  const straight = new SimulationHistory(doctored(apart), createChecker)
   straight.seek(history.count)
   expect(history.knownTo).toBe(straight.knownTo)
   expect(history.recording.messages).toEqual(straight.recording.messages)
@@ -90,15 +91,15 @@ test('without what led to the end the run goes on', () => {
 
 test('an edit behind the end changes nothing of it', () => {
   const { history, end } = ended()
-  history.rebase(doctored([...together, at(15_000, { kind: 'Crash', server: 1 })]))
+  history.rebase(doctored([...together, atMillis(15_000, { kind: 'Crash', server: 1 })]))
   expect(history.seek(1_000_000)).toBe(end.event + 1)
   expect(history.end).toEqual(end)
 })
 
 test('what the judge notes stays with its event, and goes where the event is undone', () => {
-  const counting = (): Judge<string, { readonly event: number }> => {
-    const one: { noted: readonly { readonly event: number }[] } & Omit<Judge<string>, 'noted'> = {
-      ...judge(),
+  const counting = (): HistoryChecker<string, { readonly event: number }> => {
+    const one: { noted: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'noted'> = {
+      ...createChecker(),
       noted: [],
       after(world: World) {
         one.noted = world.events % 100 === 0 ? [{ event: world.event }] : []
@@ -107,7 +108,7 @@ test('what the judge notes stays with its event, and goes where the event is und
     }
     return one
   }
-  const history = new History(setupOf({ script: apart }), counting)
+  const history = new SimulationHistory(createTestConfig({ script: apart }), counting)
   history.seek(950)
   const noted = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
   expect(history.notes).toEqual(noted)
@@ -116,7 +117,7 @@ test('what the judge notes stays with its event, and goes where the event is und
   expect(history.notes).toEqual(noted)
   history.seek(560)
   const { now } = history.world
-  history.rebase(setupOf({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }))
+  history.rebase(createTestConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }))
   expect(history.notes.every(({ event }) => event < 560)).toBe(true)
   history.seek(950)
   expect(history.notes).toEqual(noted)

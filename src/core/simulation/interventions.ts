@@ -1,18 +1,24 @@
 import { unreachable } from '../base/assert.ts'
-import { type Address, isServer, MOST_COPIES, type ServerId } from '../base/ids.ts'
+import { isServer, MAX_MESSAGE_COPIES, type NodeId, type ServerId } from '../base/ids.ts'
 import { lastIndex } from '../raft/log.ts'
-import { issue, MANUAL_CLIENT, retryOrGiveUp, STEADY_CLIENT, setRate } from './clients.ts'
-import { withRate } from './clock.ts'
+import {
+  issueClientCommand,
+  MANUAL_CLIENT_ID,
+  rescheduleWorkload,
+  retryOrGiveUp,
+  WORKLOAD_CLIENT_ID,
+} from './clients.ts'
+import { withClockRate } from './clock.ts'
 import type { EventContext } from './event-context.ts'
-import type { WhyNothing } from './facts.ts'
-import { type Flight, knowingOf } from './flight.ts'
-import { crash, type Host, loseStorage, setWake } from './host.ts'
-import type { Intervention, MessageName } from './script.ts'
+import type { NoEffectReason } from './facts.ts'
+import { type InFlightMessage, withUpdatedCopyCount } from './flight.ts'
+import { crashHost, type Host, loseStorage, updateWakeTime } from './host.ts'
+import type { Intervention, MessageId } from './script.ts'
 import type { Settings } from './settings.ts'
 
 /** Carries out an intervention. If there is nothing to act on, a fact says so. */
-export function carryOut(world: EventContext, act: Intervention): void {
-  switch (act.kind) {
+export function executeIntervention(world: EventContext, intervention: Intervention): void {
+  switch (intervention.kind) {
     case 'Crash':
     case 'Restart':
     case 'RestartWithout':
@@ -24,9 +30,9 @@ export function carryOut(world: EventContext, act: Intervention): void {
     case 'Heartbeat':
     case 'Retry':
     case 'SetClock': {
-      const host = world.hostOf(act.server)
-      if (host === undefined) nothing(world, { kind: 'NoSuchServer', server: act.server })
-      else onServer(world, host, act)
+      const host = world.hostOf(intervention.server)
+      if (host === undefined) reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
+      else executeOnServer(world, host, intervention)
       return
     }
     case 'Partition':
@@ -34,58 +40,74 @@ export function carryOut(world: EventContext, act: Intervention): void {
     case 'Cut':
     case 'Mend':
     case 'Heal':
-      onLinks(world, act)
+      executeOnLinks(world, intervention)
       return
     case 'Drop':
     case 'Delay':
     case 'Duplicate':
     case 'Deliver':
-      onMessage(world, act)
+      executeOnMessage(world, intervention)
       return
     case 'Command':
-      if (act.server !== null && world.hostOf(act.server) === undefined)
-        nothing(world, { kind: 'NoSuchServer', server: act.server })
-      else issue(world.client(MANUAL_CLIENT), act.command, act.server, world.forClient())
+      if (intervention.server !== null && world.hostOf(intervention.server) === undefined)
+        reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
+      else
+        issueClientCommand(
+          world.client(MANUAL_CLIENT_ID),
+          intervention.command,
+          intervention.server,
+          world.forClient(),
+        )
       return
     case 'ChangeMembers':
-      for (const id of act.add) world.ensureServer(id)
-      issue(world.client(MANUAL_CLIENT), act, null, world.forClient())
+      for (const id of intervention.add) world.ensureServer(id)
+      issueClientCommand(world.client(MANUAL_CLIENT_ID), intervention, null, world.forClient())
       return
     case 'ClientTimeOut': {
-      const client = world.client(act.client)
-      const operation = client.open.find((open) => open.serial === act.serial)
-      if (operation === undefined) nothing(world, { kind: 'NoSuchCommand', client: act.client })
+      const client = world.client(intervention.client)
+      const operation = client.open.find((open) => open.serial === intervention.serial)
+      if (operation === undefined)
+        reportNoEffect(world, { kind: 'NoSuchCommand', client: intervention.client })
       else retryOrGiveUp(client, operation, world.forClient())
       return
     }
     case 'Change':
-      change(world, act.settings)
+      changeSettings(world, intervention.settings)
       return
     case 'SetLink':
-      world.network.setLink(act.from, act.to, act.settings)
-      world.fact({ kind: 'LinkChanged', from: act.from, to: act.to, settings: act.settings })
+      world.network.setLink(intervention.from, intervention.to, intervention.settings)
+      world.fact({
+        kind: 'LinkChanged',
+        from: intervention.from,
+        to: intervention.to,
+        settings: intervention.settings,
+      })
       return
     default:
-      unreachable(act)
+      unreachable(intervention)
   }
 }
 
 /** Running servers learn of the change at once, paused ones too. */
-function change(world: EventContext, settings: Partial<Settings>): void {
+function changeSettings(world: EventContext, settings: Partial<Settings>): void {
   const was = world.settings
   world.settings = { ...was, ...settings }
-  if (settings.clientRate !== undefined) setRate(world.client(STEADY_CLIENT), world.forClient())
+  if (settings.clientRate !== undefined)
+    rescheduleWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
   world.fact({ kind: 'SettingsChanged', settings })
   for (const host of world.hosts) if (host.up) world.run(host, { kind: 'SettingsChanged', was })
 }
 
-type OnServer = Exclude<Extract<Intervention, { readonly server: ServerId }>, { kind: 'Isolate' | 'Command' }>
+type ServerIntervention = Exclude<
+  Extract<Intervention, { readonly server: ServerId }>,
+  { kind: 'Isolate' | 'Command' }
+>
 
-function onServer(world: EventContext, host: Host, act: OnServer): void {
+function executeOnServer(world: EventContext, host: Host, intervention: ServerIntervention): void {
   const { id: server } = host
-  const obstacle = obstacleTo(act, host)
-  if (obstacle !== null) return nothing(world, obstacle)
-  switch (act.kind) {
+  const obstacle = findNoEffectReason(intervention, host)
+  if (obstacle !== null) return reportNoEffect(world, obstacle)
+  switch (intervention.kind) {
     case 'Crash':
       return crashServer(world, host)
     case 'Restart':
@@ -93,15 +115,15 @@ function onServer(world: EventContext, host: Host, act: OnServer): void {
       world.fact({ kind: 'ServerRestarted', server, lastIndex: lastIndex(host.disk.log) })
       return world.run(host, { kind: 'Restarted' })
     case 'RestartWithout':
-      return restartWithout(world, host, act.loses)
+      return restartWithout(world, host, intervention.loses)
     case 'Transfer':
-      return world.run(host, { kind: 'Transfer', to: act.to })
+      return world.run(host, { kind: 'Transfer', to: intervention.to })
     case 'SetDisk':
-      host.writing.latency = act.latency
-      return world.fact({ kind: 'DiskChanged', server, latency: act.latency })
+      host.writing.latency = intervention.latency
+      return world.fact({ kind: 'DiskChanged', server, latency: intervention.latency })
     case 'Pause':
       host.paused = true
-      setWake(host, world.now)
+      updateWakeTime(host, world.now)
       return world.fact({ kind: 'ServerPaused', server })
     case 'Resume':
       return resume(world, host)
@@ -110,31 +132,39 @@ function onServer(world: EventContext, host: Host, act: OnServer): void {
     case 'Heartbeat':
       return world.run(host, { kind: 'Heartbeat' })
     case 'Retry':
-      return world.run(host, { kind: 'Retry', peer: act.peer })
+      return world.run(host, { kind: 'Retry', peer: intervention.peer })
     case 'SetClock':
-      host.clock = withRate(host.clock, world.now, act.rate)
-      setWake(host, world.now)
-      return world.fact({ kind: 'ClockChanged', server, rate: act.rate })
+      host.clock = withClockRate(host.clock, world.now, intervention.rate)
+      updateWakeTime(host, world.now)
+      return world.fact({ kind: 'ClockChanged', server, rate: intervention.rate })
     default:
-      return unreachable(act)
+      return unreachable(intervention)
   }
 }
 
 /** Why the intervention has nothing to act on; `null` if it has something. */
-function obstacleTo(act: OnServer, host: Host): WhyNothing | null {
+function findNoEffectReason(intervention: ServerIntervention, host: Host): NoEffectReason | null {
   const { id: server, up, paused } = host
-  if (act.kind === 'SetClock' || act.kind === 'SetDisk' || act.kind === 'RestartWithout') return null
-  if (act.kind === 'Restart') return up ? { kind: 'ServerUp', server } : null
+  if (
+    intervention.kind === 'SetClock' ||
+    intervention.kind === 'SetDisk' ||
+    intervention.kind === 'RestartWithout'
+  )
+    return null
+  if (intervention.kind === 'Restart') return up ? { kind: 'ServerUp', server } : null
   if (!up) return { kind: 'ServerDown', server }
-  if (act.kind === 'Crash') return null
-  if (act.kind === 'Resume') return paused ? null : { kind: 'ServerNotPaused', server }
+  if (intervention.kind === 'Crash') return null
+  if (intervention.kind === 'Resume') return paused ? null : { kind: 'ServerNotPaused', server }
   if (paused) return { kind: 'ServerPaused', server }
-  if ((act.kind === 'Heartbeat' || act.kind === 'Transfer') && host.server.role !== 'leader')
+  if (
+    (intervention.kind === 'Heartbeat' || intervention.kind === 'Transfer') &&
+    host.server.role !== 'leader'
+  )
     return { kind: 'NotLeader', server }
-  if (act.kind === 'Retry') {
-    const waits = host.server.peers.some((peer) => peer.id === act.peer && peer.retryDue < Infinity)
+  if (intervention.kind === 'Retry') {
+    const waits = host.server.peers.some((peer) => peer.id === intervention.peer && peer.retryDue < Infinity)
     if (!waits || host.server.role === 'follower')
-      return { kind: 'NothingUnanswered', server, peer: act.peer }
+      return { kind: 'NothingUnanswered', server, peer: intervention.peer }
   }
   return null
 }
@@ -154,8 +184,8 @@ function crashServer(world: EventContext, host: Host, diskFails = false): void {
   const diskIncomplete = diskFails || host.writing.content !== null
   const waiting = host.inbox
   const had = lastIndex(host.server.log)
-  crash(host)
-  setWake(host, world.now)
+  crashHost(host)
+  updateWakeTime(host, world.now)
   const kept = lastIndex(host.disk.log)
   const unwritten = Math.max(0, had - kept)
   world.fact({
@@ -175,90 +205,94 @@ function resume(world: EventContext, host: Host): void {
   host.paused = false
   world.fact({ kind: 'ServerResumed', server: host.id, waiting: waiting.length })
   for (const flight of waiting) world.network.redeliver(flight, world.now)
-  setWake(host, world.now)
+  updateWakeTime(host, world.now)
 }
 
-type OnLinks = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>
+type LinkIntervention = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>
 
-function onLinks(world: EventContext, act: OnLinks): void {
+function executeOnLinks(world: EventContext, intervention: LinkIntervention): void {
   const { network } = world
-  const isCutNow = (from: Address, to: Address) => network.isCut(from, to)
-  const setCuts = (isCut: (from: Address, to: Address) => boolean) => {
+  const isCutNow = (from: NodeId, to: NodeId) => network.isCut(from, to)
+  const setCuts = (isCut: (from: NodeId, to: NodeId) => boolean) => {
     network.setCuts(isCut, world.ids(), world.now)
-    world.trace?.redirected()
+    world.observer?.redirected()
   }
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'Partition': {
-      setCuts((from, to) => groupOf(act.groups, from) !== groupOf(act.groups, to))
-      const rest = world.ids().filter((id) => groupOf(act.groups, id) === -1)
-      return world.fact({ kind: 'Partitioned', groups: rest.length > 0 ? [...act.groups, rest] : act.groups })
+      setCuts((from, to) => groupOf(intervention.groups, from) !== groupOf(intervention.groups, to))
+      const rest = world.ids().filter((id) => groupOf(intervention.groups, id) === -1)
+      return world.fact({
+        kind: 'Partitioned',
+        groups: rest.length > 0 ? [...intervention.groups, rest] : intervention.groups,
+      })
     }
     case 'Isolate':
-      setCuts((from, to) => from === act.server || to === act.server || isCutNow(from, to))
-      return world.fact({ kind: 'Isolated', server: act.server })
+      setCuts((from, to) => from === intervention.server || to === intervention.server || isCutNow(from, to))
+      return world.fact({ kind: 'Isolated', server: intervention.server })
     case 'Cut':
-      setCuts((from, to) => (from === act.from && to === act.to) || isCutNow(from, to))
-      return world.fact({ kind: 'LinkCut', from: act.from, to: act.to })
+      setCuts((from, to) => (from === intervention.from && to === intervention.to) || isCutNow(from, to))
+      return world.fact({ kind: 'LinkCut', from: intervention.from, to: intervention.to })
     case 'Mend':
-      setCuts((from, to) => (from !== act.from || to !== act.to) && isCutNow(from, to))
-      return world.fact({ kind: 'LinkMended', from: act.from, to: act.to })
+      setCuts((from, to) => (from !== intervention.from || to !== intervention.to) && isCutNow(from, to))
+      return world.fact({ kind: 'LinkMended', from: intervention.from, to: intervention.to })
     case 'Heal':
       setCuts(() => false)
       return world.fact({ kind: 'Healed' })
     default:
-      return unreachable(act)
+      return unreachable(intervention)
   }
 }
 
 /** The group that names a server; −1 for the servers in no group, which form one more. */
-const groupOf = (groups: readonly (readonly ServerId[])[], server: Address): number =>
+const groupOf = (groups: readonly (readonly ServerId[])[], server: NodeId): number =>
   groups.findIndex((group) => isServer(server) && group.includes(server))
 
-type OnMessage = Extract<Intervention, { kind: 'Drop' | 'Delay' | 'Duplicate' | 'Deliver' }>
+type MessageIntervention = Extract<Intervention, { kind: 'Drop' | 'Delay' | 'Duplicate' | 'Deliver' }>
 
-function onMessage(world: EventContext, act: OnMessage): void {
+function executeOnMessage(world: EventContext, intervention: MessageIntervention): void {
   const { network } = world
-  const flight = network.find(act.message)
-  if (flight === undefined) return nothing(world, noSuchMessage(act.message))
+  const flight = network.find(intervention.message)
+  if (flight === undefined) return reportNoEffect(world, noSuchMessage(intervention.message))
   const { from, to, kind: message } = flight.message
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'Drop':
       network.remove(flight)
       return world.lose(flight, 'Dropped')
     case 'Delay':
-      network.delay(flight, act.by, world.now)
-      world.trace?.redirected()
-      return world.fact({ kind: 'MessageDelayed', from, to, message, by: act.by })
+      network.delay(flight, intervention.by, world.now)
+      world.observer?.redirected()
+      return world.fact({ kind: 'MessageDelayed', from, to, message, by: intervention.by })
     case 'Duplicate': {
-      if (flight.copies >= MOST_COPIES)
-        return nothing(world, { kind: 'EnoughCopies', from, to, most: MOST_COPIES })
+      if (flight.copies >= MAX_MESSAGE_COPIES)
+        return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
       const twin = network.duplicate(flight, world.settings, world.now, world.event)
-      for (const host of world.hosts) host.inbox = host.inbox.map((other) => knowingOf(other, twin))
-      world.trace?.sent(twin)
+      for (const host of world.hosts)
+        host.inbox = host.inbox.map((other) => withUpdatedCopyCount(other, twin))
+      world.observer?.sent(twin)
       return world.fact({ kind: 'MessageDuplicated', from, to, message, byHand: true })
     }
     case 'Deliver':
       return deliverNow(world, flight)
     default:
-      return unreachable(act)
+      return unreachable(intervention)
   }
 }
 
-function deliverNow(world: EventContext, flight: Flight): void {
+function deliverNow(world: EventContext, flight: InFlightMessage): void {
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
   world.fact({ kind: 'MessageHurried', from, to, message })
   world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
   // At a paused server it waits from now on.
-  world.trace?.redirected()
+  world.observer?.redirected()
 }
 
-const noSuchMessage = ({ from, to }: MessageName): WhyNothing => ({
+const noSuchMessage = ({ from, to }: MessageId): NoEffectReason => ({
   kind: 'NoSuchMessage',
-  from: from as Address,
-  to: to as Address,
+  from: from as NodeId,
+  to: to as NodeId,
 })
 
-function nothing(world: EventContext, why: WhyNothing): void {
+function reportNoEffect(world: EventContext, why: NoEffectReason): void {
   world.fact({ kind: 'NothingToDo', why })
 }

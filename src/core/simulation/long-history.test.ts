@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest'
-import { History, type Judge } from './history.ts'
-import type { Landmark } from './past.ts'
+import { type HistoryChecker, SimulationHistory } from './history.ts'
+import type { LandmarkKind } from './past.ts'
 import type { ScriptItem } from './script.ts'
-import { stateHash } from './state-hash.ts'
-import { at, firstLeader, put, setupOf } from './testing/test-kit.ts'
+import { hashWorldState } from './state-hash.ts'
+import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
 /** So little that a history of some thousand events is a long one. */
@@ -11,17 +11,17 @@ const BUDGET = { keyframes: 300_000, records: 400 }
 const EVENTS = 12_000
 
 const script: readonly ScriptItem[] = [
-  ...firstLeader,
-  at(60, put('1')),
-  at(3000, { kind: 'Crash', server: 1 }),
-  at(5000, { kind: 'Restart', server: 1 }),
-  at(9000, { kind: 'Isolate', server: 2 }),
-  at(11_000, { kind: 'Heal' }),
+  ...ELECT_S1_SCRIPT,
+  atMillis(60, putIntervention('1')),
+  atMillis(3000, { kind: 'Crash', server: 1 }),
+  atMillis(5000, { kind: 'Restart', server: 1 }),
+  atMillis(9000, { kind: 'Isolate', server: 2 }),
+  atMillis(11_000, { kind: 'Heal' }),
 ]
-const setup = setupOf({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
+const setup = createTestConfig({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
 
 /** Counts what it has seen, so that it notices if it is asked twice, or not at all. */
-function judge(): Judge<string> {
+function createChecker(): HistoryChecker<string> {
   let seen = 0
   return {
     atStart: null,
@@ -34,18 +34,18 @@ function judge(): Judge<string> {
 }
 
 const long = () => {
-  const history = new History(setup, judge, BUDGET)
+  const history = new SimulationHistory(setup, createChecker, BUDGET)
   for (let events = 0; events <= EVENTS; events += 100) history.seek(events)
   return history
 }
 /** The same, with everything on record. */
-const whole = new History(setup, judge)
+const whole = new SimulationHistory(setup, createChecker)
 for (let events = 0; events <= EVENTS; events += 100) whole.seek(events)
 
 const hashAfter = (events: number): number => {
   const world = new World(setup)
   while (world.events < events) world.advance()
-  return stateHash(world)
+  return hashWorldState(world)
 }
 
 describe('a long history', () => {
@@ -68,7 +68,7 @@ describe('a long history', () => {
     const history = long()
     history.seek(5000)
     expect(history.seek(events)).toBe(events)
-    expect(stateHash(history.world)).toBe(hashAfter(events))
+    expect(hashWorldState(history.world)).toBe(hashAfter(events))
     whole.seek(events)
     expect(history.happened).toEqual(whole.happened)
     expect(history.until()).toBe(whole.until())
@@ -98,7 +98,7 @@ describe('a long history', () => {
   test('has the same landmarks', () => {
     const history = long()
     const isOver = () => whole.world.events > EVENTS
-    const events = (what: Landmark): number[] => {
+    const events = (what: LandmarkKind): number[] => {
       const found: number[] = []
       for (let from = 0; from <= EVENTS; ) {
         const event = whole.next(what, from, isOver)
@@ -121,17 +121,17 @@ describe('a long history', () => {
 
   test('goes on from an edit long ago as if it had never been long', () => {
     const history = long()
-    const edited = { ...setup, script: [...script.slice(0, 3), at(4000, { kind: 'Heal' })] }
+    const edited = { ...setup, script: [...script.slice(0, 3), atMillis(4000, { kind: 'Heal' })] }
     history.rebase(edited)
     const straight = new World(edited)
     while (straight.events < 9000) straight.advance()
     history.seek(9000)
     expect(history.end).toBeNull()
-    expect(stateHash(history.world)).toBe(stateHash(straight))
+    expect(hashWorldState(history.world)).toBe(hashWorldState(straight))
   })
 
   test('passes what is on the way to a far moment without a record of it', () => {
-    const history = new History(setup, judge, BUDGET)
+    const history = new SimulationHistory(setup, createChecker, BUDGET)
     history.seek(EVENTS)
     expect(history.recording.end).toBe(0)
     history.record(EVENTS)
@@ -140,7 +140,7 @@ describe('a long history', () => {
   })
 
   test('is come back to at once after something else was put on record', () => {
-    const history = new History(setup, judge, BUDGET)
+    const history = new SimulationHistory(setup, createChecker, BUDGET)
     history.seek(EVENTS - 100)
     history.record(EVENTS - 100)
     let events = 0
@@ -151,7 +151,7 @@ describe('a long history', () => {
   test.each([100, 1500])(
     'gets its end on record in turns of %i events, however few keyframes fit',
     (turn) => {
-      const history = new History(setup, judge, { ...BUDGET, keyframes: 40_000 })
+      const history = new SimulationHistory(setup, createChecker, { ...BUDGET, keyframes: 40_000 })
       history.seek(EVENTS)
       const executed = vi.spyOn(history.world, 'advance')
       const isLate = () => executed.mock.calls.length % turn === 0
@@ -163,10 +163,10 @@ describe('a long history', () => {
   )
 
   test('is gone through in steps, however far it is', () => {
-    const history = new History(setup, judge, BUDGET)
+    const history = new SimulationHistory(setup, createChecker, BUDGET)
     let steps = 1
     while (!history.goTo({ kind: 'events', events: EVENTS }, () => true)) steps++
     expect(steps).toBe(EVENTS)
-    expect(stateHash(history.world)).toBe(hashAfter(EVENTS))
+    expect(hashWorldState(history.world)).toBe(hashAfter(EVENTS))
   })
 })

@@ -1,16 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../base/ids.ts'
 import { requestVote } from '../raft/testing/test-kit.ts'
-import type { Flight } from './flight.ts'
+import type { InFlightMessage } from './flight.ts'
 import { Network } from './network.ts'
-import { type LinkSettings, section5Defaults } from './settings.ts'
+import { BASIC_CLUSTER_SETTINGS, type LinkSettings } from './settings.ts'
 
 const [S1, S2, S3] = [serverId(1), serverId(2), serverId(3)]
-const base: LinkSettings = section5Defaults
+const base: LinkSettings = BASIC_CLUSTER_SETTINGS
 const certain = 1_000_000
 
 /** Sends `count` messages from S1 to S2, one each `gap` ms. */
-function stream(network: Network, count: number, gap: number, settings: LinkSettings = base): Flight[] {
+function stream(
+  network: Network,
+  count: number,
+  gap: number,
+  settings: LinkSettings = base,
+): InFlightMessage[] {
   return Array.from({ length: count }, (_, i) => {
     return network.send(requestVote({ from: 1, to: 2 }), settings, millis(i * gap), 0).flight
   })

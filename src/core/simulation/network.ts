@@ -1,28 +1,35 @@
-import type { Hash } from '../base/hash.ts'
-import { Heap } from '../base/heap.ts'
-import { type Address, isServer, type Micros } from '../base/ids.ts'
-import { drawBetween, drawChance, Purpose } from '../base/random.ts'
+import type { Hasher } from '../base/hash.ts'
+import { MinHeap } from '../base/heap.ts'
+import { isServer, type Micros, type NodeId } from '../base/ids.ts'
+import { RandomPurpose, randomChance, randomIntBetween } from '../base/random.ts'
 import type { Message } from '../raft/messages.ts'
-import { type Flight, isNamed, knowingOf, placeAt, planned, WHOLE_WAY } from './flight.ts'
-import type { MessageName } from './script.ts'
+import {
+  ARRIVAL_PROGRESS,
+  hasMessageId,
+  type InFlightMessage,
+  messageProgressAt,
+  scheduleArrivalOrLoss,
+  withUpdatedCopyCount,
+} from './flight.ts'
+import type { MessageId } from './script.ts'
 import type { LinkSettings } from './settings.ts'
 
 /** Addresses go from 1 to 16, so each directed link is a place in a square of this side. */
-const SIDE = 17
-const linkOf = (from: number, to: number): number => from * SIDE + to
+const LINK_MATRIX_SIZE = 17
+const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
 const LINK_SETTINGS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
 
 /** A message in flight, and its copy if the network duplicated it. */
-export interface Sent {
-  readonly flight: Flight
-  readonly duplicate: Flight | null
+export interface SendResult {
+  readonly flight: InFlightMessage
+  readonly duplicate: InFlightMessage | null
 }
 
 /** All directed links, and the messages in flight on them. */
 export class Network {
   /** Messages in flight, the earliest event first. */
-  readonly flights: Heap<Flight>
+  readonly flights: MinHeap<InFlightMessage>
   private seed: number
   /** How many messages each link has carried. */
   private readonly sent: Uint32Array
@@ -30,19 +37,19 @@ export class Network {
   private readonly lastArrival: Float64Array
   private readonly cuts: Uint8Array
   /** Settings of single links; `null` for the cluster's. Replaced, never changed. */
-  private own: readonly (LinkSettings | null)[]
+  private linkOverrides: readonly (LinkSettings | null)[]
   private seq = 0
   private serial = 0
 
   /** An idle network, or a copy of another. */
   constructor(seed: number, from: Network | null = null) {
-    const links = SIDE * SIDE
+    const links = LINK_MATRIX_SIZE * LINK_MATRIX_SIZE
     this.seed = seed
-    this.flights = from?.flights.copy() ?? new Heap()
+    this.flights = from?.flights.copy() ?? new MinHeap()
     this.sent = from?.sent.slice() ?? new Uint32Array(links)
     this.lastArrival = from?.lastArrival.slice() ?? new Float64Array(links)
     this.cuts = from?.cuts.slice() ?? new Uint8Array(links)
-    this.own = from?.own ?? new Array<null>(links).fill(null)
+    this.linkOverrides = from?.linkOverrides ?? new Array<null>(links).fill(null)
     this.seq = from?.seq ?? 0
     this.serial = from?.serial ?? 0
   }
@@ -57,10 +64,10 @@ export class Network {
   }
 
   /** Hashes all that can decide what happens to messages, except the messages in flight. */
-  hashInto(hash: Hash): void {
+  hashInto(hash: Hasher): void {
     hash.number(this.seq).number(this.serial)
     for (let link = 0; link < this.sent.length; link++) {
-      const own = this.own[link] ?? null
+      const own = this.linkOverrides[link] ?? null
       if (this.sent[link] === 0 && this.cuts[link] === 0 && own === null) continue
       hash
         .number(link)
@@ -72,75 +79,84 @@ export class Network {
   }
 
   /** Sends a message. Latency, loss and duplication are drawn by its link and number. */
-  send(message: Message, base: LinkSettings, now: Micros, cause: number): Sent {
+  send(message: Message, base: LinkSettings, now: Micros, cause: number): SendResult {
     const { from, to } = message
-    const link = linkOf(from, to)
-    const settings = this.own[link] ?? base
+    const link = linkIndex(from, to)
+    const settings = this.linkOverrides[link] ?? base
     const n = ((this.sent[link] as number) + 1) | 0
     this.sent[link] = n
     const arrivesAt = this.arrival(link, n, settings, now)
-    const lost = drawChance(this.seed, Purpose.Loss, link, n, settings.loss)
-    const lossPlace = lost ? drawBetween(this.seed, Purpose.LossPlace, link, n, 250_000, 750_000) : 0
-    const copies = drawChance(this.seed, Purpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
+    const lost = randomChance(this.seed, RandomPurpose.Loss, link, n, settings.loss)
+    const lossPlace = lost
+      ? randomIntBetween(this.seed, RandomPurpose.LossPlace, link, n, 250_000, 750_000)
+      : 0
+    const copies = randomChance(this.seed, RandomPurpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
     const flight = this.launch({ from, to, n, copy: 0 }, copies, message, now, cause, arrivesAt, lossPlace)
     if (copies === 0) return { flight, duplicate: null }
-    const again = (now + this.latency(Purpose.DuplicateLatency, link, n, settings)) as Micros
+    const again = (now + this.latency(RandomPurpose.DuplicateLatency, link, n, settings)) as Micros
     return { flight, duplicate: this.launch({ from, to, n, copy: 1 }, copies, message, now, cause, again, 0) }
   }
 
   /** Delivers a message now that waited at a paused server. */
-  redeliver(flight: Flight, now: Micros): void {
+  redeliver(flight: InFlightMessage, now: Micros): void {
     this.flights.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
   }
 
   isCut(from: number, to: number): boolean {
-    return this.cuts[linkOf(from, to)] === 1
+    return this.cuts[linkIndex(from, to)] === 1
   }
 
   /** Sets which directed links between servers are cut, also for messages in flight. */
-  setCuts(isCut: (from: Address, to: Address) => boolean, servers: readonly Address[], now: Micros): void {
+  setCuts(isCut: (from: NodeId, to: NodeId) => boolean, servers: readonly NodeId[], now: Micros): void {
     for (const from of servers)
-      for (const to of servers) this.cuts[linkOf(from, to)] = from !== to && isCut(from, to) ? 1 : 0
+      for (const to of servers) this.cuts[linkIndex(from, to)] = from !== to && isCut(from, to) ? 1 : 0
     this.flights.rewrite((flight) => {
       const { from, to } = flight.name
       const between = isServer(flight.message.from) && isServer(flight.message.to)
-      return between ? planned(flight, this.isCut(from, to), now) : flight
+      return between ? scheduleArrivalOrLoss(flight, this.isCut(from, to), now) : flight
     })
   }
 
-  setLink(from: Address, to: Address, settings: LinkSettings | null): void {
-    this.own = this.own.map((old, link) => (link === linkOf(from, to) ? settings : old))
+  setLink(from: NodeId, to: NodeId, settings: LinkSettings | null): void {
+    this.linkOverrides = this.linkOverrides.map((old, link) =>
+      link === linkIndex(from, to) ? settings : old,
+    )
   }
 
-  settingsOf(from: Address, to: Address): LinkSettings | null {
-    return this.own[linkOf(from, to)] ?? null
+  settingsOf(from: NodeId, to: NodeId): LinkSettings | null {
+    return this.linkOverrides[linkIndex(from, to)] ?? null
   }
 
-  find(name: MessageName): Flight | undefined {
-    return this.flights.all().find((flight) => isNamed(flight, name))
+  find(name: MessageId): InFlightMessage | undefined {
+    return this.flights.all().find((flight) => hasMessageId(flight, name))
   }
 
   /** Removes a message in flight. */
-  remove(flight: Flight): void {
+  remove(flight: InFlightMessage): void {
     this.flights.rewrite((other) => (other === flight ? null : other))
   }
 
   /** Lets a message arrive later: it continues from where it is, more slowly. */
-  delay(flight: Flight, by: Micros, now: Micros): void {
-    const legFrom = Math.min(placeAt(flight, now), WHOLE_WAY - 1)
+  delay(flight: InFlightMessage, by: Micros, now: Micros): void {
+    const legFrom = Math.min(messageProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
     const later = { ...flight, legAt: now, legFrom, arrivesAt }
-    this.replace(flight, planned(later, this.isCut(flight.name.from, flight.name.to), now))
+    this.replace(flight, scheduleArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now))
   }
 
   /** Adds a copy of a message in flight, which starts where the message is. */
-  duplicate(flight: Flight, base: LinkSettings, now: Micros, cause: number): Flight {
+  duplicate(flight: InFlightMessage, base: LinkSettings, now: Micros, cause: number): InFlightMessage {
     const { from, to, n } = flight.name
     const copy = flight.copies + 1
-    const link = linkOf(from, to)
-    const more = this.latency(Purpose.DuplicateLatency, link, n * 16 + copy, this.own[link] ?? base)
+    const link = linkIndex(from, to)
+    const more = this.latency(
+      RandomPurpose.DuplicateLatency,
+      link,
+      n * 16 + copy,
+      this.linkOverrides[link] ?? base,
+    )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + more) as Micros
-    const legFrom = Math.min(placeAt(flight, now), WHOLE_WAY - 1)
+    const legFrom = Math.min(messageProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const twin = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
     const ready = {
       ...twin,
@@ -151,22 +167,22 @@ export class Network {
       arrivesAt,
       lossPlace: 0,
     }
-    const made = planned(ready, this.isCut(from, to), now)
-    this.flights.rewrite((other) => knowingOf(other, made))
+    const made = scheduleArrivalOrLoss(ready, this.isCut(from, to), now)
+    this.flights.rewrite((other) => withUpdatedCopyCount(other, made))
     this.flights.push(made)
     return made
   }
 
   private launch(
-    name: MessageName,
+    name: MessageId,
     copies: number,
     message: Message,
     now: Micros,
     cause: number,
     arrivesAt: Micros,
     lossPlace: number,
-  ): Flight {
-    const flight: Flight = {
+  ): InFlightMessage {
+    const flight: InFlightMessage = {
       at: arrivesAt,
       seq: this.seq++,
       name,
@@ -182,28 +198,29 @@ export class Network {
       lost: null,
     }
     const cut = this.isCut(name.from, name.to)
-    const ready = cut || lossPlace > 0 ? planned(flight, cut, now) : flight
+    const ready = cut || lossPlace > 0 ? scheduleArrivalOrLoss(flight, cut, now) : flight
     this.flights.push(ready)
     return ready
   }
 
   private arrival(link: number, n: number, settings: LinkSettings, now: Micros): Micros {
-    const arrives = now + this.latency(Purpose.Latency, link, n, settings)
-    if (drawChance(this.seed, Purpose.Reorder, link, n, settings.reorder)) {
-      const most = 3 * settings.latencyMax
-      return (arrives + drawBetween(this.seed, Purpose.ReorderDelay, link, n, most >> 2, most)) as Micros
+    const arrives = now + this.latency(RandomPurpose.Latency, link, n, settings)
+    if (randomChance(this.seed, RandomPurpose.Reorder, link, n, settings.reorder)) {
+      const maxDelay = 3 * settings.latencyMax
+      return (arrives +
+        randomIntBetween(this.seed, RandomPurpose.ReorderDelay, link, n, maxDelay >> 2, maxDelay)) as Micros
     }
     const inOrder = Math.max(arrives, (this.lastArrival[link] as number) + 1)
     this.lastArrival[link] = inOrder
     return inOrder as Micros
   }
 
-  private latency(purpose: Purpose, link: number, n: number, settings: LinkSettings): number {
+  private latency(purpose: RandomPurpose, link: number, n: number, settings: LinkSettings): number {
     const low = Math.max(1, settings.latencyMin)
-    return drawBetween(this.seed, purpose, link, n, low, Math.max(low, settings.latencyMax))
+    return randomIntBetween(this.seed, purpose, link, n, low, Math.max(low, settings.latencyMax))
   }
 
-  private replace(old: Flight, by: Flight): void {
+  private replace(old: InFlightMessage, by: InFlightMessage): void {
     this.flights.rewrite((flight) => (flight === old ? by : flight))
   }
 }

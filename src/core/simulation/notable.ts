@@ -4,7 +4,7 @@ import type { Fact } from './facts.ts'
  * How much a fact weighs in the telling: a `beat` is something to stop at, `minor` belongs in the list of what
  * happened, and `quiet` is the routine that would drown the rest.
  */
-export type Weight = 'beat' | 'minor' | 'quiet'
+export type FactImportance = 'beat' | 'minor' | 'quiet'
 
 /** Those that weigh the same whatever they say; all others are beats, or are decided one by one. */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
@@ -58,7 +58,7 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'MessageHeld',
 ])
 
-export function weightOf(fact: Fact): Weight {
+export function factImportance(fact: Fact): FactImportance {
   if (MINOR.has(fact.kind)) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
   switch (fact.kind) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { DEFAULT_SCENARIO } from '../scenario/fresh.ts'
-import { runTo } from './position.ts'
+import { advanceWorldTo } from './position.ts'
 import type { ScriptItem } from './script.ts'
 import { World } from './world.ts'
 
@@ -19,8 +19,8 @@ test.each([
   [1001, 0, 3],
 ] as const)('at %i µs, %s of its events: %i in all', (time, skip, events) => {
   const world = new World(setup)
-  runTo(world, micros(time), skip)
+  advanceWorldTo(world, micros(time), skip)
   expect(world.events).toBe(events)
-  runTo(world, micros(time), skip)
+  advanceWorldTo(world, micros(time), skip)
   expect(world.events).toBe(events)
 })

@@ -1,71 +1,71 @@
 import { countWhile } from '../base/count-while.ts'
 import type { ServerId } from '../base/ids.ts'
-import type { Condition, FactRecord, MessageRecord } from './columns.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from './columns.ts'
 
 /** So many of the latest messages and facts are kept at least, and at most twice as many. */
-export const RECORDS = 20_000
+export const MIN_RETAINED_RECORDS = 20_000
 /** Of the changes of servers' conditions, which are few, one to so many messages. */
-const CONDITIONS = 8
+const MESSAGES_PER_STATUS_CHANGE = 8
 
 /** What is on record of a run, in the order of events. Of a long run it is the latest part. */
-export class Records {
+export class RunRecords {
   readonly messages: MessageRecord[] = []
   readonly facts: FactRecord[] = []
   /** Each change of a server's condition, and at first how all of them were. */
-  readonly conditions: Condition[] = []
+  readonly conditions: ServerStatusChange[] = []
   /** From this event on, everything is here. */
   complete = 0
   /** How many messages and facts were here once and have been forgotten. */
   readonly forgotten = { messages: 0, facts: 0 }
-  private readonly kept: number
+  private readonly minRetained: number
 
-  constructor(kept = RECORDS) {
-    this.kept = kept
+  constructor(minRetained = MIN_RETAINED_RECORDS) {
+    this.minRetained = minRetained
   }
 
   /** With much more, the oldest of it will be forgotten. */
   get isFull(): boolean {
-    return Math.max(this.messages.length, this.facts.length) >= 1.8 * this.kept
+    return Math.max(this.messages.length, this.facts.length) >= 1.8 * this.minRetained
   }
 
   message(serial: number): MessageRecord | undefined {
-    return this.messages[this.placeOf(serial)]
+    return this.messages[this.indexOfMessage(serial)]
   }
 
   /** Where a message's record is; −1 if it is not here. */
-  protected placeOf(serial: number): number {
+  protected indexOfMessage(serial: number): number {
     const { messages } = this
     // Mostly there are no gaps between the serials.
     const last = messages.length - 1
-    const place = last - ((messages[last]?.serial ?? 0) - serial)
-    if (messages[place]?.serial === serial) return place
+    const index = last - ((messages[last]?.serial ?? 0) - serial)
+    if (messages[index]?.serial === serial) return index
     const found = countWhile(messages, (record) => record.serial < serial)
     return messages[found]?.serial === serial ? found : -1
   }
 
   /** Takes away what was recorded of an event and of later ones. */
-  protected cutTo(event: number): void {
+  protected truncateFrom(event: number): void {
     const isLeft = (record: { readonly event: number }) => record.event < event
     for (const list of [this.messages, this.facts, this.conditions])
       list.length = countWhile<{ readonly event: number }>(list, isLeft)
   }
 
   /** Forgets the oldest where there is too much. */
-  protected forget(): void {
-    const { forgotten, kept } = this
-    forgotten.messages += this.forgetFirst(this.messages, kept).length
-    forgotten.facts += this.forgetFirst(this.facts, kept).length
+  protected evictOldest(): void {
+    const { forgotten, minRetained } = this
+    forgotten.messages += this.evictFrom(this.messages, minRetained).length
+    forgotten.facts += this.evictFrom(this.facts, minRetained).length
     // What held for a server when others were forgotten is kept, however old it is.
-    const holding = new Map<ServerId, Condition>()
-    for (const condition of this.forgetFirst(this.conditions, kept / CONDITIONS))
+    const holding = new Map<ServerId, ServerStatusChange>()
+    for (const condition of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))
       holding.set(condition.server, condition)
     if (holding.size > 0) this.conditions.unshift(...[...holding.values()].sort((a, b) => a.event - b.event))
   }
 
   /** Takes the oldest off a list that has grown to twice of what is to be kept. */
-  private forgetFirst<T extends { readonly event: number }>(list: T[], kept: number): readonly T[] {
-    if (list.length < 2 * kept) return NONE
-    const first = list.splice(0, list.length - kept)
+  private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
+    if (list.length < 2 * minRetained) return NONE
+    const first = list.splice(0, list.length - minRetained)
     this.complete = Math.max(this.complete, (first.at(-1)?.event ?? -1) + 1)
     return first
   }

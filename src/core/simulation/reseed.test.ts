@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { stateHash } from './state-hash.ts'
-import { setupOf } from './testing/test-kit.ts'
+import { hashWorldState } from './state-hash.ts'
+import { createTestConfig } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
 describe('a world with other luck', () => {
-  const busy = setupOf({ servers: 5, settings: { clientRate: 20, loss: 50_000, duplicate: 30_000 } })
+  const busy = createTestConfig({ servers: 5, settings: { clientRate: 20, loss: 50_000, duplicate: 30_000 } })
   const hashAfter = (world: World, events: number) => {
     while (world.events < events) world.advance()
-    return stateHash(world)
+    return hashWorldState(world)
   }
 
   it('has the history of its own seed until then, and another from then on', () => {
@@ -18,7 +18,7 @@ describe('a world with other luck', () => {
     const hashes = [7, 7, 8].map((seed) => {
       own.restore(start)
       own.reseed(seed)
-      expect(stateHash(own)).toBe(before)
+      expect(hashWorldState(own)).toBe(before)
       return hashAfter(own, 600)
     })
     expect(hashes[0]).toBe(hashes[1])

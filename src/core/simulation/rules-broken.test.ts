@@ -1,15 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { serverId } from '../base/ids.ts'
-import { rulesBroken } from './rules-broken.ts'
+import { hasBrokenRaftAssumptions } from './rules-broken.ts'
 import type { Intervention } from './script.ts'
 import type { Settings } from './settings.ts'
-import { at, setupOf } from './testing/test-kit.ts'
+import { atMillis, createTestConfig } from './testing/test-kit.ts'
 
 const isBroken = (
   settings: Partial<Settings>,
   acts: readonly Intervention[] = [],
   scriptDone = acts.length,
-) => rulesBroken({ setup: setupOf({ settings, script: acts.map((act, i) => at(i, act)) }), scriptDone })
+) =>
+  hasBrokenRaftAssumptions({
+    setup: createTestConfig({ settings, script: acts.map((act, i) => atMillis(i, act)) }),
+    scriptDone,
+  })
 
 const change = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
 

@@ -1,9 +1,9 @@
 import type { ClientId, Micros, ServerId, Term } from '../base/ids.ts'
-import type { Command } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
 /** Names a message the same way whatever else happens: the nth that `from` sent to `to`, and which copy of it. */
-export interface MessageName {
+export interface MessageId {
   readonly from: number
   readonly to: number
   /** Counts from 1 on each directed link. */
@@ -13,7 +13,7 @@ export interface MessageName {
 }
 
 /** What a field of an intervention can hold. `src/core/scenario/intervention.ts` says how each is checked and written. */
-export interface FieldTypes {
+export interface InterventionFieldTypes {
   readonly server: ServerId
   /** `null` for whichever the client chooses. */
   readonly anyServer: ServerId | null
@@ -22,8 +22,8 @@ export interface FieldTypes {
   readonly client: ClientId
   /** Counts a client's commands from 1. */
   readonly serial: number
-  readonly command: Command
-  readonly message: MessageName
+  readonly command: KeyValueCommand
+  readonly message: MessageId
   readonly time: Micros
   /** In thousandths of true speed. */
   readonly clockRate: number
@@ -39,7 +39,7 @@ export interface FieldTypes {
  * Everything that can be done to the cluster from outside: each kind with its number and its fields. Links hold the
  * number and the fields in this order, so neither ever changes. Numbers 15 to 18 and 32 to 94 are taken.
  */
-export const INTERVENTIONS = {
+export const INTERVENTION_SCHEMAS = {
   Crash: [1, { server: 'server' }],
   Restart: [2, { server: 'server' }],
   /** It starts without its vote, or with an empty disk: a storage fault, outside Raft's assumptions. */
@@ -80,11 +80,13 @@ export const INTERVENTIONS = {
   /** Gives one direction of one link settings of its own. */
   SetLink: [21, { from: 'server', to: 'server', settings: 'linkSettings' }],
 } as const satisfies Readonly<
-  Record<string, readonly [number: number, fields: Readonly<Record<string, keyof FieldTypes>>]>
+  Record<string, readonly [number: number, fields: Readonly<Record<string, keyof InterventionFieldTypes>>]>
 >
 
-type Interventions = typeof INTERVENTIONS
-type FieldsOf<Fields> = { readonly [Name in keyof Fields]: FieldTypes[Fields[Name] & keyof FieldTypes] }
+type Interventions = typeof INTERVENTION_SCHEMAS
+type FieldsOf<Fields> = {
+  readonly [Name in keyof Fields]: InterventionFieldTypes[Fields[Name] & keyof InterventionFieldTypes]
+}
 
 /** One thing done to the cluster from outside: its kind, and the fields of that kind. */
 export type Intervention = {
@@ -102,21 +104,21 @@ export interface ScriptItem {
 }
 
 /** A server's disk as a scenario starts. */
-export interface InitialServer {
+export interface InitialServerState {
   readonly currentTerm: Term
   readonly votedFor: ServerId | null
-  readonly log: readonly { readonly term: Term; readonly command: Command }[]
+  readonly log: readonly { readonly term: Term; readonly command: KeyValueCommand }[]
 }
 
 /** All that decides a history. */
-export interface Setup {
+export interface SimulationConfig {
   /** 0 to 2³² − 1. */
   readonly seed: number
   /** How many servers, 1 to 9. */
   readonly servers: number
   readonly settings: Settings
   /** What is on the disks at the start; `null` for empty ones. */
-  readonly initial: readonly InitialServer[] | null
+  readonly initial: readonly InitialServerState[] | null
   /** In the order of `at`. */
   readonly script: readonly ScriptItem[]
 }

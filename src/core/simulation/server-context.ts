@@ -1,18 +1,18 @@
 import type { Micros } from '../base/ids.ts'
-import { drawBetween, Purpose } from '../base/random.ts'
-import type { Context, Effects } from '../raft/effects.ts'
+import { RandomPurpose, randomIntBetween } from '../base/random.ts'
+import type { RaftContext, RaftEffects } from '../raft/effects.ts'
 import { annotateFact } from './annotate-fact.ts'
-import { toLocal } from './clock.ts'
-import { persist } from './disk.ts'
+import { toLocalTime } from './clock.ts'
+import { persistServerState } from './disk.ts'
 import type { EventContext } from './event-context.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
 
 /** The world as the server that runs just now may see it: by its own clock. One object serves them all. */
-export class ServerContext implements Context {
+export class ServerContext implements RaftContext {
   now = 0 as Micros
   settings: Settings
-  readonly out: Effects
+  readonly out: RaftEffects
   private readonly world: EventContext
   private host: Host | null = null
 
@@ -22,14 +22,20 @@ export class ServerContext implements Context {
     this.out = {
       send: (message) => world.send(message),
       persist: (server) =>
-        persist(world.hosts[server.id - 1] as Host, server, world.settings, world.now, world.event),
-      fact: (fact) => world.trace?.fact(annotateFact(fact, world)),
+        persistServerState(
+          world.hosts[server.id - 1] as Host,
+          server,
+          world.settings,
+          world.now,
+          world.event,
+        ),
+      fact: (fact) => world.observer?.fact(annotateFact(fact, world)),
     }
   }
 
-  of(host: Host): this {
+  forHost(host: Host): this {
     this.host = host
-    this.now = toLocal(host.clock, this.world.now)
+    this.now = toLocalTime(host.clock, this.world.now)
     this.settings = this.world.settings
     return this
   }
@@ -39,6 +45,13 @@ export class ServerContext implements Context {
     const host = this.host as Host
     const n = host.timeouts++
     const { seed } = this.world
-    return drawBetween(seed, Purpose.ElectionTimeout, host.id, n, low, Math.max(low, high)) as Micros
+    return randomIntBetween(
+      seed,
+      RandomPurpose.ElectionTimeout,
+      host.id,
+      n,
+      low,
+      Math.max(low, high),
+    ) as Micros
   }
 }

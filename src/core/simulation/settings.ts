@@ -1,5 +1,5 @@
 import { type Micros, micros, millis } from '../base/ids.ts'
-import { BREAKABLE_RULES, type RaftSettings, section5Settings } from '../raft/settings.ts'
+import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type RaftSettings } from '../raft/settings.ts'
 
 /** How one direction of one link treats messages. Chances are in parts per million. */
 export interface LinkSettings {
@@ -31,8 +31,8 @@ export interface DiskSettings {
 export interface Settings extends RaftSettings, LinkSettings, ClientSettings, DiskSettings {}
 
 /** §5 alone. What a link or a file leaves out always means this. */
-export const section5Defaults: Settings = {
-  ...section5Settings,
+export const BASIC_CLUSTER_SETTINGS: Settings = {
+  ...BASIC_RAFT_SETTINGS,
   latencyMin: millis(10),
   latencyMax: millis(20),
   loss: 0,
@@ -46,10 +46,10 @@ export const section5Defaults: Settings = {
 }
 
 /** What a new cluster begins with: a leader's own entry (§8). Sessions would put another before a first command. */
-export const defaultSettings: Settings = { ...section5Defaults, noOp: true }
+export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
 
 /** The settings beyond §5, and its rules that can be broken. */
-export const LATER_SETTINGS: readonly (keyof Settings)[] = [
+export const EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'noOp',
   'preVote',
   'checkQuorum',

@@ -1,17 +1,17 @@
-import { Hash } from '../base/hash.ts'
+import { Hasher } from '../base/hash.ts'
 import type { Log } from '../raft/log.ts'
 import type { Client } from './clients.ts'
-import type { Flight } from './flight.ts'
+import type { InFlightMessage } from './flight.ts'
 import type { Host } from './host.ts'
-import { LATER_SETTINGS, section5Defaults } from './settings.ts'
+import { BASIC_CLUSTER_SETTINGS, EXTENSION_SETTING_KEYS } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 
 /** How many log entries or messages are hashed in one step. */
-const STEP = 500
+const ITEMS_PER_YIELD = 500
 
 /** A 32-bit hash of everything that can influence what comes next: equal histories have equal hashes. */
-export function stateHash(world: WorldState): number {
-  const steps = hashing(world)
+export function hashWorldState(world: WorldState): number {
+  const steps = hashWorldStateIncrementally(world)
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value
@@ -19,8 +19,8 @@ export function stateHash(world: WorldState): number {
 }
 
 /** The same in small steps, for those who have other things to see to meanwhile. What is hashed must not change. */
-export function* hashing(world: WorldState): Generator<void, number> {
-  const hash = new Hash()
+export function* hashWorldStateIncrementally(world: WorldState): Generator<void, number> {
+  const hash = new Hasher()
     .number(world.now)
     .number(world.events)
     .number(world.eventsNow)
@@ -34,7 +34,7 @@ export function* hashing(world: WorldState): Generator<void, number> {
   return hash.boolean(world.halted === null).value()
 }
 
-function* hashHost(hash: Hash, host: Host): Generator<void> {
+function* hashHost(hash: Hasher, host: Host): Generator<void> {
   const { server, clock } = host
   hash.boolean(host.up).boolean(host.paused).number(host.timeouts).number(host.wakeAt)
   hash.number(clock.local).number(clock.global).number(clock.rate)
@@ -42,14 +42,14 @@ function* hashHost(hash: Hash, host: Host): Generator<void> {
   hash.number(server.commitIndex).number(server.lastApplied).number(server.lastRpcId)
   hash.number(server.electionDue).number(server.electionSetAt)
   for (const peer of server.peers) hashValue(hash, peer)
-  hashBeyond(hash, host)
+  hashExtensionState(hash, host)
   yield* hashLog(hash, server.log)
   for (const key of [...server.store.keys()].sort()) hash.string(key).string(server.store.get(key) ?? '')
   yield* hashFlights(hash, host.inbox)
 }
 
 /** What only features beyond §5 use, where they are in use: links from before them have hashes without it. */
-function hashBeyond(hash: Hash, { server, writing, disk }: Host): void {
+function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, leaseOver, oldVotes } =
     server
@@ -77,23 +77,23 @@ function hashBeyond(hash: Hash, { server, writing, disk }: Host): void {
   }
 }
 
-function* hashLog(hash: Hash, log: Log): Generator<void> {
+function* hashLog(hash: Hasher, log: Log): Generator<void> {
   hash.number(log.length)
   for (let i = 0; i < log.length - log.base; i++) {
     hashValue(hash, log.buffer[i])
-    if (i % STEP === 0) yield
+    if (i % ITEMS_PER_YIELD === 0) yield
   }
 }
 
-function* hashFlights(hash: Hash, flights: readonly Flight[]): Generator<void> {
+function* hashFlights(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
   // How many copies there were decides the name of the next one alone, and links have hashes without it.
   for (const [i, { copies, ...flight }] of flights.entries()) {
     hashValue(hash, flight)
-    if (i % STEP === 0) yield
+    if (i % ITEMS_PER_YIELD === 0) yield
   }
 }
 
-function hashClient(hash: Hash, client: Client): void {
+function hashClient(hash: Hasher, client: Client): void {
   if (client.session !== null) hash.string('session').number(client.session)
   hash.number(client.leader).number(client.lastSerial).number(client.nextAt).number(client.ticks)
   for (const operation of client.open) hashValue(hash, operation)
@@ -101,7 +101,7 @@ function hashClient(hash: Hash, client: Client): void {
 }
 
 /** Plain data of any shape: objects field by field in the order of their names. */
-function hashValue(hash: Hash, value: unknown): void {
+function hashValue(hash: Hasher, value: unknown): void {
   if (value === null || value === undefined) hash.number(null)
   else if (typeof value === 'number') hash.number(value)
   else if (typeof value === 'string') hash.string(value)
@@ -112,7 +112,7 @@ function hashValue(hash: Hash, value: unknown): void {
   } else {
     const record = value as Readonly<Record<string, unknown>>
     for (const key of Object.keys(record).sort()) {
-      if (isLater(key, record[key])) continue
+      if (isExcludedFromHash(key, record[key])) continue
       hash.string(key)
       hashValue(hash, record[key])
     }
@@ -120,7 +120,7 @@ function hashValue(hash: Hash, value: unknown): void {
 }
 
 /** Fields that follow from the rest of a history, and came to be after links had hashes without them. */
-const DERIVED = new Set([
+const DERIVED_FIELDS = new Set([
   'heardAt',
   'sendReason',
   'ackedRpc',
@@ -131,15 +131,16 @@ const DERIVED = new Set([
   'tried',
 ])
 /** Fields and settings that came later, with the value that they have where they are not in use. */
-const UNUSED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['mode', 'probe'],
   ['sending', null],
   ['session', null],
   ['transfer', false],
-  ...LATER_SETTINGS.map((key) => [key, section5Defaults[key]] as const),
+  ...EXTENSION_SETTING_KEYS.map((key) => [key, BASIC_CLUSTER_SETTINGS[key]] as const),
 ])
 
-function isLater(key: string, value: unknown): boolean {
-  if (DERIVED.has(key) || (key === 'inFlight' && Array.isArray(value) && value.length === 0)) return true
-  return UNUSED.has(key) && UNUSED.get(key) === value
+function isExcludedFromHash(key: string, value: unknown): boolean {
+  if (DERIVED_FIELDS.has(key) || (key === 'inFlight' && Array.isArray(value) && value.length === 0))
+    return true
+  return UNHASHED_DEFAULTS.has(key) && UNHASHED_DEFAULTS.get(key) === value
 }

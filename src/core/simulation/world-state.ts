@@ -3,7 +3,7 @@ import type { Client } from './clients.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import type { Settings } from './settings.ts'
-import type { Halt } from './trace.ts'
+import type { RunHalt } from './trace.ts'
 
 /** What a keyframe keeps: enough to go on from there in the same way. */
 export interface WorldState {
@@ -21,6 +21,6 @@ export interface WorldState {
   readonly hosts: readonly Host[]
   readonly clients: readonly Client[]
   readonly network: Network
-  readonly halted: Halt | null
+  readonly halted: RunHalt | null
   readonly acked: ReadonlyMap<string, LogIndex>
 }

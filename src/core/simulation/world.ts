@@ -1,4 +1,4 @@
-import { AssertionFailed } from '../base/assert.ts'
+import { AssertionFailedError } from '../base/assert.ts'
 import {
   type ClientId,
   isServer,
@@ -10,50 +10,50 @@ import {
   serverId,
 } from '../base/ids.ts'
 import { NO_CONFIGURATION } from '../raft/configuration.ts'
-import { Impossible } from '../raft/effects.ts'
+import { InvariantViolationError } from '../raft/effects.ts'
 import { entriesBetween } from '../raft/log.ts'
 import type { Message } from '../raft/messages.ts'
-import { firstConfiguration, type Server } from '../raft/server.ts'
-import { type Input, step } from '../raft/step.ts'
+import { initialConfiguration, type Server } from '../raft/server.ts'
+import { type ServerInput, stepServer } from '../raft/step.ts'
 import {
   type Client,
   type ClientContext,
-  clientDue,
   copyClient,
   createClient,
-  MANUAL_CLIENT,
+  MANUAL_CLIENT_ID,
+  nextClientDeadline,
+  onClientReply,
   onClientTick,
-  onReply,
-  STEADY_CLIENT,
-  setRate,
+  rescheduleWorkload,
+  WORKLOAD_CLIENT_ID,
 } from './clients.ts'
-import { endWrite, holdForDisk } from './disk.ts'
-import type { Fact, WhyLost } from './facts.ts'
-import type { Flight } from './flight.ts'
-import { causeOfTimer, copyHost, createHost, type Host, setWake } from './host.ts'
-import { carryOut } from './interventions.ts'
-import { excessOf, type Length, LONGEST } from './longest.ts'
+import { finishDiskWrite, holdUntilPersisted } from './disk.ts'
+import type { Fact, MessageLossReason } from './facts.ts'
+import type { InFlightMessage } from './flight.ts'
+import { copyHost, createHost, findTimerCause, type Host, updateWakeTime } from './host.ts'
+import { executeIntervention } from './interventions.ts'
+import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './longest.ts'
 import { Network } from './network.ts'
-import { rulesBroken } from './rules-broken.ts'
-import type { ScriptItem, Setup } from './script.ts'
+import { hasBrokenRaftAssumptions } from './rules-broken.ts'
+import type { ScriptItem, SimulationConfig } from './script.ts'
 import { ServerContext } from './server-context.ts'
 import type { Settings } from './settings.ts'
-import type { Halt, Trace } from './trace.ts'
+import type { RunHalt, SimulationObserver } from './trace.ts'
 import type { WorldState } from './world-state.ts'
 
 /**
  * With more messages than this in flight, the run stops. Under settings that send faster than messages arrive, there
  * would soon be millions.
  */
-const MOST_MESSAGES = 20_000
+const MAX_IN_FLIGHT_MESSAGES = 20_000
 
 /**
  * A whole cluster with a virtual clock. `advance` executes the next event. Of those that share a microsecond,
  * interventions come first, then messages, timers and clients.
  */
 export class World {
-  readonly setup: Setup
-  trace: Trace | null = null
+  readonly setup: SimulationConfig
+  observer: SimulationObserver | null = null
   now = 0 as Micros
   /** How many events have begun. The first has number 0. */
   events = 0
@@ -63,7 +63,7 @@ export class World {
   hosts: Host[]
   clients: Client[]
   network: Network
-  halted: Halt | null = null
+  halted: RunHalt | null = null
   /** For each key, the last write that a client was told of. */
   acked = new Map<string, LogIndex>()
   /** The highest commitIndex that any server has had. A crash resets the server's own, but entries stay committed. */
@@ -78,7 +78,7 @@ export class World {
   /** The seed of all random draws: the setup's, until `reseed`. */
   seed: number
   /** Where the run stops. */
-  private readonly longest: Length
+  private readonly limits: RunLimits
   private readonly firstTerm: number
   private readonly serverContext: ServerContext
   private readonly clientContext: ClientContext & {
@@ -89,17 +89,17 @@ export class World {
     settings: Settings
   }
 
-  constructor(setup: Setup, longest = LONGEST) {
+  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS) {
     this.setup = setup
-    this.longest = longest
+    this.limits = limits
     this.firstTerm = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
     this.settings = setup.settings
     this.seed = setup.seed
     this.network = new Network(setup.seed)
     const ids = Array.from({ length: setup.servers }, (_, i) => serverId(i + 1))
-    const first = firstConfiguration(ids)
+    const first = initialConfiguration(ids)
     this.hosts = ids.map((id) => createHost(id, first, setup.initial?.[id - 1] ?? null))
-    this.clients = [createClient(MANUAL_CLIENT), createClient(STEADY_CLIENT)]
+    this.clients = [createClient(MANUAL_CLIENT_ID), createClient(WORKLOAD_CLIENT_ID)]
     this.serverContext = new ServerContext(this)
     this.clientContext = {
       now: this.now,
@@ -113,7 +113,7 @@ export class World {
       acknowledged: (key) => this.acked.get(key) ?? logIndex(0),
     }
     for (const host of this.hosts) this.run(host, { kind: 'Started' })
-    setRate(this.client(STEADY_CLIENT), this.forClient())
+    rescheduleWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
   }
 
   /** When the next event is; NEVER if there is none. */
@@ -129,11 +129,12 @@ export class World {
     if (this.halted !== null) return false
     const due = this.dueWithoutScript()
     const item = this.setup.script[this.scriptDone]
-    if (item !== undefined && this.isItemsTurn(item, due)) this.intervene(item)
+    if (item !== undefined && this.isInterventionDue(item, due)) this.intervene(item)
     else if (due === NEVER) return false
     else this.onDue(due)
-    if (this.messages() > MOST_MESSAGES) this.halt({ kind: 'TooManyMessages', most: MOST_MESSAGES })
-    const excess = excessOf(this, this.longest)
+    if (this.messages() > MAX_IN_FLIGHT_MESSAGES)
+      this.halt({ kind: 'TooManyMessages', most: MAX_IN_FLIGHT_MESSAGES })
+    const excess = findExceededRunLimit(this, this.limits)
     if (excess !== null) this.halt(excess)
     return true
   }
@@ -166,7 +167,7 @@ export class World {
   }
 
   client(id: ClientId): Client {
-    return id === STEADY_CLIENT ? (this.clients[1] as Client) : (this.clients[0] as Client)
+    return id === WORKLOAD_CLIENT_ID ? (this.clients[1] as Client) : (this.clients[0] as Client)
   }
 
   forClient(): ClientContext {
@@ -179,13 +180,13 @@ export class World {
   }
 
   fact(fact: Fact): void {
-    if (this.trace !== null) this.trace.fact(fact)
+    if (this.observer !== null) this.observer.fact(fact)
   }
 
   /** Hands a message to the network, unless it must wait for its sender's disk. */
   send(message: Message): void {
     const { from } = message
-    if (isServer(from) && holdForDisk(this.hosts[from - 1] as Host, message, this.settings)) return
+    if (isServer(from) && holdUntilPersisted(this.hosts[from - 1] as Host, message, this.settings)) return
     this.transmit(message)
   }
 
@@ -193,29 +194,29 @@ export class World {
     const { flight, duplicate } = this.network.send(message, this.settings, this.now, this.event)
     const { from, to } = message
     if (isServer(from)) (this.hosts[from - 1] as Host).sendCauses[to] = this.event
-    if (this.trace === null) return
-    this.trace.sent(flight)
+    if (this.observer === null) return
+    this.observer.sent(flight)
     if (duplicate === null) return
-    this.trace.sent(duplicate)
-    this.trace.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
+    this.observer.sent(duplicate)
+    this.observer.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
   /** One transition of one server. */
-  run(host: Host, input: Input): void {
+  run(host: Host, input: ServerInput): void {
     const { server } = host
     const { electionDue, log } = server
     const { length } = log
     try {
-      step(server, input, this.serverContext.of(host))
+      stepServer(server, input, this.serverContext.forHost(host))
     } catch (error) {
-      if (!(error instanceof AssertionFailed) || !rulesBroken(this)) throw error
-      throw new Impossible(server, { kind: 'Contradiction', assumed: error.assumed })
+      if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
+      throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })
     }
     if (server.electionDue !== electionDue) host.electionCause = this.event
     if (server.commitIndex > this.committed) this.recordCommit(server)
     if (server.role === 'leader') this.entries += server.log.length - length
     this.terms = Math.max(this.terms, server.currentTerm - this.firstTerm)
-    setWake(host, this.now)
+    updateWakeTime(host, this.now)
   }
 
   private recordCommit({ log, commitIndex }: Server): void {
@@ -226,11 +227,11 @@ export class World {
   }
 
   /** Delivers a message. */
-  arrive(flight: Flight): void {
+  arrive(flight: InFlightMessage): void {
     const { message } = flight
     if (message.kind === 'ClientReply') {
-      this.trace?.ended(flight, 'arrived')
-      onReply(this.client(message.to), message, this.forClient())
+      this.observer?.ended(flight, 'arrived')
+      onClientReply(this.client(message.to), message, this.forClient())
       return
     }
     const host = this.hosts[message.to - 1] as Host
@@ -241,13 +242,13 @@ export class World {
       this.fact({ kind: 'MessageHeld', from, to, message: kind })
       return
     }
-    this.trace?.ended(flight, 'arrived')
+    this.observer?.ended(flight, 'arrived')
     this.run(host, { kind: 'Message', message })
   }
 
-  lose(flight: Flight, why: WhyLost): void {
+  lose(flight: InFlightMessage, why: MessageLossReason): void {
     const { from, to, kind } = flight.message
-    this.trace?.ended(flight, 'lost')
+    this.observer?.ended(flight, 'lost')
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
   }
 
@@ -316,14 +317,14 @@ export class World {
     let due = this.network.flights.peek()?.at ?? NEVER
     for (const host of this.hosts) if (host.wakeAt < due) due = host.wakeAt
     for (const client of this.clients) {
-      const at = clientDue(client)
+      const at = nextClientDeadline(client)
       if (at < due) due = at
     }
     return due
   }
 
   /** An intervention comes after `skip` events of its microsecond, or after all of them if there are fewer. */
-  private isItemsTurn(item: ScriptItem, due: Micros): boolean {
+  private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false
     return (this.now === due ? this.eventsNow : 0) >= item.skip
@@ -338,8 +339,8 @@ export class World {
   private intervene(item: ScriptItem): void {
     this.begin(Math.max(item.at, this.now) as Micros)
     this.scriptDone++
-    this.trace?.event(this.event, this.now, -1, { kind: 'Act', item })
-    this.guarded(() => carryOut(this, item.act))
+    this.observer?.event(this.event, this.now, -1, { kind: 'Act', item })
+    this.haltOnViolation(() => executeIntervention(this, item.act))
   }
 
   private onDue(due: Micros): void {
@@ -349,16 +350,16 @@ export class World {
     else if (!this.onTimer(due)) this.onClient(due)
   }
 
-  private onFlight(flight: Flight): void {
+  private onFlight(flight: InFlightMessage): void {
     this.network.flights.pop()
     const { cause } = flight
     if (flight.lost !== null) {
-      this.trace?.event(this.event, this.now, cause, { kind: 'Loss', flight })
+      this.observer?.event(this.event, this.now, cause, { kind: 'Loss', flight })
       this.lose(flight, flight.lost)
       return
     }
-    this.trace?.event(this.event, this.now, cause, { kind: 'Arrival', flight })
-    this.guarded(() => this.arrive(flight))
+    this.observer?.event(this.event, this.now, cause, { kind: 'Arrival', flight })
+    this.haltOnViolation(() => this.arrive(flight))
   }
 
   private onTimer(due: Micros): boolean {
@@ -367,8 +368,8 @@ export class World {
       if (host.writing.doneAt <= this.now) this.onDisk(host)
       else {
         const what = { kind: 'Timer', server: host.id } as const
-        this.trace?.event(this.event, this.now, causeOfTimer(host, this.now), what)
-        this.guarded(() => this.run(host, { kind: 'Tick' }))
+        this.observer?.event(this.event, this.now, findTimerCause(host, this.now), what)
+        this.haltOnViolation(() => this.run(host, { kind: 'Tick' }))
       }
       return true
     }
@@ -377,29 +378,29 @@ export class World {
 
   /** A write is done: messages that waited for it leave, and the server learns what is on disk. */
   private onDisk(host: Host): void {
-    this.trace?.event(this.event, this.now, host.writing.cause, { kind: 'Disk', server: host.id })
-    const { released, written } = endWrite(host, this.settings, this.now, this.event)
+    this.observer?.event(this.event, this.now, host.writing.cause, { kind: 'Disk', server: host.id })
+    const { released, written } = finishDiskWrite(host, this.settings, this.now, this.event)
     if (released.length > 0) this.fact({ kind: 'MessagesReleased', server: host.id, count: released.length })
     for (const message of released) this.transmit(message)
-    if (written !== null) this.guarded(() => this.run(host, { kind: 'Written', ...written }))
+    if (written !== null) this.haltOnViolation(() => this.run(host, { kind: 'Written', ...written }))
   }
 
   private onClient(due: Micros): void {
     for (const client of this.clients) {
-      if (clientDue(client) !== due) continue
+      if (nextClientDeadline(client) !== due) continue
       const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? -1
-      this.trace?.event(this.event, this.now, cause, { kind: 'Client', client: client.id })
+      this.observer?.event(this.event, this.now, cause, { kind: 'Client', client: client.id })
       onClientTick(client, this.forClient())
       return
     }
   }
 
   /** Runs a part of an event. Stops the run if a server meets a state that Raft rules out. */
-  private guarded(act: () => void): void {
+  private haltOnViolation(act: () => void): void {
     try {
       act()
     } catch (error) {
-      if (!(error instanceof Impossible)) throw error
+      if (!(error instanceof InvariantViolationError)) throw error
       this.halt({ kind: 'Impossible', server: error.server.id, rule: 'Fig. 3', what: error.what })
     }
   }

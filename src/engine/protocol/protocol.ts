@@ -4,20 +4,20 @@ import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import type { EventCaption } from '../../content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type { CheckerNote, SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
-import type { Entry } from '../../core/raft/log.ts'
+import type { LogEntry } from '../../core/raft/log.ts'
 import type { Role } from '../../core/raft/server.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
-import type { Operation } from '../../core/simulation/clients.ts'
-import type { Condition, FactRecord, MessageRecord } from '../../core/simulation/columns.ts'
+import type { ClientOperation } from '../../core/simulation/clients.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from '../../core/simulation/columns.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
-import type { Happened, Landmark } from '../../core/simulation/past.ts'
-import type { Position } from '../../core/simulation/position.ts'
-import type { Setup } from '../../core/simulation/script.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { ExecutedEvent, LandmarkKind } from '../../core/simulation/past.ts'
+import type { RunPosition } from '../../core/simulation/position.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 
-export type { Landmark, Position }
+export type { LandmarkKind as Landmark, RunPosition as Position }
 
 /**
  * What playback needs from a history, simulated or recorded. It runs in a worker, and each method is one kind of request.
@@ -25,9 +25,9 @@ export type { Landmark, Position }
  */
 export interface FrameSource {
   /** The state at a position. `have` is the `News.number` that the page received last. */
-  frame(request: { position: Position; window: LogWindow; have: number }): Frame
+  frame(request: { position: RunPosition; window: LogWindow; have: number }): Frame
   /** The position just after the next or previous landmark; `null` if there is none up to `searchedTo`. */
-  find(request: { what: Landmark; from: number; direction: 1 | -1 }): {
+  find(request: { what: LandmarkKind; from: number; direction: 1 | -1 }): {
     events: number | null
     searchedTo: Micros
   }
@@ -42,13 +42,13 @@ export interface SimulationSource extends FrameSource {
   /** Replaces the scenario, reusing the unchanged part of the history. Later frames carry `epoch`. */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
   /** The state hash at a position. On `later`, repeat the request to continue the computation. */
-  hash(request: { position: Position }): { hash: number | 'later' }
+  hash(request: { position: RunPosition }): { hash: number | 'later' }
   /** Who could win an election at a position: each server starts one in a fork of its own. */
-  winners(request: { position: Position }): { candidacies: readonly ElectionForecast[] }
+  winners(request: { position: RunPosition }): { candidacies: readonly ElectionForecast[] }
   /** Answers a question by simulating forks of a position. */
-  futures(request: { position: Position; asked: ClusterQuestion }): ClusterAnswer
+  futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterAnswer
   /** Where this history differs from that of another setup, up to a time. */
-  differences(request: { from: Setup; until: Micros }): RunDifferences
+  differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
 /** A history that another program wrote to a file. */
@@ -121,7 +121,7 @@ export interface Frame {
   readonly scriptDone: number
   readonly servers: readonly ServerFrame[]
   /** The messages whose ways end first, in that order: a crowd is not told whole. */
-  readonly flights: readonly Flight[]
+  readonly flights: readonly InFlightMessage[]
   /** How many messages are on their way altogether. */
   readonly flightCount: number
   /** Directed links that are cut. */
@@ -131,7 +131,7 @@ export interface Frame {
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
   /** The last event. A recording does not say `what` triggered it. */
-  readonly happened: (Omit<Happened, 'what'> & Partial<Happened>) | null
+  readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly Upcoming[]
   /** Set if the run ends here for good. */
   readonly end: EndFrame | null
@@ -187,13 +187,13 @@ export interface ServerFrame {
   readonly peers: readonly PeerFrame[]
   readonly store: readonly (readonly [string, string])[]
   /** The entries inside the wanted window. */
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LogEntry[]
   /** The terms of the last entries, for the small log on the stage; the first of them has this index. */
   readonly tail: readonly Term[]
   /** The first entry that an AppendEntries on its way is going to erase; `null` if none is. */
   readonly doomedFrom: LogIndex | null
   /** The first of the messages that wait for it to resume, and how many wait altogether. */
-  readonly waiting: readonly Flight[]
+  readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number
   /** What its log stands on (§7). */
   readonly snapshot: SnapshotFrame | null
@@ -302,8 +302,8 @@ export interface PeerFrame {
 export interface ClientFrame {
   readonly id: ClientId
   readonly leader: ServerId | null
-  readonly open: readonly Operation[]
-  readonly done: readonly Operation[]
+  readonly open: readonly ClientOperation[]
+  readonly done: readonly ClientOperation[]
   readonly nextAt: Micros
 }
 
@@ -314,8 +314,8 @@ export type Upcoming = {
   /** Set on a timer whose messages may be held until the sender's disk has finished writing. */
   readonly mayWaitForDisk?: boolean
 } & (
-  | { readonly kind: 'Arrival'; readonly flight: Flight }
-  | { readonly kind: 'Loss'; readonly flight: Flight }
+  | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
+  | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
   | { readonly kind: 'Election'; readonly server: ServerId }
   | { readonly kind: 'Heartbeat'; readonly server: ServerId; readonly to: readonly ServerId[] }
   | { readonly kind: 'Retry'; readonly server: ServerId; readonly peer: ServerId }
@@ -330,7 +330,7 @@ export type Upcoming = {
   /** A leader gives up handing its office over (D 3.10), or bringing newcomers up to date (D 4.2.1). */
   | { readonly kind: 'TransferEnd'; readonly server: ServerId; readonly to: ServerId }
   | { readonly kind: 'CatchUpEnd'; readonly server: ServerId; readonly learners: readonly ServerId[] }
-  | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: Operation }
+  | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: ClientOperation }
   | { readonly kind: 'ClientCommand'; readonly client: ClientId }
   | { readonly kind: 'Act'; readonly index: number }
 )
@@ -349,7 +349,7 @@ export interface News {
   readonly messages: readonly MessageRecord[]
   /** Messages that the page knows already, and that end otherwise than was thought. */
   readonly changed: readonly MessageRecord[]
-  readonly conditions: readonly Condition[]
+  readonly conditions: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
   /** Up to where the history is known. */
   readonly knownTo: Micros

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { section5Defaults } from '../../core/simulation/settings.ts'
-import { stateHash } from '../../core/simulation/state-hash.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { Mirror } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
@@ -14,7 +14,7 @@ const storm: Scenario = {
   ...DEFAULT_SCENARIO,
   servers: 9,
   settings: {
-    ...section5Defaults,
+    ...BASIC_CLUSTER_SETTINGS,
     electionTimeoutMin: millis(1),
     electionTimeoutMax: millis(1),
     rpcTimeout: millis(1),
@@ -81,7 +81,7 @@ test('a hash is worked out over as many answers as it takes, whatever is asked m
     const { hash } = session.hash({ position: FAR })
     if (answers % 7 === 0) frame()
     if (hash === 'later') continue
-    expect(hash).toBe(stateHash(world))
+    expect(hash).toBe(hashWorldState(world))
     break
   }
   expect(answers).toBeGreaterThan(20_000 / 500)

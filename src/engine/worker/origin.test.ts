@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { logIndex, millis, type ServerId, serverId } from '../../core/base/ids.ts'
 import { RunChecker } from '../../core/check/judges.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { History } from '../../core/simulation/history.ts'
+import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { originOf } from './origin.ts'
 
@@ -17,7 +17,10 @@ const EVENTS = 9000
 /** Nearly all facts of this history are forgotten. */
 const historyOf = (snapshotAt: number) => {
   const setup = { ...DEFAULT_SCENARIO, script, settings: { ...settings, snapshotAt } }
-  const history = new History(setup, (world) => new RunChecker(world), { keyframes: 400_000, records: 200 })
+  const history = new SimulationHistory(setup, (world) => new RunChecker(world), {
+    keyframes: 400_000,
+    records: 200,
+  })
   history.seek(EVENTS)
   return history
 }
@@ -58,7 +61,7 @@ describe('the event in which a server got', () => {
     const log = [{ term: DEFAULT_SCENARIO.seed as never, command: { kind: 'Get', key: 'x' } as const }]
     const disk = { currentTerm: DEFAULT_SCENARIO.seed as never, votedFor: null, log }
     const setup = { ...DEFAULT_SCENARIO, servers: 1, initial: [disk] }
-    const started = new History(setup, (world) => new RunChecker(world))
+    const started = new SimulationHistory(setup, (world) => new RunChecker(world))
     started.seek(10)
     expect(originOf(started, 10, serverId(1), logIndex(1))).toBe(-1)
   })

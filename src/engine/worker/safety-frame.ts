@@ -4,11 +4,11 @@ import {
   type SafetyViolation,
   violatesGuarantee,
 } from '../../core/check/properties.ts'
-import type { History } from '../../core/simulation/history.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { SafetyFrame } from '../protocol/protocol.ts'
 
 /** A history that is judged as it is made. */
-export type Judged = History<SafetyViolation, CheckerNote>
+export type Judged = SimulationHistory<SafetyViolation, CheckerNote>
 
 /** What was broken up to the moment at which the cursor stands. */
 export function safetyOf({ notes, end, world }: Judged): SafetyFrame {

@@ -1,12 +1,12 @@
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '../../core/base/ids.ts'
-import { type ConfigurationAt, votersOf } from '../../core/raft/configuration.ts'
+import { type IndexedConfiguration, listVoters } from '../../core/raft/configuration.ts'
 import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/log.ts'
-import { leaseEnd } from '../../core/raft/reads.ts'
-import type { PendingChange, Server } from '../../core/raft/server.ts'
-import type { Session } from '../../core/raft/sessions.ts'
+import { leaseExpiryTime } from '../../core/raft/reads.ts'
+import type { PendingMembershipChange, Server } from '../../core/raft/server.ts'
+import type { ClientSession } from '../../core/raft/sessions.ts'
 import type { Snapshot } from '../../core/raft/snapshot.ts'
-import { type Clock, toGlobal, toLocal } from '../../core/simulation/clock.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import { type HostClock, toGlobalTime, toLocalTime } from '../../core/simulation/clock.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
@@ -32,7 +32,7 @@ const NONE: readonly never[] = []
 export function serverFrame(
   host: Host,
   { settings, now }: World,
-  flights: readonly Flight[],
+  flights: readonly InFlightMessage[],
   { first, columns }: { readonly first: LogIndex; readonly columns: number },
 ): ServerFrame {
   const { server, clock, up, paused } = host
@@ -48,8 +48,8 @@ export function serverFrame(
     lastApplied: server.lastApplied,
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
-    electionDue: up ? toGlobal(clock, server.electionDue) : NEVER,
-    electionSetAt: toGlobal(clock, server.electionSetAt),
+    electionDue: up ? toGlobalTime(clock, server.electionDue) : NEVER,
+    electionSetAt: toGlobalTime(clock, server.electionSetAt),
     clockRate: clock.rate,
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
     store: [...server.store],
@@ -62,7 +62,7 @@ export function serverFrame(
     incoming: incomingFrame(server),
     members: membersFrame(server),
     sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(sessionFrame),
-    heardAt: toGlobal(clock, server.heardAt),
+    heardAt: toGlobalTime(clock, server.heardAt),
     diskLatency: host.writing.latency,
     writing: writingFrame(host),
     office: server.role === 'leader' ? officeFrame(host, settings, now) : null,
@@ -76,11 +76,11 @@ function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrame {
     nextIndex,
     matchIndex,
     vote,
-    heartbeatDue: toGlobal(clock, peer.heartbeatDue),
-    retryDue: toGlobal(clock, peer.retryDue),
+    heartbeatDue: toGlobalTime(clock, peer.heartbeatDue),
+    retryDue: toGlobalTime(clock, peer.retryDue),
     mode,
     inFlight: peer.inFlight.length,
-    heardAt: toGlobal(clock, heardAt),
+    heardAt: toGlobalTime(clock, heardAt),
     sending: sending === null ? null : { offset: sending.offset, bytes: sending.snapshot.bytes },
   }
 }
@@ -94,7 +94,7 @@ function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
     bytes,
     store: [...store],
     sessions: sessions.size,
-    voters: votersOf(configuration.configuration),
+    voters: listVoters(configuration.configuration),
   }
 }
 
@@ -105,13 +105,13 @@ function incomingFrame({ incoming }: Server): ServerFrame['incoming'] {
 }
 
 function membersFrame({ configurations, commitIndex }: Server): MembersFrame {
-  const { index, configuration } = configurations[configurations.length - 1] as ConfigurationAt
+  const { index, configuration } = configurations[configurations.length - 1] as IndexedConfiguration
   return { index, ...configuration, committed: index <= commitIndex }
 }
 
 const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
   LogIndex,
-  Session,
+  ClientSession,
 ]): SessionFrame => ({ session, client, usedAt, answers: [...answers.keys()] })
 
 function writingFrame({ writing, server, up, paused }: Host): WritingFrame | null {
@@ -123,20 +123,20 @@ function writingFrame({ writing, server, up, paused }: Host): WritingFrame | nul
 
 function officeFrame({ server, clock }: Host, settings: Settings, now: Micros): OfficeFrame {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
-  const leaseUntil = () => toGlobal(clock, leaseEnd(server, settings, toLocal(clock, now)))
+  const leaseUntil = () => toGlobalTime(clock, leaseExpiryTime(server, settings, toLocalTime(clock, now)))
   return {
-    transfer: transfer === null ? null : { ...transfer, due: toGlobal(clock, transfer.due) },
+    transfer: transfer === null ? null : { ...transfer, due: toGlobalTime(clock, transfer.due) },
     change: change === null ? null : changeFrame(change, clock),
     reads: reads.map(({ client, serial, key, index }) => ({ client, serial, key, index })),
     leaseUntil: settings.reads === 'lease' ? leaseUntil() : null,
-    quorumDue: toGlobal(clock, quorumDue),
-    batchDue: toGlobal(clock, batchDue),
+    quorumDue: toGlobalTime(clock, quorumDue),
+    batchDue: toGlobalTime(clock, batchDue),
     batchFrom,
   }
 }
 
-function changeFrame({ target, learners, round, upTo, due }: PendingChange, clock: Clock) {
-  return { target, learners, round, upTo, due: toGlobal(clock, due) }
+function changeFrame({ target, learners, round, upTo, due }: PendingMembershipChange, clock: HostClock) {
+  return { target, learners, round, upTo, due: toGlobalTime(clock, due) }
 }
 
 /** The terms of the last entries. */
@@ -148,7 +148,7 @@ export function tailOf(log: Log): Term[] {
 }
 
 /** §5.3: where an AppendEntries that is on its way, and not out of date, conflicts with this log. */
-function doomedFrom(server: Server, flights: readonly Flight[]): LogIndex | null {
+function doomedFrom(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
   for (const { message, lost } of flights) {
     if (message.to !== server.id || message.kind !== 'AppendEntries' || lost !== null) continue

@@ -6,12 +6,12 @@ import { SafetyChecker } from '../../core/check/watch.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { MessageRecord } from '../../core/simulation/columns.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
-import { type Budget, History } from '../../core/simulation/history.ts'
-import { runTo } from '../../core/simulation/position.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import { type HistoryBudget, SimulationHistory } from '../../core/simulation/history.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { section5Defaults } from '../../core/simulation/settings.ts'
-import { stateHash } from '../../core/simulation/state-hash.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { Mirror } from '../client/run/records.ts'
 import type { Frame, Position } from '../protocol/protocol.ts'
@@ -38,7 +38,7 @@ class Page {
   private future: Edit[] = []
 
   /** With a budget, only what is around the present is sure to be on record. */
-  constructor(scenario: Scenario, budget?: Budget) {
+  constructor(scenario: Scenario, budget?: HistoryBudget) {
     this.session = new Session(undefined, budget)
     this.isWhole = budget === undefined
     this.scenario = scenario
@@ -120,11 +120,11 @@ class Page {
   /** The page shows and mirrors the same as a new simulation of the present scenario from its start. */
   check(): void {
     const { frame, mirror, scenario } = this
-    const known: History<SafetyViolation> | null = this.session['history']
+    const known: SimulationHistory<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
-    const straight = new History(scenario, (world) => new SafetyChecker(world))
+    const straight = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
     expect(straight.seek(frame.events)).toBe(frame.events)
-    expect(this.hash({ kind: 'events', events: frame.events })).toBe(stateHash(straight.world))
+    expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(straight.world))
     expect(frame.happened).toEqual(straight.happened)
     expect(frame.until).toBe(straight.until())
     straight.seek(known.count)
@@ -149,7 +149,7 @@ class Page {
   private checkPosition(): void {
     const { time, at: last, eventsNow, events } = this.frame
     const world = new World(this.scenario)
-    runTo(world, time, last === time ? eventsNow : null)
+    advanceWorldTo(world, time, last === time ? eventsNow : null)
     expect(world.events).toBe(events)
   }
 }
@@ -161,10 +161,10 @@ function firstDifference(mine: readonly unknown[], straight: readonly unknown[])
 }
 
 /** Does anything that the page allows, at random, and checks everything after each step. */
-function meddle(seed: number, budget?: Budget): void {
+function meddle(seed: number, budget?: HistoryBudget): void {
   const dice = new Dice(seed)
   const chance = () => dice.below(2) * 50_000
-  const settings = { ...section5Defaults, clientRate: 20, loss: chance(), duplicate: chance() }
+  const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20, loss: chance(), duplicate: chance() }
   const servers = 2 + dice.below(4)
   const page = new Page(
     { ...DEFAULT_SCENARIO, seed, servers, settings: { ...settings, reorder: chance() } },
@@ -231,10 +231,10 @@ describe('whatever is looked at and edited in whatever order, the page has what 
 
 describe('what such walks have found', () => {
   const S2 = serverId(2)
-  const steady = { ...DEFAULT_SCENARIO, settings: { ...section5Defaults, clientRate: 20 } }
+  const steady = { ...DEFAULT_SCENARIO, settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 } }
 
   /** A page at a moment when a message that would arrive is on its way to S2. */
-  function withMessageToS2(): { page: Page; message: Flight } {
+  function withMessageToS2(): { page: Page; message: InFlightMessage } {
     const page = new Page(steady)
     for (let ms = 1000; ms < 1100; ms++) {
       const { flights } = page.show({ kind: 'time', at: millis(ms), skip: null })

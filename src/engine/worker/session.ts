@@ -3,9 +3,9 @@ import { compareRunsUntil } from '../../analysis/compare/course.ts'
 import { forecastElections } from '../../analysis/search/elections.ts'
 import { RunChecker } from '../../core/check/judges.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Budget, History } from '../../core/simulation/history.ts'
-import type { Position } from '../../core/simulation/position.ts'
-import { hashing } from '../../core/simulation/state-hash.ts'
+import { type HistoryBudget, SimulationHistory } from '../../core/simulation/history.ts'
+import type { RunPosition } from '../../core/simulation/position.ts'
+import { hashWorldStateIncrementally } from '../../core/simulation/state-hash.ts'
 import type { Answers, Frame, RequestParams, SimulationSource } from '../protocol/protocol.ts'
 import { causesOf } from './causes.ts'
 import { frameOf } from './frame.ts'
@@ -36,9 +36,9 @@ export class Session implements SimulationSource {
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Real time in milliseconds: it decides how much is told in one answer, never what. */
   private readonly clock: () => number
-  private readonly budget: Budget | undefined
+  private readonly budget: HistoryBudget | undefined
 
-  constructor(clock = () => performance.now(), budget?: Budget) {
+  constructor(clock = () => performance.now(), budget?: HistoryBudget) {
     this.budget = budget
     this.clock = clock
   }
@@ -48,7 +48,7 @@ export class Session implements SimulationSource {
       this.history.rebase(scenario)
       this.telling.takeBack(this.history.count)
     } else {
-      this.history = new History(scenario, (world) => new RunChecker(world), this.budget)
+      this.history = new SimulationHistory(scenario, (world) => new RunChecker(world), this.budget)
     }
     this.hashes.clear()
     this.scenario = scenario
@@ -126,15 +126,17 @@ export class Session implements SimulationSource {
     return compareRunsUntil(from, this.present().world.setup, until)
   }
 
-  private snapshotAt(position: Position) {
+  private snapshotAt(position: RunPosition) {
     const history = this.present()
     history.goTo(position)
     return { setup: history.world.setup, state: history.world.snapshot() }
   }
 
-  private beginHash(position: Position): Generator<void, number> | null {
+  private beginHash(position: RunPosition): Generator<void, number> | null {
     const history = this.present()
-    return history.goTo(position, this.timer(LONGEST)) ? hashing(history.world.snapshot()) : null
+    return history.goTo(position, this.timer(LONGEST))
+      ? hashWorldStateIncrementally(history.world.snapshot())
+      : null
   }
 
   find({ what, from, direction }: RequestParams['find']): Answers['find'] {

@@ -1,6 +1,6 @@
 import { countWhile } from '../../core/base/count-while.ts'
 import type { MessageRecord } from '../../core/simulation/columns.ts'
-import type { Records } from '../../core/simulation/records.ts'
+import type { RunRecords } from '../../core/simulation/records.ts'
 import type { News } from '../protocol/protocol.ts'
 
 /** About so many records are told at a time: more would hold the page up. */
@@ -9,7 +9,8 @@ const AT_ONCE = 2000
 type Told = Pick<News, 'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'conditions'>
 
 /** What is written down of a run, simulated or recorded. */
-export interface Written extends Pick<Records, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
+export interface Written
+  extends Pick<RunRecords, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
   /** All events before this one are written down. */
   readonly end: number
   /** Messages that end otherwise than was told. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { at, firstLeader, setupOf } from '../../core/simulation/testing/test-kit.ts'
-import type { Happening } from '../../core/simulation/trace.ts'
+import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
+import type { EventTrigger } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { Upcoming } from '../protocol/protocol.ts'
 import { upcomingOf } from './upcoming.ts'
@@ -9,13 +9,13 @@ import { upcomingOf } from './upcoming.ts'
 /** S1 leads; it and S2 are paused with messages under way, and both resume long after their timers ran out. */
 function resumed(): World {
   const script = [
-    ...firstLeader,
-    at(45, { kind: 'Pause', server: 1 }),
-    at(45, { kind: 'Pause', server: 2 }, 1),
-    at(400, { kind: 'Resume', server: 2 }),
-    at(400, { kind: 'Resume', server: 1 }, 1),
+    ...ELECT_S1_SCRIPT,
+    atMillis(45, { kind: 'Pause', server: 1 }),
+    atMillis(45, { kind: 'Pause', server: 2 }, 1),
+    atMillis(400, { kind: 'Resume', server: 2 }),
+    atMillis(400, { kind: 'Resume', server: 1 }, 1),
   ]
-  const world = new World(setupOf({ script }))
+  const world = new World(createTestConfig({ script }))
   while (world.scriptDone < script.length) world.advance()
   return world
 }
@@ -30,13 +30,13 @@ const whose = (next: Upcoming | undefined): number | null =>
   next === undefined ? null : 'server' in next ? next.server : 'flight' in next ? next.flight.name.to : null
 
 /** Executes one event, and tells which it was. */
-function execute(world: World): Happening {
-  let happened: Happening | null = null
+function execute(world: World): EventTrigger {
+  let happened: EventTrigger | null = null
   const ignore = () => undefined
-  const event = (_: number, _at: number, _cause: number, what: Happening) => {
+  const event = (_: number, _at: number, _cause: number, what: EventTrigger) => {
     happened = what
   }
-  world.trace = { event, fact: ignore, sent: ignore, ended: ignore, redirected: ignore }
+  world.observer = { event, fact: ignore, sent: ignore, ended: ignore, redirected: ignore }
   world.advance()
   if (happened === null) throw new Error('nothing happened')
   return happened
@@ -75,11 +75,11 @@ test('so it is with every feature on', () => {
     ...{ pipeline: 2, diskLatency: 7_000, clientRate: 40 },
   }
   const script = [
-    at(400, { kind: 'Transfer', server: 1, to: 3 }),
-    at(900, { kind: 'ChangeMembers', add: [4], remove: [] }),
-    at(905, { kind: 'Pause', server: 4 }),
+    atMillis(400, { kind: 'Transfer', server: 1, to: 3 }),
+    atMillis(900, { kind: 'ChangeMembers', add: [4], remove: [] }),
+    atMillis(905, { kind: 'Pause', server: 4 }),
   ]
-  const world = new World(setupOf({ settings, script }))
+  const world = new World(createTestConfig({ settings, script }))
   const seen = new Set<string>()
   while (world.now < millis(4500)) {
     const next = upcoming(world)
@@ -94,7 +94,7 @@ test('so it is with every feature on', () => {
   expect([...seen]).toEqual(expect.arrayContaining(['Written', 'Snapshot', ...office]))
 })
 
-function flightOf(what: Happening): object {
+function flightOf(what: EventTrigger): object {
   if (what.kind === 'Arrival' || what.kind === 'Loss') return what.flight.name
   throw new Error(`${what.kind} is not of a message`)
 }
@@ -104,11 +104,11 @@ test.for([
   [1, false],
 ] as const)('during a write of %i ms, heartbeats may wait for the disk: %s', ([latency, waits]) => {
   const script = [
-    ...firstLeader,
-    at(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
-    at(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
+    ...ELECT_S1_SCRIPT,
+    atMillis(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
+    atMillis(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
   ]
-  const world = new World(setupOf({ script }))
+  const world = new World(createTestConfig({ script }))
   while (world.now < millis(300) && world.hosts[0]?.writing.content === null) world.advance()
   const heartbeats = upcoming(world).filter(({ kind }) => kind === 'Heartbeat')
   expect(heartbeats.map(({ mayWaitForDisk = false }) => mayWaitForDisk)).toEqual([waits])

@@ -1,7 +1,7 @@
 import { type Micros, NEVER, type ServerId } from '../../core/base/ids.ts'
 import type { Server } from '../../core/raft/server.ts'
-import { toGlobal } from '../../core/simulation/clock.ts'
-import type { Flight } from '../../core/simulation/flight.ts'
+import { toGlobalTime } from '../../core/simulation/clock.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type { Upcoming } from '../protocol/protocol.ts'
@@ -10,7 +10,7 @@ import type { Upcoming } from '../protocol/protocol.ts'
 const MOST = 24
 
 /** What happens next without an intervention, in order: timers, messages, clients, and the rest of the script. */
-export function upcomingOf(world: World, flights: readonly Flight[]): Upcoming[] {
+export function upcomingOf(world: World, flights: readonly InFlightMessage[]): Upcoming[] {
   const pending: Upcoming[] = []
   for (const flight of flights.slice(0, MOST)) {
     const { at, cause } = flight
@@ -50,7 +50,7 @@ function mayWaitForDisk(timer: Upcoming, { server, writing }: Host, { settings }
 function timersOf(host: Host, now: Micros): Upcoming[] {
   const { server, clock } = host
   // What ran out while the server was paused is due at once.
-  const dueAt = (local: Micros) => Math.max(now, toGlobal(clock, local)) as Micros
+  const dueAt = (local: Micros) => Math.max(now, toGlobalTime(clock, local)) as Micros
   const timers = [...diskOf(host), ...snapshotOf(server, dueAt)]
   if (server.electionDue < NEVER) {
     const at = dueAt(server.electionDue)

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { at } from '../../core/simulation/testing/test-kit.ts'
+import { atMillis } from '../../core/simulation/testing/test-kit.ts'
 import type { Frame, Reply } from '../protocol/protocol.ts'
 import type { Delivery } from '../protocol/sent-once.ts'
 import { Receiver, Sender } from '../protocol/wire.ts'
@@ -73,7 +73,7 @@ describe('frames that cross to the page', () => {
       snapshotAt: 5,
       diskLatency: micros(3000),
     }
-    const script = [at(400, { kind: 'Pause', server: 2 }), at(600, { kind: 'Resume', server: 2 })]
+    const script = [atMillis(400, { kind: 'Pause', server: 2 }), atMillis(600, { kind: 'Resume', server: 2 })]
     for (const servers of [5, 3, 7]) {
       session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {

@@ -2,8 +2,8 @@ import { ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import type { LogEntryRef } from '../../analysis/queries/entry.ts'
-import { commandText } from '../../core/raft/format-command.ts'
-import type { Entry } from '../../core/raft/log.ts'
+import { formatEntryPayload } from '../../core/raft/format-command.ts'
+import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 import { AnswerView } from './AnswerView.tsx'
@@ -88,7 +88,7 @@ function Question({
   )
 }
 
-function EntryChoice({ entries, entry }: { entries: readonly Entry[]; entry: Entry }) {
+function EntryChoice({ entries, entry }: { entries: readonly LogEntry[]; entry: LogEntry }) {
   const run = useRun()
   return (
     <select
@@ -109,20 +109,20 @@ function EntryChoice({ entries, entry }: { entries: readonly Entry[]; entry: Ent
   )
 }
 
-const textOf = ({ command }: Entry): string => {
-  const text = command.kind === 'Configuration' ? 'members' : commandText(command)
+const textOf = ({ command }: LogEntry): string => {
+  const text = command.kind === 'Configuration' ? 'members' : formatEntryPayload(command)
   return text === '' ? '' : `: ${text}`
 }
 
 /** Returns the distinct entries of all logs, sorted by index and then term. */
-function entriesIn({ servers }: Frame): readonly Entry[] {
-  const found = new Map<string, Entry>()
+function entriesIn({ servers }: Frame): readonly LogEntry[] {
+  const found = new Map<string, LogEntry>()
   for (const { entries } of servers) for (const one of entries) found.set(`${one.index} ${one.term}`, one)
   return [...found.values()].sort((a, b) => a.index - b.index || a.term - b.term)
 }
 
 /** Picks the first entry that is neither committed nor on every server, or else the last entry. */
-const usualEntry = ({ committed, servers }: Frame, entries: readonly Entry[]): Entry | null =>
+const usualEntry = ({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null =>
   entries.find((one) => one.index > committed && !servers.every((server) => hasIt(server, one))) ??
   entries.at(-1) ??
   null

@@ -2,7 +2,7 @@ import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
 import type { FutureScript } from '../../analysis/ask/future.ts'
 import type { LogEntryRef } from '../../analysis/queries/entry.ts'
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
-import { nameOf, type ServerId } from '../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { createState } from '../../engine/client/run/create-state.ts'
 import { viewNow } from '../../engine/client/run/current-view.ts'
@@ -96,5 +96,5 @@ export function watch(run: Run, { script, until }: FutureScript, title: string):
 /** Plays a future in which `server` starts an election, side by side with the current run. */
 export async function watchElection(run: Run, server: ServerId): Promise<void> {
   const answer = await futures(run, { kind: 'election', server })
-  if (answer?.kind === 'election') watch(run, answer.future, `${nameOf(server)} starts an election`)
+  if (answer?.kind === 'election') watch(run, answer.future, `${formatNodeName(server)} starts an election`)
 }

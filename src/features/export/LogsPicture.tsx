@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import { listLeaders } from '../../analysis/queries/cluster.ts'
-import { commandText } from '../../core/raft/format-command.ts'
-import type { Entry } from '../../core/raft/log.ts'
+import { formatEntryPayload } from '../../core/raft/format-command.ts'
+import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { formatCompactConfiguration } from '../../ui/cluster/selectors/members.ts'
 import { CROWN_SVG_PATH } from '../../ui/cluster/stage/ServerGlyph.tsx'
@@ -45,8 +45,10 @@ export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
   return { width: NAMES + columns * column, height: TOP + servers.length * PITCH + KEY, column, columns }
 }
 
-const wordsOf = ({ command }: Entry): string =>
-  command.kind === 'Configuration' ? formatCompactConfiguration(command.configuration) : commandText(command)
+const wordsOf = ({ command }: LogEntry): string =>
+  command.kind === 'Configuration'
+    ? formatCompactConfiguration(command.configuration)
+    : formatEntryPayload(command)
 
 /** Renders the last entries of every server's log as a static SVG for export. */
 export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayout }) {
@@ -137,7 +139,7 @@ function Row({ server, view }: { server: ServerFrame; view: View }) {
 
 interface CellProps {
   readonly server: ServerFrame
-  readonly entry: Entry
+  readonly entry: LogEntry
   readonly x: number
   readonly width: number
 }

@@ -10,7 +10,7 @@ import {
   describeRunToLogs,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
-import { nameOf } from '../../core/base/ids.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -134,7 +134,7 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
             ) : (
               <X className={one.up ? 'bad' : ''} aria-hidden="true" />
             )}
-            <b>{nameOf(one.server)}</b> <span>{describeBoardCandidate(one, candidates.length)}</span>
+            <b>{formatNodeName(one.server)}</b> <span>{describeBoardCandidate(one, candidates.length)}</span>
           </li>
         ))}
       </ul>

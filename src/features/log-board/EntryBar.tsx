@@ -2,7 +2,7 @@ import { Trash2 } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
-import { nameOf } from '../../core/base/ids.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
 import { withEntryTerm, withoutLogEntry } from './change.ts'
@@ -23,9 +23,13 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   const term = board[cell.server - 1]?.log[cell.index - 1]
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms.
-    <div className="board-bar" role="group" aria-label={`Entry ${cell.index} of ${nameOf(cell.server)}`}>
+    <div
+      className="board-bar"
+      role="group"
+      aria-label={`Entry ${cell.index} of ${formatNodeName(cell.server)}`}
+    >
       <span>
-        {nameOf(cell.server)}, entry {cell.index}: term
+        {formatNodeName(cell.server)}, entry {cell.index}: term
       </span>
       <span className="board-terms">
         {termChoices(board, term ?? 1).map((choice) => (

@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
 import { defaultNewEntryTerm, withEntryTerm, withServerUp } from './change.ts'
 import { applyLogGridKey } from './keys.ts'
@@ -88,7 +88,7 @@ interface RowProps extends Props {
 
 function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server, state }: RowProps) {
   const { log, up } = state
-  const name = nameOf(server)
+  const name = formatNodeName(server)
   const conflicts = conflictingCells(board, analysis)
   const isConflicting = (index: number) =>
     conflicts.some((cell) => cell.server === server && cell.index === index)

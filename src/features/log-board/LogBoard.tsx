@@ -2,7 +2,7 @@ import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { encodeBoardForUrl } from '../../content/log-board/board-text.ts'
 import { spellOutNumber } from '../../content/narration/sentence.ts'
-import { MOST_SERVERS } from '../../core/base/ids.ts'
+import { MAX_SERVERS } from '../../core/base/ids.ts'
 import { fullAddress } from '../../services/routing/navigation.ts'
 import { BOARD_ADDRESS, type RouteOf } from '../../services/routing/routes.ts'
 import { copyText } from '../../services/sharing/share.ts'
@@ -38,7 +38,7 @@ import { useOpenInWorkspace } from './use-open.ts'
 import '../../ui/components/field.css'
 import './log-board.css'
 
-const CLUSTER_SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
+const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 
 export function LogBoardPage({ route }: { route: RouteOf<'board'> }) {
   const { logs } = route

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
-import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { finish } from '../../services/persistence/progress.ts'
 import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
 import { say } from '../../services/ui-state/page.ts'
@@ -169,12 +169,12 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
                 isOn={winners.includes(serverId(s + 1))}
                 onClick={() => toggle(serverId(s + 1))}
               >
-                {nameOf(serverId(s + 1))}
+                {formatNodeName(serverId(s + 1))}
               </ToggleButton>
             ))}
           </Choice>
           {cell !== null && (
-            <Choice title={`Entry ${cell.index} of ${nameOf(cell.server)} …`}>
+            <Choice title={`Entry ${cell.index} of ${formatNodeName(cell.server)} …`}>
               {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((one) => (
                 <ToggleButton key={one} isOn={fate === one} onClick={() => onChange({ ...guess, fate: one })}>
                   {COMMIT_STATUS_PHRASES[one]}

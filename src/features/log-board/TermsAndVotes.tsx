@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { nameOf, serverId, type Term, term } from '../../core/base/ids.ts'
+import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.ts'
 import { withCurrentTerm, withVotedFor } from './change.ts'
 import type { BoardChangeHandler } from './use-board.ts'
 
@@ -22,7 +22,7 @@ export function TermAndVoteEditor({
       <p>Leave them open if your question does not say.</p>
       {board.map(({ currentTerm, votedFor }, s) => {
         const server = serverId(s + 1)
-        const name = nameOf(server)
+        const name = formatNodeName(server)
         return (
           <div key={s}>
             <b>{name}</b>
@@ -54,7 +54,7 @@ export function TermAndVoteEditor({
               <option value="nobody">no vote</option>
               {board.map((_, other) => (
                 <option key={other} value={other + 1}>
-                  voted for {nameOf(serverId(other + 1))}
+                  voted for {formatNodeName(serverId(other + 1))}
                 </option>
               ))}
             </select>

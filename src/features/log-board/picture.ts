@@ -2,7 +2,7 @@ import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/log-board.ts'
-import { nameOf, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, serverId } from '../../core/base/ids.ts'
 
 export interface BoardImageOptions {
   /** Terms have the colours that they have on the page in its light theme; else all is black on white. */
@@ -51,7 +51,7 @@ export function renderBoardImage(
     const y = TOP_PX + s * ROW_PX
     const candidate = solution === null || solution.kind === 'impossible' ? undefined : solution.candidates[s]
     return [
-      renderText(MARGIN_PX, y + 25, nameOf(serverId(s + 1)), 'font-weight="650"'),
+      renderText(MARGIN_PX, y + 25, formatNodeName(serverId(s + 1)), 'font-weight="650"'),
       ...(up ? [] : [renderText(MARGIN_PX + 28, y + 25, 'down', 'font-size="13" fill="#666"')]),
       ...log.map((term, i) =>
         renderCell(LEFT_PX + i * CELL_PX, y, term, colorOf(term), fates?.[s]?.[i] ?? null),

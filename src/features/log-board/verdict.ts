@@ -7,7 +7,7 @@ import {
   describeLeaderHistory,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
-import { nameOf, type ServerId } from '../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { findServersWithEntry } from './question.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
 
@@ -37,7 +37,7 @@ export function explainPuzzleMistakes(
   if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
   const aboutWinners = answer.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map((one) => `${nameOf(one.server)} ${describeBoardCandidate(one, board.length)}.`)
+    .map((one) => `${formatNodeName(one.server)} ${describeBoardCandidate(one, board.length)}.`)
   const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || real === null || real === fate) return aboutWinners
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null

@@ -1,6 +1,6 @@
 import { Dices } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
-import { MOST_SERVERS } from '../../core/base/ids.ts'
+import { MAX_SERVERS } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { randomSeed } from '../../services/persistence/chance.ts'
 import { newCluster, seedFrom } from '../../services/persistence/library.ts'
@@ -8,7 +8,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { Ring } from './Ring.tsx'
 
-const SIZES = Array.from({ length: MOST_SERVERS }, (_, i) => i + 1)
+const SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 
 /** Form that creates an empty scenario from a server count and a random seed. */
 export function NewCluster({ onStart }: { onStart: (scenario: Scenario) => void }) {

@@ -1,6 +1,6 @@
 import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
-import { nameOf, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
 import { pause } from '../../services/actions/navigate.ts'
 import { saveToFile } from '../../services/persistence/files.ts'
@@ -138,7 +138,7 @@ function Contents() {
 
 function selectedText(selection: ScenarioSelection | null): string {
   if (selection === null) return 'nothing'
-  if (selection.kind === 'server') return nameOf(selection.server)
+  if (selection.kind === 'server') return formatNodeName(selection.server)
   const { from, to } = selection.message
-  return `a message from ${nameOf(serverId(from))} to ${nameOf(serverId(to))}`
+  return `a message from ${formatNodeName(serverId(from))} to ${formatNodeName(serverId(to))}`
 }

@@ -1,7 +1,7 @@
 import { currentLeader } from '../../analysis/queries/cluster.ts'
 import { describeIntervention } from '../../content/narration/interventions.ts'
 import { formatMessageTitle } from '../../content/narration/messages.ts'
-import { type Micros, millis, nameOf } from '../../core/base/ids.ts'
+import { formatNodeName, type Micros, millis } from '../../core/base/ids.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -110,14 +110,14 @@ interface InterventionGroup {
 function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
   const messages = flights.map(
     ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [
-      `${formatMessageTitle(kind)} ${nameOf(from)} → ${nameOf(to)} is lost`,
+      `${formatMessageTitle(kind)} ${formatNodeName(from)} → ${formatNodeName(to)} is lost`,
       { kind: 'Drop', message: name },
     ],
   )
   const heal: InterventionGroup = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
   return [
     ...servers.map((server) => ({
-      name: nameOf(server.id),
+      name: formatNodeName(server.id),
       options: listPossibleServerInterventions(server),
     })),
     ...(messages.length === 0 ? [] : [{ name: 'Messages', options: messages }]),

@@ -1,4 +1,4 @@
-import { nameOf } from '../../core/base/ids.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
 import { select } from '../../services/selection/selection.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 
@@ -25,12 +25,12 @@ export function ServerTable() {
             <tr key={id} data-selected={id === selected || undefined}>
               <th scope="row">
                 <button type="button" onClick={() => select(run, id)}>
-                  {nameOf(id)}
+                  {formatNodeName(id)}
                 </button>
               </th>
               <td>{state === 'down' ? 'crashed' : role}</td>
               <td>{currentTerm}</td>
-              <td>{votedFor === null ? '–' : nameOf(votedFor)}</td>
+              <td>{votedFor === null ? '–' : formatNodeName(votedFor)}</td>
               <td>{commitIndex}</td>
               <td>{lastIndex === 0 ? '–' : `${lastIndex}, term ${lastTerm}`}</td>
             </tr>

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { callServers } from '../../core/base/ids.ts'
+import { setServerNames } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { isPresenting, stopPresenting, usePage } from '../../services/ui-state/page.ts'
 import { PlaybackBar } from '../../ui/cluster/playback/Transport.tsx'
@@ -35,10 +35,10 @@ export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   const own = useRun()
   const { run, read } = trace.playback
   // Before anything is drawn: every name on the page is the trace's.
-  callServers(read.names)
+  setServerNames(read.names)
   useEffect(() => {
-    callServers(read.names)
-    return () => callServers([])
+    setServerNames(read.names)
+    return () => setServerNames([])
   }, [read])
   useEffect(() => {
     run.player.start()

@@ -3,7 +3,7 @@ import { millis, serverId } from '../../core/base/ids.ts'
 import { SafetyChecker } from '../../core/check/watch.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { History } from '../../core/simulation/history.ts'
+import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { holdFrames, tick } from '../../engine/client/run/testing/test-frames.ts'
@@ -54,7 +54,7 @@ const shown = () => ({ ...frame(), epoch: null, more: null, now: run.player.now 
 
 /** The page shows the same as a new simulation of the present scenario up to this moment. */
 function expectTrueRecords(): void {
-  const history = new History(run.state.getState().scenario, (world) => new SafetyChecker(world))
+  const history = new SimulationHistory(run.state.getState().scenario, (world) => new SafetyChecker(world))
   while (history.world.nextAt() <= run.records.knownTo && history.end === null)
     history.seek(history.count + 1)
   expect(run.records.messages).toEqual(history.recording.messages)

@@ -1,4 +1,4 @@
-import { MOST_SERVERS, nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { say } from '../ui-state/page.ts'
@@ -6,7 +6,7 @@ import { act } from './edit.ts'
 
 /** The server to add next, which does not exist yet; `null` if the cluster is full. */
 export const newcomer = ({ servers }: Frame): ServerId | null =>
-  servers.length < MOST_SERVERS ? serverId(servers.length + 1) : null
+  servers.length < MAX_SERVERS ? serverId(servers.length + 1) : null
 
 /** Which servers to add and which to remove, so that the members become those wanted. */
 export function changeTo(
@@ -40,7 +40,7 @@ export function whyNoChange(
   if (wanted.length === 0) return 'A cluster needs at least one member.'
   const coming = comingTo(frame)
   if (remove.length === 0 && add.every((id) => coming.includes(id)))
-    return `${add.map(nameOf).join(', ')} ${add.length === 1 ? 'is' : 'are'} already being added.`
+    return `${add.map(formatNodeName).join(', ')} ${add.length === 1 ? 'is' : 'are'} already being added.`
   if (changes > 1 && frame.settings.membership === 'single')
     return 'The rules allow one server at a time. Joint consensus changes several at once.'
   return null
@@ -54,7 +54,7 @@ export function changeMembers(run: Run, wanted: readonly ServerId[], members: re
 export function addServer(run: Run): void {
   const { frame } = run.state.getState()
   const id = frame === null ? null : newcomer(frame)
-  if (id === null) return say(`A cluster has at most ${MOST_SERVERS} servers.`)
+  if (id === null) return say(`A cluster has at most ${MAX_SERVERS} servers.`)
   act(run, { kind: 'ChangeMembers', add: [id], remove: [] })
   run.state.setState({ selection: { kind: 'server', server: id } })
 }

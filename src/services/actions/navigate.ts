@@ -1,4 +1,4 @@
-import { type LogIndex, type Micros, nameOf, type ServerId } from '../../core/base/ids.ts'
+import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
 import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
@@ -106,7 +106,7 @@ export function goToOrigin(run: Run, server: ServerId, index: LogIndex, what: st
     const answer = await run.ask({ kind: 'origin', events, server, index })
     if (answer === null || isVoid()) return
     void run.player.show({ kind: 'events', events: answer.event + 1 })
-    if (answer.event < 0) say(`${nameOf(server)} had ${what} on its disk from the start.`)
+    if (answer.event < 0) say(`${formatNodeName(server)} had ${what} on its disk from the start.`)
   })
 }
 

@@ -1,4 +1,4 @@
-import { nameOf, type ServerId, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { say } from '../ui-state/page.ts'
@@ -18,8 +18,8 @@ export function crashOrRestart(run: Run, id: number): void {
 
 /** Why a server's election timer cannot be made to run out; `null` if it can. */
 export function whyNoTimeout({ id, state, role }: ServerFrame): string | null {
-  if (state !== 'up') return `${nameOf(id)} is ${state}.`
-  return role === 'leader' ? `${nameOf(id)} is the leader: a leader has no election timer.` : null
+  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
+  return role === 'leader' ? `${formatNodeName(id)} is the leader: a leader has no election timer.` : null
 }
 
 export function timeOut(run: Run, id: number): void {
@@ -51,10 +51,10 @@ export function heal(run: Run): void {
 /** Why a server cannot hand its leadership over; `null` if it can. */
 export function whyNoTransfer(server: ServerFrame): string | null {
   const { id, state, role, office } = server
-  if (state !== 'up') return `${nameOf(id)} is ${state}.`
-  if (role !== 'leader' || office === null) return `${nameOf(id)} is not the leader.`
+  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
+  if (role !== 'leader' || office === null) return `${formatNodeName(id)} is not the leader.`
   if (office.transfer !== null)
-    return `${nameOf(id)} is already handing over to ${nameOf(office.transfer.to)}.`
+    return `${formatNodeName(id)} is already handing over to ${formatNodeName(office.transfer.to)}.`
   return heirsOf(server).length === 0 ? 'There is no other member.' : null
 }
 

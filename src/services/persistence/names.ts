@@ -1,11 +1,11 @@
-import { cleanName, revealed } from '../../core/base/visible.ts'
+import { revealInvisibleChars, sanitizeName } from '../../core/base/visible.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 
 /** What a scenario without a name is called. */
 export const titleOf = (name: string): string => (name === '' ? 'Unnamed' : name)
 
 /** What the viewer typed, as a name that links and files can hold. */
-export const typedName = (text: string): string => cleanName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
+export const typedName = (text: string): string => sanitizeName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
 
 /** What the viewer typed or pasted, as a text of several lines that links and files can hold. */
 export const typedLines = (text: string, most: number): string =>
@@ -13,7 +13,7 @@ export const typedLines = (text: string, most: number): string =>
     .slice(0, most)
     .replaceAll('\t', ' ')
     .split('\n')
-    .map((line) => revealed(line).replaceAll('\ufffd', ''))
+    .map((line) => revealInvisibleChars(line).replaceAll('\ufffd', ''))
     .join('\n')
 
 /** `Log repair, part 2` as `log-repair-part-2.whitewater.json`. */

@@ -1,4 +1,4 @@
-import { MOST_SERVERS } from '../../core/base/ids.ts'
+import { MAX_SERVERS } from '../../core/base/ids.ts'
 import {
   MAX_SCENARIO_NAME_LENGTH,
   type Scenario,
@@ -63,7 +63,7 @@ export function isWork(value: unknown): value is Work {
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
     (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
-    isWholeFrom(1, MOST_SERVERS, servers) &&
+    isWholeFrom(1, MAX_SERVERS, servers) &&
     isWholeFrom(0, Infinity, acts) &&
     isWholeFrom(0, LATEST_DATE, savedAt) &&
     (link === null || typeof link === 'string') &&

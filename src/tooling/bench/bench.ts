@@ -12,7 +12,7 @@ import { type Micros, millis } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { section5Defaults } from '../../core/simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
   cpuUse,
@@ -32,7 +32,11 @@ Exits with status 1 if a budget is missed. Relative budgets are checked only wit
 
 const EVENT_COUNT = 1_000_000
 /** Five servers and a client that sends 20 commands per second. */
-const STEADY: Scenario = { ...DEFAULT_SCENARIO, seed: 7, settings: { ...section5Defaults, clientRate: 20 } }
+const STEADY: Scenario = {
+  ...DEFAULT_SCENARIO,
+  seed: 7,
+  settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 },
+}
 /** Nine servers with about 200 messages in flight. */
 const CROWDED: Scenario = {
   ...STEADY,

@@ -1,5 +1,5 @@
 import { pluralForm } from '../../content/narration/sentence.ts'
-import { nameOf, serverId } from '../../core/base/ids.ts'
+import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import { colorName } from './term-colors.ts'
 
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
@@ -30,7 +30,7 @@ export const count = (n: number, what: string): string =>
   `${['no', 'one'][n] ?? grouped(n)} ${pluralForm(n, what)}`
 
 /** Returns a server's display name: 3 becomes "S3". */
-export const serverName = (id: number): string => nameOf(serverId(id))
+export const serverName = (id: number): string => formatNodeName(serverId(id))
 
 /**
  * Returns the CSS color for a candidate and its votes. It depends on the server ID, to distinguish rivals in

@@ -1,7 +1,7 @@
 import { millis, serverId, type Term, term } from '../../../core/base/ids.ts'
-import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
-import { section5Defaults } from '../../../core/simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import type { LogBoardState } from '../board.ts'
 import { type CommitStatus, computeCommitStatuses } from '../committed.ts'
@@ -154,7 +154,7 @@ export const boardFromWorld = (world: World): LogBoardState =>
 /** A cluster with crashes, partitions and elections at random, and a bad network. */
 export function createFaultyWorld(seed: number): World {
   const pick = (what: number, n: number, low: number, high: number) =>
-    drawBetween(seed, Purpose.Search, what, n, low, high)
+    randomIntBetween(seed, RandomPurpose.Search, what, n, low, high)
   const servers = pick(0, 0, 2, 5)
   const script: ScriptItem[] = []
   for (let i = 0; i < 60; i++) {
@@ -172,7 +172,7 @@ export function createFaultyWorld(seed: number): World {
     script.push({ at: millis(40 * i), skip: 0, act: acts[pick(3, i, 0, 6)] as Intervention })
   }
   const network = { loss: 100_000, reorder: 100_000, clientRate: 15 }
-  const settings = { ...section5Defaults, ...network, maxEntries: pick(4, 0, 1, 3) }
+  const settings = { ...BASIC_CLUSTER_SETTINGS, ...network, maxEntries: pick(4, 0, 1, 3) }
   return new World({ seed, servers, settings, initial: null, script })
 }
 

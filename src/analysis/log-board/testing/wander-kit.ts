@@ -1,5 +1,5 @@
 import { serverId, type Term, term } from '../../../core/base/ids.ts'
-import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 import { analyzeLogBoard } from '../answer.ts'
 import type { LogBoardState } from '../board.ts'
 import { commonPrefixLength } from '../past.ts'
@@ -29,7 +29,7 @@ type Request =
  */
 export function randomWalk(seed: number, servers: number, maxEntries: number, lastTerm: number): WalkResult {
   let draws = 0
-  const upTo = (max: number) => drawBetween(seed, Purpose.Search, 1, draws++, 0, max)
+  const upTo = (max: number) => randomIntBetween(seed, RandomPurpose.Search, 1, draws++, 0, max)
   const all: ModelServer[] = Array.from({ length: servers }, () => ({
     log: [],
     currentTerm: 0,

@@ -1,5 +1,5 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
-import type { Entry, Log } from '../../../core/raft/log.ts'
+import type { Log, LogEntry } from '../../../core/raft/log.ts'
 import type { TraceServerState } from '../event.ts'
 import type { TraceMessage } from '../recorded.ts'
 import type { AcknowledgedEntryTracker } from './acknowledged.ts'
@@ -98,7 +98,7 @@ function missingEntry(
   return { kind: 'EntryMissing', leader, index, term: term(entries[missing]?.term ?? 0) }
 }
 
-const entryAt = (log: Log, index: number): Entry | undefined =>
+const entryAt = (log: Log, index: number): LogEntry | undefined =>
   index > log.base && index <= log.length ? log.buffer[index - 1 - log.base] : undefined
 
 /** By Log Matching, the last entry vouches for those before it. */

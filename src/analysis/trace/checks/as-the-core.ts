@@ -1,12 +1,12 @@
-import { AssertionFailed } from '../../../core/base/assert.ts'
+import { AssertionFailedError } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import type { Context } from '../../../core/raft/effects.ts'
-import { Impossible } from '../../../core/raft/effects.ts'
+import type { RaftContext } from '../../../core/raft/effects.ts'
+import { InvariantViolationError } from '../../../core/raft/effects.ts'
 import type { RaftFact } from '../../../core/raft/facts.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import { copyServer, type Server } from '../../../core/raft/server.ts'
-import { section5Settings } from '../../../core/raft/settings.ts'
-import { type Input, step } from '../../../core/raft/step.ts'
+import { BASIC_RAFT_SETTINGS } from '../../../core/raft/settings.ts'
+import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 
 /** What the core does in a server's place. */
 export interface ReferenceStepResult {
@@ -19,24 +19,24 @@ export interface ReferenceStepResult {
  * Gives the core the recorded state and the recorded input. `null` where the core would not go on: then the state is one
  * that Raft rules out already, and there is nothing to compare.
  */
-export function stepReferenceRaft(state: Server, input: Input): ReferenceStepResult | null {
+export function stepReferenceRaft(state: Server, input: ServerInput): ReferenceStepResult | null {
   const server = copyServer(state)
   const facts: RaftFact[] = []
   const sent: Message[] = []
-  const context: Context = {
+  const context: RaftContext = {
     now: 0 as Micros,
-    settings: section5Settings,
+    settings: BASIC_RAFT_SETTINGS,
     out: {
       send: (message) => sent.push(message),
       persist: () => {},
       fact: (fact) => facts.push(fact),
     },
-    electionTimeout: () => section5Settings.electionTimeoutMin,
+    electionTimeout: () => BASIC_RAFT_SETTINGS.electionTimeoutMin,
   }
   try {
-    step(server, input, context)
+    stepServer(server, input, context)
   } catch (error) {
-    if (error instanceof Impossible || error instanceof AssertionFailed) return null
+    if (error instanceof InvariantViolationError || error instanceof AssertionFailedError) return null
     throw error
   }
   return { server, facts, sent }

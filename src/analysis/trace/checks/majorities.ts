@@ -1,5 +1,5 @@
 import type { ServerId } from '../../../core/base/ids.ts'
-import type { Entry } from '../../../core/raft/log.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
 import type { TraceEvent } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
 import { type InferredMembership, inferMembership } from './members.ts'
@@ -128,7 +128,7 @@ export class MajorityChecker {
   }
 
   /** Whether it is sure that a server has not stored an entry yet: its next line shows it, and it is still a member. */
-  private lacks(node: number, event: TraceEvent, { index, term }: Entry): boolean {
+  private lacks(node: number, event: TraceEvent, { index, term }: LogEntry): boolean {
     const next = firstAfter(event.line, this.lines[node] ?? [])
     if (!this.members.isTold(event, node)) return false
     if (next === undefined) return this.isComplete

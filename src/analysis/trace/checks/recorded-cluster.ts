@@ -1,7 +1,7 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
 import type { CheckableWorld } from '../../../core/check/watch.ts'
-import { emptyPersistent, firstConfiguration } from '../../../core/raft/server.ts'
-import { createHost, type Host, idleDisk } from '../../../core/simulation/host.ts'
+import { emptyPersistentState, initialConfiguration } from '../../../core/raft/server.ts'
+import { createHost, type Host, idleDiskWriteState } from '../../../core/simulation/host.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
 
@@ -24,11 +24,11 @@ export class RecordedCluster implements CheckableWorld {
     this.setup = { servers: names.length }
     const ids = names.map((_, node) => nodeIndexToServerId(node))
     this.ids = ids
-    const first = firstConfiguration(ids)
+    const first = initialConfiguration(ids)
     this.hosts = ids.map((id) => {
       const host = createHost(id, first, null)
       // Only what a server has told others must be on its disk (see `promise`).
-      host.writing = { ...idleDisk(), content: { disk: host.disk, logVersion: 0 } }
+      host.writing = { ...idleDiskWriteState(), content: { disk: host.disk, logVersion: 0 } }
       return host
     })
   }
@@ -93,7 +93,7 @@ export class RecordedCluster implements CheckableWorld {
     // If the clocks differ, its own line can come later.
     if (term < disk.currentTerm || term > server.currentTerm) return
     if (term === disk.currentTerm && (votedFor === null || disk.votedFor === votedFor)) return
-    host.disk = { ...emptyPersistent(), currentTerm: term as Term, votedFor }
+    host.disk = { ...emptyPersistentState(), currentTerm: term as Term, votedFor }
   }
 }
 

@@ -1,5 +1,5 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
-import { configurationOf } from '../../../core/raft/configuration.ts'
+import { createConfiguration } from '../../../core/raft/configuration.ts'
 import { termAt } from '../../../core/raft/log.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
 import type { TraceEvent } from '../event.ts'
@@ -64,7 +64,7 @@ function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
     lastIncludedTerm: term(lastTerm),
     store: new Map(),
     sessions: new Map(),
-    configuration: { index: logIndex(0), configuration: configurationOf([]) },
+    configuration: { index: logIndex(0), configuration: createConfiguration([]) },
     bytes: 1,
   }
   const { lastIncludedIndex, lastIncludedTerm } = snapshot

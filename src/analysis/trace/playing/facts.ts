@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex, type ServerId, term } from '../../../core/base/ids.ts'
 import type { RaftFact } from '../../../core/raft/facts.ts'
 import { type Log, termAt } from '../../../core/raft/log.ts'
-import { emptyPersistent, firstConfiguration, startServer } from '../../../core/raft/server.ts'
+import { emptyPersistentState, initialConfiguration, startServer } from '../../../core/raft/server.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { stepReferenceRaft } from '../checks/as-the-core.ts'
 import { nodeIndexToServerId } from '../checks/recorded-cluster.ts'
@@ -123,7 +123,7 @@ class Telling {
       request === null ? null : toPeerMessage(request, null, nodeIndexToServerId(peer), server, logs)
     if (message === null) return []
     const { term: currentTerm, log, commit: commitIndex } = before
-    const blank = startServer(server, firstConfiguration(replay.ids), emptyPersistent())
+    const blank = startServer(server, initialConfiguration(replay.ids), emptyPersistentState())
     const state = { ...blank, currentTerm, log, commitIndex, votedFor: replay.votedFor(before) }
     const reaction = stepReferenceRaft(state, { kind: 'Message', message })
     return (reaction?.facts ?? []).filter(({ kind }) => kinds.has(kind))

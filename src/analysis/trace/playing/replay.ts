@@ -1,7 +1,7 @@
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import type { Log } from '../../../core/raft/log.ts'
-import type { Condition } from '../../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../../core/simulation/columns.ts'
 import { nodeIndexToServerId } from '../checks/recorded-cluster.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
@@ -15,7 +15,7 @@ export class TraceReplay {
   /** All messages, in the order of sending. */
   readonly messages: readonly ReplayMessage[]
   /** Each change of what a server is, and at first how all of them were. */
-  readonly conditions: readonly Condition[]
+  readonly conditions: readonly ServerStatusChange[]
   readonly ids: readonly ServerId[]
   /** The steps of each server. */
   private readonly steps: readonly (readonly number[])[]
@@ -141,10 +141,10 @@ export class TraceReplay {
     return logIndex(Math.max(0, ...commits))
   }
 
-  private conditionsIn(): Condition[] {
-    const conditions: Condition[] = []
-    const latest: Condition[] = []
-    const note = (condition: Condition) => {
+  private conditionsIn(): ServerStatusChange[] {
+    const conditions: ServerStatusChange[] = []
+    const latest: ServerStatusChange[] = []
+    const note = (condition: ServerStatusChange) => {
       conditions.push(condition)
       latest[condition.server] = condition
     }

@@ -1,21 +1,21 @@
 import { logIndex, type Term, term } from '../../../core/base/ids.ts'
-import type { Payload } from '../../../core/raft/commands.ts'
+import type { EntryPayload } from '../../../core/raft/commands.ts'
 import {
-  append,
-  compactTo,
-  type Entry,
+  appendToLog,
+  compactLogTo,
+  copyLog,
+  emptyLogAfterSnapshot,
   type Log,
-  logAfter,
-  sliceOf,
+  type LogEntry,
   termAt,
-  truncateFrom,
+  truncateLogFrom,
 } from '../../../core/raft/log.ts'
 import type { RecordedLogEntry, RecordedServerState } from '../recorded.ts'
 
 /** Turns the logs of a trace into the core's. Logs share their entries, so a trace with whole logs stays small. */
 export class TraceLogBuilder {
   /** All entries seen, by index; few indexes have entries of more than one term. */
-  private readonly byIndex: Entry[][] = []
+  private readonly byIndex: LogEntry[][] = []
 
   /** The log after a line; the same object if the line does not change it. */
   after(was: Log, { log: told, snapshot }: RecordedServerState): Log {
@@ -34,14 +34,14 @@ export class TraceLogBuilder {
    */
   private startOf(was: Log, base: number, baseTerm: number, last: number): Log {
     const isSameBase = base === was.base && baseTerm === was.baseTerm
-    if (isSameBase) return last <= was.length ? was : logAfter(logIndex(last), term(0))
+    if (isSameBase) return last <= was.length ? was : emptyLogAfterSnapshot(logIndex(last), term(0))
     const at = logIndex(base)
     if (base > was.base && base <= was.length && termAt(was, at) === baseTerm) {
-      const log = sliceOf(was)
-      compactTo(log, at)
+      const log = copyLog(was)
+      compactLogTo(log, at)
       return log
     }
-    return logAfter(at, term(baseTerm))
+    return emptyLogAfterSnapshot(at, term(baseTerm))
   }
 
   private extend(was: Log, start: Log, from: number, entries: readonly RecordedLogEntry[]): Log {
@@ -49,19 +49,19 @@ export class TraceLogBuilder {
     let same = from
     while (same <= last && same <= start.length && this.isAt(start, same, entries[same - from])) same++
     if (same > last && last === start.length) return start
-    const log = start === was ? sliceOf(start) : start
+    const log = start === was ? copyLog(start) : start
     const first = Math.max(same, log.base + 1)
-    if (first <= log.length) truncateFrom(log, logIndex(first))
+    if (first <= log.length) truncateLogFrom(log, logIndex(first))
     for (let index = same; index <= last; index++) {
       if (index !== log.length + 1) continue // it is in the snapshot
-      append(log, this.entry(index, entries[index - from] as RecordedLogEntry))
+      appendToLog(log, this.entry(index, entries[index - from] as RecordedLogEntry))
     }
     return log
   }
 
   private isAt(log: Log, index: number, entry: RecordedLogEntry | undefined): boolean {
     if (index <= log.base) return true
-    const own = log.buffer[index - 1 - log.base] as Entry
+    const own = log.buffer[index - 1 - log.base] as LogEntry
     if (own.term !== entry?.term) return false
     return entry.command === null || own === this.entry(index, entry)
   }
@@ -76,7 +76,7 @@ export class TraceLogBuilder {
   }
 
   /** The one object for this entry. If a line has only its term, it is the entry that others have in that place. */
-  entry(index: number, { term: of, command }: RecordedLogEntry): Entry {
+  entry(index: number, { term: of, command }: RecordedLogEntry): LogEntry {
     let known = this.byIndex[index]
     if (known === undefined) {
       known = []
@@ -90,7 +90,7 @@ export class TraceLogBuilder {
 }
 
 /** The trace's commands mean nothing here, but whether two are the same does. */
-const payloadOf = (command: string | null): Payload => ({ kind: 'Recorded', text: command ?? '' })
+const payloadOf = (command: string | null): EntryPayload => ({ kind: 'Recorded', text: command ?? '' })
 
-const mayBe = ({ command: own }: Entry, command: string | null): boolean =>
+const mayBe = ({ command: own }: LogEntry, command: string | null): boolean =>
   command === null || own.kind !== 'Recorded' || own.text === '' || own.text === command

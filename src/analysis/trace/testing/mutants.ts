@@ -49,7 +49,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       '  startCount(server, old, context)\n  context.out.persist(server)',
       '  startCount(server, old, context)',
     ],
-    ['votes of the last election stay', '  renewPeers(server)\n  server.oldVotes', '  server.oldVotes'],
+    ['votes of the last election stay', '  resetPeers(server)\n  server.oldVotes', '  server.oldVotes'],
     ['a refusal counts as a vote', "reply.voteGranted ? 'granted' : 'refused'", "'granted'"],
     [
       'a candidate claims a longer log',
@@ -71,8 +71,8 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ],
     [
       'an entry is committed with one copy too few',
-      'neededOf(set, short) - 1]',
-      'neededOf(set, short + 1) - 1]',
+      'quorumSize(set, shortfall) - 1]',
+      'quorumSize(set, shortfall + 1) - 1]',
     ],
   ],
   'terms.ts': [
@@ -110,18 +110,18 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['entries are kept by term alone', 'termAt(log, index) !== term', 'termAt(log, index) > term'],
     [
       'a conflict erases one entry too few',
-      'eraseFrom(server, request, from, context)',
-      'eraseFrom(server, request, logIndex(Math.min(from + 1, server.log.length)), context)',
+      'eraseConflictingEntries(server, request, from, context)',
+      'eraseConflictingEntries(server, request, logIndex(Math.min(from + 1, server.log.length)), context)',
     ],
     [
       'a heartbeat erases what follows',
-      'last === server.log.length || !breaks',
-      'last === server.log.length || breaks',
+      'last === server.log.length || !breaksRule',
+      'last === server.log.length || breaksRule',
     ],
     [
       'entries are not saved',
-      'append(server.log, entry)\n  }\n  out.persist(server)',
-      'append(server.log, entry)\n  }',
+      'appendToLog(server.log, entry)\n  }\n  out.persist(server)',
+      'appendToLog(server.log, entry)\n  }',
     ],
     [
       'commitIndex runs to the end of the log',
@@ -148,13 +148,13 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ],
     [
       'a leader commits what it has',
-      'const index = highestOnMajority(server, shortOf(context.settings))',
+      'const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))',
       'const index = logIndex(server.log.length)',
     ],
     ['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0'],
     [
       'old entries are counted',
-      "entryTerm !== term && !breaks(server, 'commitOldTerms', context)",
+      "entryTerm !== term && !breaksRule(server, 'commitOldTerms', context)",
       'entryTerm > term',
     ],
     [
@@ -166,14 +166,14 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication.ts': [
     [
       'a success vouches for the whole log',
-      'advanceMatch(peer, vouched)',
-      'advanceMatch(peer, lastIndex(log))',
+      'advanceMatchIndex(peer, vouched)',
+      'advanceMatchIndex(peer, lastIndex(log))',
     ],
     ['matchIndex is one too high', 'peer.matchIndex = to\n', 'peer.matchIndex = logIndex(to + 1)\n'],
     [
       'matchIndex follows refusals',
-      "onMismatch(server, peer, 'Refused'",
-      "peer.matchIndex = logIndex(prevLogIndex)\n  onMismatch(server, peer, 'Refused'",
+      "resetPipeline(server, peer, 'Refused'",
+      "peer.matchIndex = logIndex(prevLogIndex)\n  resetPipeline(server, peer, 'Refused'",
     ],
   ],
   'send-entries.ts': [
@@ -209,15 +209,15 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['a snapshot of a deposed leader', 'request.term < mine)', 'request.term < mine - 1)'],
     [
       'a snapshot gets the present term',
-      'logAfter(lastIncludedIndex, lastIncludedTerm)',
-      'logAfter(lastIncludedIndex, server.currentTerm)',
+      'emptyLogAfterSnapshot(lastIncludedIndex, lastIncludedTerm)',
+      'emptyLogAfterSnapshot(lastIncludedIndex, server.currentTerm)',
     ],
   ],
   'compaction.ts': [
     [
       'a snapshot holds one entry more than is applied',
-      'compactTo(log, lastApplied)',
-      'compactTo(log, Math.min(log.length, lastApplied + 1) as typeof lastApplied)',
+      'compactLogTo(log, lastApplied)',
+      'compactLogTo(log, Math.min(log.length, lastApplied + 1) as typeof lastApplied)',
     ],
   ],
 }

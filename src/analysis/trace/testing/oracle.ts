@@ -1,10 +1,10 @@
 import type { Micros, Term } from '../../../core/base/ids.ts'
-import { type Entry, type Log, lastIndex, sliceOf, termAt } from '../../../core/raft/log.ts'
+import { copyLog, type Log, type LogEntry, lastIndex, termAt } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import { copyServer, type Peer, type Server } from '../../../core/raft/server.ts'
-import { ALL_RULES_KEPT, type RaftSettings } from '../../../core/raft/settings.ts'
-import { type Input, step } from '../../../core/raft/step.ts'
-import { toLocal } from '../../../core/simulation/clock.ts'
+import { NO_BROKEN_RULES, type RaftSettings } from '../../../core/raft/settings.ts'
+import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
+import { toLocalTime } from '../../../core/simulation/clock.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { InMemoryTraceWriter } from './test-kit.ts'
@@ -112,21 +112,21 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   }
 
   /** The correct core's step. `null` if it would not go on: then another server was wrong before. */
-  private stepRightly(host: Host, input: Input, sent: Message[]): Right | null {
+  private stepRightly(host: Host, input: ServerInput, sent: Message[]): Right | null {
     const right = this.right[host.id] ?? rightOf(host.server, null)
     const server = copyServer(host.server)
     if (input.kind === 'Restarted') {
       server.currentTerm = right.disk.term
       server.votedFor = right.disk.vote
-      server.log = sliceOf(right.disk.log)
+      server.log = copyLog(right.disk.log)
     } else if (server.currentTerm === right.server.currentTerm && server.role === right.server.role)
       server.peers = server.peers.map((peer) => knownRightly(peer, right.server.peers))
     const { settings: all, now } = this.simulated
-    const settings: RaftSettings = { ...all, ...ALL_RULES_KEPT }
+    const settings: RaftSettings = { ...all, ...NO_BROKEN_RULES }
     let disk: Right['disk'] | null = null
     try {
-      step(server, input, {
-        now: toLocal(host.clock, now),
+      stepServer(server, input, {
+        now: toLocalTime(host.clock, now),
         settings,
         electionTimeout: () => settings.electionTimeoutMin as Micros,
         out: {
@@ -155,7 +155,7 @@ function rightOf(now: Server, right: Right | null): Right {
   return { server, disk: right.saves ? diskOf(now) : right.disk, saves: false }
 }
 
-const diskOf = ({ currentTerm: term, votedFor: vote, log }: Server) => ({ term, vote, log: sliceOf(log) })
+const diskOf = ({ currentTerm: term, votedFor: vote, log }: Server) => ({ term, vote, log: copyLog(log) })
 
 /** What a correct server would know about another one, where a mistake has it know more. */
 function knownRightly(peer: Peer, right: readonly Peer[]): Peer {
@@ -172,7 +172,7 @@ function mistakeIn(
   right: Server,
   sent: readonly Message[],
   rightly: readonly Message[],
-  input: Input,
+  input: ServerInput,
 ): string | null {
   // The term in an answer to a pre-vote binds nobody.
   const isPreVote = input.kind === 'Message' && input.message.kind === 'PreVoteReply'
@@ -218,7 +218,7 @@ function isLie(message: Message, other: Message | undefined, { log, commitIndex 
   }
 }
 
-const hasEntry = (log: Log, entry: Entry | undefined): boolean =>
+const hasEntry = (log: Log, entry: LogEntry | undefined): boolean =>
   entry !== undefined &&
   (entry.index <= log.base ||
     (entry.index <= log.length && log.buffer[entry.index - 1 - log.base]?.term === entry.term))

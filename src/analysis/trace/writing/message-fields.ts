@@ -1,5 +1,5 @@
-import { commandText } from '../../../core/raft/format-command.ts'
-import type { Entry } from '../../../core/raft/log.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 
 /** The fields of a message, with the paper's names. */
@@ -40,7 +40,7 @@ export function serializeMessageFields(message: Message): object {
 }
 
 /** An entry in a trace: its term and its command. */
-export const serializeLogEntry = ({ term, command }: Entry): readonly [number, string] => [
+export const serializeLogEntry = ({ term, command }: LogEntry): readonly [number, string] => [
   term,
-  commandText(command),
+  formatEntryPayload(command),
 ]

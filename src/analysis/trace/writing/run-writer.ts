@@ -1,11 +1,11 @@
 import { isServer, type Micros, type ServerId } from '../../../core/base/ids.ts'
-import { commandText } from '../../../core/raft/format-command.ts'
-import { entriesBetween, type Log, sliceOf } from '../../../core/raft/log.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import { copyLog, entriesBetween, type Log } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { Host } from '../../../core/simulation/host.ts'
-import type { Happening, Trace } from '../../../core/simulation/trace.ts'
+import type { EventTrigger, SimulationObserver } from '../../../core/simulation/trace.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { serializeLogEntry, serializeMessageFields } from './message-fields.ts'
 
@@ -26,7 +26,7 @@ export interface TraceOutputLine {
 }
 
 /** Writes a simulated run as a trace (docs/trace.md), one line after the other. */
-export class TraceWriter implements Trace {
+export class TraceWriter implements SimulationObserver {
   private readonly world: World
   private readonly write: (line: TraceOutputLine) => void
   /** Whether each line has the whole state, as a simple program writes it. */
@@ -44,17 +44,17 @@ export class TraceWriter implements Trace {
     this.end()
   }
 
-  event(_index: number, at: Micros, _cause: number, _what: Happening): void {
+  event(_index: number, at: Micros, _cause: number, _what: EventTrigger): void {
     this.end()
     this.at = at
   }
 
-  sent({ message, name }: Flight): void {
+  sent({ message, name }: InFlightMessage): void {
     const isCopy = name.copy > 0 // which the network made
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
-  ended({ message }: Flight, how: 'arrived' | 'lost'): void {
+  ended({ message }: InFlightMessage, how: 'arrived' | 'lost'): void {
     if (how === 'lost') return
     // A server that was paused takes several messages in one event.
     this.end()
@@ -82,7 +82,7 @@ export class TraceWriter implements Trace {
       const { log, role } = (this.world.hosts[to - 1] as Host).server
       const entry = log.buffer[log.length - 1 - log.base]
       if (role === 'leader' && entry !== undefined && log.length > (this.written[to - 1]?.log.length ?? 0))
-        this.line(to, 'propose', { index: entry.index, command: commandText(entry.command) })
+        this.line(to, 'propose', { index: entry.index, command: formatEntryPayload(entry.command) })
       return
     }
     const answer = sends.findIndex((sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`)
@@ -115,7 +115,7 @@ export class TraceWriter implements Trace {
     if (!up || written === undefined || written.lastApplied === server.lastApplied) return
     const from = (written.lastApplied + 1) as typeof server.lastApplied
     for (const { index, command } of entriesBetween(server.log, from, server.lastApplied))
-      this.line(id, 'apply', { index, command: commandText(command) })
+      this.line(id, 'apply', { index, command: formatEntryPayload(command) })
     Object.assign(this.written[id - 1] as Written, { lastApplied: server.lastApplied })
   }
 
@@ -130,7 +130,7 @@ export class TraceWriter implements Trace {
     const log = isWhole ? logOf(server.log) : logSince(server.log, written.log)
     this.write({ t: this.at, node: id, event, ...about, ...changed, ...log })
     const lastApplied = event === 'start' ? server.lastApplied : (written?.lastApplied ?? 0)
-    this.written[id - 1] = { up, state, log: sliceOf(server.log), lastApplied }
+    this.written[id - 1] = { up, state, log: copyLog(server.log), lastApplied }
   }
 }
 

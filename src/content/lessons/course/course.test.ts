@@ -4,7 +4,7 @@ import { logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { RunChecker } from '../../../core/check/judges.ts'
 import { entryAt, firstIndex, lastIndex, termAt } from '../../../core/raft/log.ts'
 import type { HighlightTarget, TourStep } from '../../../core/scenario/stops.ts'
-import { runTo } from '../../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import type { LessonScene, StepClaims } from '../lesson.ts'
@@ -22,7 +22,7 @@ function runToStep({ scenario }: LessonScene, stop: TourStep): { world: World; b
     for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.notes]) broken.add(kind)
     return isOn
   }
-  runTo(world, stop.at, stop.skip)
+  advanceWorldTo(world, stop.at, stop.skip)
   return { world, broken: [...broken] }
 }
 

@@ -1,12 +1,12 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf } from '../../../core/base/ids.ts'
-import type { Impossibility, ImpossibleFact, RuleBrokenFact } from '../../../core/raft/facts.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
+import type { InvariantViolation, InvariantViolationFact, RuleBrokenFact } from '../../../core/raft/facts.ts'
 import type { BreakableRule } from '../../../core/raft/settings.ts'
 import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './fact-description.ts'
 
 /** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
-export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | ImpossibleFact)['kind']> = {
+export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantViolationFact)['kind']> = {
   RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', emphasize(BROKEN_RULE_TEXT[broken])),
   Impossible: ({ what }) =>
     factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
@@ -30,12 +30,12 @@ const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   ignoreTermsInReplies: 'ignores a later term in a reply',
 }
 
-function describeImpossibility(what: Impossibility): readonly SentencePartInput[] {
+function describeImpossibility(what: InvariantViolation): readonly SentencePartInput[] {
   switch (what.kind) {
     case 'TwoLeaders':
       return [
         emphasize(`heard from another leader of term ${what.term}`),
-        `: ${nameOf(what.other)} leads it too.`,
+        `: ${formatNodeName(what.other)} leads it too.`,
       ]
     case 'LeaderOverwrites':
       return [
@@ -49,7 +49,7 @@ function describeImpossibility(what: Impossibility): readonly SentencePartInput[
       ]
     case 'VouchesForMore':
       return [
-        emphasize(`heard that ${nameOf(what.follower)} has its entries up to ${what.vouched}`),
+        emphasize(`heard that ${formatNodeName(what.follower)} has its entries up to ${what.vouched}`),
         `, but its own log ends at entry ${what.lastIndex}.`,
       ]
     case 'ErasesCommitted':
@@ -64,7 +64,7 @@ function describeImpossibility(what: Impossibility): readonly SentencePartInput[
   }
 }
 
-function describeInvariant(what: Impossibility): string {
+function describeInvariant(what: InvariantViolation): string {
   switch (what.kind) {
     case 'TwoLeaders':
       return 'a server has one vote in a term, so a term has at most one leader (Election Safety)'

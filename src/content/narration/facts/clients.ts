@@ -1,8 +1,12 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { ClientFact, ReadFact } from '../../../core/raft/client-facts.ts'
-import { commandWords, resultText, whyNoChange } from '../../../core/raft/format-command.ts'
-import type { ClientWorldFact } from '../../../core/simulation/facts.ts'
+import {
+  describeMembershipRefusal,
+  formatClientCommand,
+  formatCommandResult,
+} from '../../../core/raft/format-command.ts'
+import type { ClientSideFact } from '../../../core/simulation/facts.ts'
 import {
   capitalize,
   describeDuration,
@@ -22,33 +26,42 @@ import {
 const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} adds ${commandWords(command)} to its log.`, 'It is not committed yet.'],
-      emphasize(`appended ${commandWords(command)}`),
-      ` as entry ${index} of term ${term}, for ${nameOf(client)}`,
+      [
+        `${formatNodeName(server)} adds ${formatClientCommand(command)} to its log.`,
+        'It is not committed yet.',
+      ],
+      emphasize(`appended ${formatClientCommand(command)}`),
+      ` as entry ${index} of term ${term}, for ${formatNodeName(client)}`,
     ),
   CommandRedirected: ({ server, client, leader }) =>
     leader === null
       ? descriptionWithSummary(
-          [`${nameOf(server)} sends ${nameOf(client)} away.`, 'It does not lead, and knows of no leader.'],
-          emphasize(`turned ${nameOf(client)} away`),
+          [
+            `${formatNodeName(server)} sends ${formatNodeName(client)} away.`,
+            'It does not lead, and knows of no leader.',
+          ],
+          emphasize(`turned ${formatNodeName(client)} away`),
           ': it does not lead, and knows of no leader',
         )
       : descriptionWithSummary(
           [
-            `${nameOf(server)} sends ${nameOf(client)} to ${nameOf(leader)}.`,
+            `${formatNodeName(server)} sends ${formatNodeName(client)} to ${formatNodeName(leader)}.`,
             'Only the leader takes commands.',
           ],
-          emphasize(`redirected ${nameOf(client)} to ${nameOf(leader)}`),
+          emphasize(`redirected ${formatNodeName(client)} to ${formatNodeName(leader)}`),
           ': only the leader takes commands',
         ),
   CommandAnswered: ({ client, index, command, result, skipped }) =>
     factDescription(
-      emphasize(`answered ${possessive(client)} ${commandWords(command)}`),
-      `: ${resultText(command, result)}`,
+      emphasize(`answered ${possessive(client)} ${formatClientCommand(command)}`),
+      `: ${formatCommandResult(command, result)}`,
       skipped === null ? `; entry ${index} is applied` : '',
     ),
   CommandHeldOff: ({ client, to }) =>
-    factDescription(emphasize(`asked ${nameOf(client)} to retry`), `: leadership is moving to ${nameOf(to)}`),
+    factDescription(
+      emphasize(`asked ${formatNodeName(client)} to retry`),
+      `: leadership is moving to ${formatNodeName(to)}`,
+    ),
   CommandSkipped: ({ server, client, index, serial, why }) => {
     const [plain, technical] =
       why === 'Repeated'
@@ -61,62 +74,77 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
             `the session of ${possessive(client)} request ${serial} is over`,
           ]
     return descriptionWithSummary(
-      [`${nameOf(server)} skips entry ${index}.`, plain],
+      [`${formatNodeName(server)} skips entry ${index}.`, plain],
       emphasize(`did not apply entry ${index}`),
       `: ${technical}`,
     )
   },
   SessionOpened: ({ client, session }) =>
-    factDescription(emphasize(`opened a session for ${nameOf(client)}`), ` with entry ${session}`),
+    factDescription(emphasize(`opened a session for ${formatNodeName(client)}`), ` with entry ${session}`),
   SessionEnded: ({ server, client, session }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} ends ${possessive(client)} session.`, 'It was unused for the longest time.'],
+      [
+        `${formatNodeName(server)} ends ${possessive(client)} session.`,
+        'It was unused for the longest time.',
+      ],
       emphasize(`ended ${possessive(client)} session ${session}`),
       ': it was unused for the longest time',
     ),
 }
 
-const CLIENT_SIDE: FactFormatters<ClientWorldFact['kind']> = {
+const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSent: ({ command, server, attempt }) =>
     factDescription(
-      emphasize(`sent ${commandWords(command)}`),
-      ` to ${nameOf(server)}`,
+      emphasize(`sent ${formatClientCommand(command)}`),
+      ` to ${formatNodeName(server)}`,
       attempt > 1 ? ` (attempt ${attempt})` : '',
     ),
   ClientSentOn: ({ command, server, leader }) =>
     factDescription(
-      emphasize(`sent ${commandWords(command)} to ${nameOf(leader)}`),
-      `: ${nameOf(server)} said that ${nameOf(leader)} leads`,
+      emphasize(`sent ${formatClientCommand(command)} to ${formatNodeName(leader)}`),
+      `: ${formatNodeName(server)} said that ${formatNodeName(leader)} leads`,
     ),
   ClientIgnoredRedirect: ({ command, leader, next }) =>
     factDescription(
-      emphasize(`sent ${commandWords(command)} to ${nameOf(next)}`),
-      `: it was redirected to ${nameOf(leader)}, which it had already tried twice`,
+      emphasize(`sent ${formatClientCommand(command)} to ${formatNodeName(next)}`),
+      `: it was redirected to ${formatNodeName(leader)}, which it had already tried twice`,
     ),
-  ClientToldNoLeader: (fact) => describeRetry(fact, `${nameOf(fact.server)} knows of no leader`),
-  ClientToldToWait: (fact) => describeRetry(fact, `${nameOf(fact.server)} cannot take it now`),
+  ClientToldNoLeader: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} knows of no leader`),
+  ClientToldToWait: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} cannot take it now`),
   ClientNeedsSession: ({ command }) =>
-    factDescription(emphasize(`cannot send ${commandWords(command)} yet`), ': it needs a session first'),
+    factDescription(
+      emphasize(`cannot send ${formatClientCommand(command)} yet`),
+      ': it needs a session first',
+    ),
   ClientLostSession: ({ client, command }) =>
     descriptionWithSummary(
-      [`${nameOf(client)} gives up ${commandWords(command)}.`, 'It cannot know whether it took effect.'],
-      emphasize(`gave up ${commandWords(command)}`),
+      [
+        `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
+        'It cannot know whether it took effect.',
+      ],
+      emphasize(`gave up ${formatClientCommand(command)}`),
       ': its session is over, so it cannot know whether it took effect',
     ),
   ClientTimedOut: ({ client, server, command, waited }) =>
     descriptionWithSummary(
-      [`${nameOf(client)} stops waiting for ${nameOf(server)}.`, 'It sends its command again.'],
-      emphasize(`stopped waiting for ${nameOf(server)}`),
-      `: no answer to ${commandWords(command)} within ${describeDuration(waited)}`,
+      [
+        `${formatNodeName(client)} stops waiting for ${formatNodeName(server)}.`,
+        'It sends its command again.',
+      ],
+      emphasize(`stopped waiting for ${formatNodeName(server)}`),
+      `: no answer to ${formatClientCommand(command)} within ${describeDuration(waited)}`,
     ),
   ClientGaveUp: ({ client, command, waited }) =>
     descriptionWithSummary(
-      [`${nameOf(client)} gives up ${commandWords(command)}.`, 'It does not know the outcome.'],
-      emphasize(`gave up ${commandWords(command)}`),
+      [
+        `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
+        'It does not know the outcome.',
+      ],
+      emphasize(`gave up ${formatClientCommand(command)}`),
       `: no result after ${describeDuration(waited)}; it cannot know whether the command takes effect`,
     ),
   ClientAnswered: describeAnswer,
-  ClientReplyIgnored: ({ server }) => factDescription(`ignored a late answer from ${nameOf(server)}`),
+  ClientReplyIgnored: ({ server }) => factDescription(`ignored a late answer from ${formatNodeName(server)}`),
 }
 
 /** Formatters for client requests, replies, retries and sessions (Raft §8). */
@@ -125,14 +153,15 @@ export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
 const describeRetry = (
   { command }: FactOfKind<'ClientToldNoLeader' | 'ClientToldToWait'>,
   why: string,
-): FactDescription => factDescription(emphasize(`will retry ${commandWords(command)} later`), `: ${why}`)
+): FactDescription =>
+  factDescription(emphasize(`will retry ${formatClientCommand(command)} later`), `: ${why}`)
 
 function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
   const { server, command, result, took, stale } = fact
-  const answer = resultText(command, result)
+  const answer = formatCommandResult(command, result)
   return descriptionWithSummary(
     summarizeAnswer(fact),
-    emphasize(`got ${possessive(server)} answer to ${commandWords(command)}`),
+    emphasize(`got ${possessive(server)} answer to ${formatClientCommand(command)}`),
     `: ${answer}, after ${describeDuration(took)}`,
     stale ? '. Stale: a later write had been confirmed before it asked' : '',
   )
@@ -145,15 +174,15 @@ function summarizeAnswer({
   took,
   stale,
 }: FactOfKind<'ClientAnswered'>): readonly string[] {
-  const it = nameOf(client)
+  const it = formatNodeName(client)
   const after = stale ? 'That value is out of date.' : `It took ${describeDuration(took)}.`
   switch (result.kind) {
     case 'Done':
-      return [`${it} knows that ${commandWords(command)} is done.`, after]
+      return [`${it} knows that ${formatClientCommand(command)} is done.`, after]
     case 'ChangeRefused':
-      return [`${it} has its answer: not done.`, `${capitalize(whyNoChange(result.why))}.`]
+      return [`${it} has its answer: not done.`, `${capitalize(describeMembershipRefusal(result.why))}.`]
     default:
-      return [`${it} has its answer: ${resultText(command, result)}.`, after]
+      return [`${it} has its answer: ${formatCommandResult(command, result)}.`, after]
   }
 }
 
@@ -166,7 +195,10 @@ export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
     ),
   ReadHeld: ({ server, client, key, term }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} cannot answer ${nameOf(client)} yet.`, 'It does not know what is committed.'],
+      [
+        `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
+        'It does not know what is committed.',
+      ],
       emphasize(`keeps ${possessive(client)} get ${key} waiting`),
       `: no entry of its own term ${term} is committed yet`,
     ),
@@ -179,8 +211,8 @@ export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
     const found = value === null ? `there is no ${key}` : `${key} is ${value}`
     const [plain, technical] = explainRead(way)
     return descriptionWithSummary(
-      [`${nameOf(server)} answers ${nameOf(client)}: ${found}.`, plain],
-      emphasize(`answered ${nameOf(client)}: ${found}`),
+      [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, plain],
+      emphasize(`answered ${formatNodeName(client)}: ${found}`),
       `, as of entry ${index}; ${technical}`,
     )
   },

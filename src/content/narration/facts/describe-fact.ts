@@ -1,8 +1,8 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Address, nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
 import type { Fact, FactKind } from '../../../core/simulation/facts.ts'
-import { weightOf } from '../../../core/simulation/notable.ts'
-import type { Happened } from '../../../core/simulation/past.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
+import type { ExecutedEvent } from '../../../core/simulation/past.ts'
 import { type EventSentence, emphasize } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
 import { CLIENT_FACT_FORMATTERS, READ_FACT_FORMATTERS } from './clients.ts'
@@ -45,22 +45,22 @@ export function describeFact(fact: Fact): EventSentence {
   const subject = subjectOf(fact)
   return {
     summary,
-    subject: subject === null ? '' : nameOf(subject),
+    subject: subject === null ? '' : formatNodeName(subject),
     parts,
     rule: 'rule' in fact ? fact.rule : (rule ?? null),
-    weight: weightOf(fact),
+    weight: factImportance(fact),
   }
 }
 
 /** Returns the server or client that a fact is about; `null` for the network or the whole cluster. */
-function subjectOf(fact: Fact): Address | null {
+function subjectOf(fact: Fact): NodeId | null {
   // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
   if ('client' in fact && !('rule' in fact)) return fact.client
   return 'server' in fact ? fact.server : null
 }
 
 /** Returns a fallback sentence for an event that produced no facts, based on what triggered it. */
-export function describeEventWithoutFacts(what: Happened['what']): EventSentence {
+export function describeEventWithoutFacts(what: ExecutedEvent['what']): EventSentence {
   const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
     ...body,
     subject,
@@ -71,14 +71,17 @@ export function describeEventWithoutFacts(what: Happened['what']): EventSentence
     case 'Client':
       // This is the only client event that produces no fact.
       return quietSentence(
-        nameOf(what.client),
+        formatNodeName(what.client),
         factDescription(emphasize('sent no new command'), ': too many are still unanswered'),
       )
     case 'Disk':
-      return quietSentence(nameOf(what.server), factDescription(emphasize('finished writing'), ' to disk'))
+      return quietSentence(
+        formatNodeName(what.server),
+        factDescription(emphasize('finished writing'), ' to disk'),
+      )
     case 'Timer':
       return quietSentence(
-        nameOf(what.server),
+        formatNodeName(what.server),
         factDescription(emphasize('had nothing to do'), ' when a timer ran out'),
       )
     case 'Arrival':

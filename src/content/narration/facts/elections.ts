@@ -1,11 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type {
   ElectionFact,
+  EligibilityFact,
   PreVoteFact,
-  StandingFact,
-  Tally,
   VoteRefusal,
+  VoteTally,
 } from '../../../core/raft/election-facts.ts'
 import type { TransferFact } from '../../../core/raft/membership-facts.ts'
 import type { BreakableRule } from '../../../core/raft/settings.ts'
@@ -34,7 +34,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     const { server, term, again } = fact
     const [plain, why] = explainCandidacy(fact)
     return descriptionWithSummary(
-      [`${nameOf(server)} starts ${again ? 'another' : 'an'} election.`, plain],
+      [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, plain],
       emphasize(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${why}`,
       fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
@@ -42,21 +42,21 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   },
   LeaderHasNoElectionTimer: ({ server, term }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} cannot time out.`, 'It is the leader.'],
+      [`${formatNodeName(server)} cannot time out.`, 'It is the leader.'],
       emphasize('has no election timer'),
       `: it leads term ${term}`,
     ),
   VoteRetried: ({ to, rule, heldFor }) =>
     heldFor !== undefined
-      ? factDescription(`queued another vote request for ${nameOf(to)}: it is waiting for the disk`)
+      ? factDescription(`queued another vote request for ${formatNodeName(to)}: it is waiting for the disk`)
       : factDescription(
-          `asked ${nameOf(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`,
+          `asked ${formatNodeName(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`,
         ),
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
     const [plain, why] = explainVoteRefusal(fact.why, fact)
     return descriptionWithSummary(
-      [`${nameOf(fact.server)} does not vote for ${nameOf(fact.candidate)}.`, plain],
+      [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, plain],
       emphasize(`refused ${possessive(fact.candidate)} vote request`),
       `: ${why}`,
       describePendingReply(fact),
@@ -77,20 +77,20 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     // A pre-candidate never started an election, so it has none to give up.
     if (rule === 'D 9.6')
       return descriptionWithSummary(
-        [`${nameOf(server)} no longer wants to lead.`, `${nameOf(leader)} leads already.`],
+        [`${formatNodeName(server)} no longer wants to lead.`, `${formatNodeName(leader)} leads already.`],
         emphasize('abandoned its pre-vote'),
-        `: ${nameOf(leader)} leads term ${term}`,
+        `: ${formatNodeName(leader)} leads term ${term}`,
       )
     return descriptionWithSummary(
-      [`${nameOf(server)} gives up its election.`, `${nameOf(leader)} has won term ${term}.`],
+      [`${formatNodeName(server)} gives up its election.`, `${formatNodeName(leader)} has won term ${term}.`],
       emphasize('became a follower again'),
-      `: ${nameOf(leader)} was elected leader of term ${term}`,
+      `: ${formatNodeName(leader)} was elected leader of term ${term}`,
     )
   },
 }
 
 function describeNewLeader({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): FactDescription {
-  const leads = `${nameOf(server)} leads now.`
+  const leads = `${formatNodeName(server)} leads now.`
   const elected = emphasize(`was elected leader of term ${term}`)
   // An imported trace may not record the votes.
   if (voters.length === 0) return descriptionWithSummary([leads], elected)
@@ -138,7 +138,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
   if (again)
     return factDescription(
-      `repeated its vote for ${nameOf(candidate)} in term ${term}`,
+      `repeated its vote for ${formatNodeName(candidate)} in term ${term}`,
       describePendingReply(fact),
     )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
@@ -146,10 +146,10 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   const why = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
   return descriptionWithSummary(
     [
-      `${nameOf(server)} votes for ${nameOf(candidate)}.`,
+      `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
     ],
-    emphasize(`voted for ${nameOf(candidate)} in term ${term}`),
+    emphasize(`voted for ${formatNodeName(candidate)} in term ${term}`),
     why.length === 0 ? '' : `: ${why.join(', and ')}`,
     describePendingReply(fact),
   )
@@ -176,15 +176,18 @@ export function explainVoteRefusal(
       const heard =
         why.leader === null
           ? 'may have just heard from a leader'
-          : `has just heard from leader ${nameOf(why.leader)}`
+          : `has just heard from leader ${formatNodeName(why.leader)}`
       return [`It ${heard}.`, `it ${heard}`]
     }
     case 'AlreadyVoted': {
-      const whom = why.votedFor === server ? 'itself' : nameOf(why.votedFor)
+      const whom = why.votedFor === server ? 'itself' : formatNodeName(why.votedFor)
       return [`It has already voted for ${whom}.`, `it has already voted for ${whom} in term ${term}`]
     }
     case 'LogBehind':
-      return [`It has entries that ${nameOf(candidate)} lacks.`, explainLogBehind(why, server, candidate)]
+      return [
+        `It has entries that ${formatNodeName(candidate)} lacks.`,
+        explainLogBehind(why, server, candidate),
+      ]
     default:
       return unreachable(why)
   }
@@ -203,7 +206,7 @@ function explainLogBehind(
 }
 
 /** Formats a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
-export function formatVoteTally({ votes, needed, joint }: Tally): string {
+export function formatVoteTally({ votes, needed, joint }: VoteTally): string {
   if (joint === null) return `${votes} of the ${needed} it needs`
   return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`
 }
@@ -227,13 +230,13 @@ function describeTermChange({
   switch (role) {
     case 'leader':
       return descriptionWithSummary(
-        [`${nameOf(server)} no longer leads.`, newer],
+        [`${formatNodeName(server)} no longer leads.`, newer],
         emphasize('stepped down'),
         why,
       )
     case 'candidate':
       return descriptionWithSummary(
-        [`${nameOf(server)} gives up its election.`, newer],
+        [`${formatNodeName(server)} gives up its election.`, newer],
         emphasize('gave up its election'),
         why,
       )
@@ -249,22 +252,25 @@ function describeTermChange({
  * Formatters for PreVote (Thesis §9.6), and for servers that step down or decline to run (Thesis §6.2, Raft
  * §6).
  */
-export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | StandingFact)['kind']> = {
+export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | EligibilityFact)['kind']> = {
   PreVoteStarted: (fact) =>
     descriptionWithSummary(
-      [`${nameOf(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
+      [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
       emphasize(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
       `: ${explainPreVote(fact)}`,
     ),
   PreVoteGranted: ({ candidate, term, broke }) => {
     const why = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
-    return factDescription(emphasize(`would vote for ${nameOf(candidate)} in term ${term}`), `: ${why}`)
+    return factDescription(
+      emphasize(`would vote for ${formatNodeName(candidate)} in term ${term}`),
+      `: ${why}`,
+    )
   },
   PreVoteRefused: (fact) => {
     const [plain, why] = explainVoteRefusal(fact.why, fact)
-    const candidate = nameOf(fact.candidate)
+    const candidate = formatNodeName(fact.candidate)
     return descriptionWithSummary(
-      [`${nameOf(fact.server)} would not vote for ${candidate}.`, plain],
+      [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, plain],
       emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
       `: ${why}`,
     )
@@ -276,7 +282,7 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | StandingFac
   SteppedDown: ({ server, why }) => {
     const [plain, technical] = explainStepDown(why)
     return descriptionWithSummary(
-      [`${nameOf(server)} no longer leads.`, plain],
+      [`${formatNodeName(server)} no longer leads.`, plain],
       emphasize('stepped down'),
       `: ${technical}`,
     )
@@ -315,42 +321,44 @@ function explainStepDown(why: FactOfKind<'SteppedDown'>['why']): readonly [strin
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} hands leadership over to ${nameOf(to)}.`, 'Commands have to wait.'],
-      emphasize(`started to hand leadership over to ${nameOf(to)}`),
+      [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],
+      emphasize(`started to hand leadership over to ${formatNodeName(to)}`),
       ', and takes no commands until then',
-      behind ? `; ${nameOf(to)} must acknowledge the rest of the log first` : '',
+      behind ? `; ${formatNodeName(to)} must acknowledge the rest of the log first` : '',
     ),
   TransferRefused: (fact) =>
     descriptionWithSummary(
       [
-        `${nameOf(fact.server)} does not hand leadership over.`,
+        `${formatNodeName(fact.server)} does not hand leadership over.`,
         `${capitalize(explainTransferRefusal(fact))}.`,
       ],
-      emphasize(`did not hand leadership over to ${fact.to === fact.server ? 'itself' : nameOf(fact.to)}`),
+      emphasize(
+        `did not hand leadership over to ${fact.to === fact.server ? 'itself' : formatNodeName(fact.to)}`,
+      ),
       `: ${explainTransferRefusal(fact)}`,
     ),
   TimeoutNowSent: ({ server, to }) =>
     descriptionWithSummary(
       [
-        `${nameOf(server)} tells ${nameOf(to)} to start an election.`,
-        `${nameOf(to)} acknowledged the whole log.`,
+        `${formatNodeName(server)} tells ${formatNodeName(to)} to start an election.`,
+        `${formatNodeName(to)} acknowledged the whole log.`,
       ],
-      emphasize(`told ${nameOf(to)} to start an election`),
-      `: ${nameOf(to)} has acknowledged the whole log`,
+      emphasize(`told ${formatNodeName(to)} to start an election`),
+      `: ${formatNodeName(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
+      [`${formatNodeName(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
       emphasize('did not wait for its election timer'),
-      `: leader ${nameOf(leader)} told it to start an election`,
+      `: leader ${formatNodeName(leader)} told it to start an election`,
     ),
   TimeoutNowIgnored: ({ leader, why }) =>
     factDescription(`ignored ${possessive(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`),
   TransferAbandoned: ({ server, to }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} stays leader.`, `It did not see ${nameOf(to)} take over in time.`],
+      [`${formatNodeName(server)} stays leader.`, `It did not see ${formatNodeName(to)} take over in time.`],
       emphasize('abandoned the transfer'),
-      `, and takes commands again: it did not see ${nameOf(to)} take over within an election timeout`,
+      `, and takes commands again: it did not see ${formatNodeName(to)} take over within an election timeout`,
     ),
 }
 
@@ -359,7 +367,7 @@ function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): str
     case 'NotLeader':
       return 'it does not lead'
     case 'NotAVoter':
-      return `${nameOf(to)} has no vote`
+      return `${formatNodeName(to)} has no vote`
     case 'Itself':
       return 'it leads already'
     case 'UnderWay':

@@ -1,4 +1,4 @@
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
 import { formatMessageTitle } from '../messages.ts'
 import { describeDuration, toPlainText } from '../sentence.ts'
@@ -53,7 +53,7 @@ export function formatHistoryAsMermaid(
 function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
   const line = kind.endsWith('Reply') ? '--' : '-'
   const answer = tone === 'accepted' || tone === 'refused' ? `, ${tone}` : ''
-  return `${nameOf(from)}${line}${lost ? 'x' : '>>'}${nameOf(to)}: ${formatMessageTitle(kind)}${answer}${lost ? ', lost' : ''}`
+  return `${formatNodeName(from)}${line}${lost ? 'x' : '>>'}${formatNodeName(to)}: ${formatMessageTitle(kind)}${answer}${lost ? ', lost' : ''}`
 }
 
 /** Escapes `#` and `;`, which are special characters in Mermaid. */

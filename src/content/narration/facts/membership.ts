@@ -1,6 +1,6 @@
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/configuration.ts'
-import { whyNoChange } from '../../../core/raft/format-command.ts'
+import { describeMembershipRefusal } from '../../../core/raft/format-command.ts'
 import type { MembershipFact } from '../../../core/raft/membership-facts.ts'
 import {
   capitalize,
@@ -24,30 +24,33 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
   ConfigurationAdopted: describeNewConfiguration,
   ConfigurationRolledBack: ({ server, index, configuration }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} again ${summarizeMembers(configuration)}.`, 'The change is gone from its log.'],
+      [
+        `${formatNodeName(server)} again ${summarizeMembers(configuration)}.`,
+        'The change is gone from its log.',
+      ],
       emphasize(`again ${describeMembers(configuration, server)}`),
       `: entry ${index} is no longer in its log`,
     ),
   ChangeHeld: ({ server, why }) => {
     const [plain, technical] = POSTPONED_CHANGE_REASONS[why]
     return descriptionWithSummary(
-      [`${nameOf(server)} postpones the change.`, plain],
+      [`${formatNodeName(server)} postpones the change.`, plain],
       emphasize('postponed the membership change'),
       `: ${technical}`,
     )
   },
   ChangeRefused: ({ server, why }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} refuses the change.`, `${capitalize(whyNoChange(why))}.`],
+      [`${formatNodeName(server)} refuses the change.`, `${capitalize(describeMembershipRefusal(why))}.`],
       emphasize('refused the membership change'),
-      `: ${whyNoChange(why)}`,
+      `: ${describeMembershipRefusal(why)}`,
     ),
   ChangeNeedless: () =>
     factDescription(emphasize('made no change'), ': the cluster already has these members'),
   CatchUpStarted: ({ server, learners, upTo }) =>
     descriptionWithSummary(
       [
-        `${nameOf(server)} lets ${formatNodeList(learners)} catch up first.`,
+        `${formatNodeName(server)} lets ${formatNodeList(learners)} catch up first.`,
         `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
       ],
       emphasize(`helps ${formatNodeList(learners)} catch up`),
@@ -60,7 +63,10 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
     ),
   CatchUpGivenUp: ({ server, learners, rounds }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} gives up adding ${formatNodeList(learners)}.`, 'Catching up took too long.'],
+      [
+        `${formatNodeName(server)} gives up adding ${formatNodeList(learners)}.`,
+        'Catching up took too long.',
+      ],
       emphasize(`gave up adding ${formatNodeList(learners)}`),
       `: catching up was not confirmed in time, after ${pluralize(rounds, 'round')}`,
     ),
@@ -73,7 +79,7 @@ function describeNewConfiguration({
 }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>): FactDescription {
   return descriptionWithSummary(
     [
-      `${nameOf(server)} now ${summarizeMembers(configuration)}.`,
+      `${formatNodeName(server)} now ${summarizeMembers(configuration)}.`,
       configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',
     ],
     emphasize(`now ${describeMembers(configuration, server)}`),
@@ -92,7 +98,8 @@ function describeMembers({ voters, next }: Configuration, server: ServerId): str
     return `needs a majority of ${formatNodeList(voters)}, and another of ${formatNodeList(next)}`
   const [first, second] = voters
   if (first === undefined) return 'knows of no members'
-  if (second === undefined) return `counts ${first === server ? 'itself' : nameOf(first)} as the only member`
+  if (second === undefined)
+    return `counts ${first === server ? 'itself' : formatNodeName(first)} as the only member`
   return `counts ${formatNodeList(voters)} as members`
 }
 

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type LogIndex, logIndex, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type LogIndex, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import type { CommitFact, PerformanceFact, ReplicationFact } from '../../../core/raft/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import {
@@ -23,13 +23,13 @@ import {
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ server, index }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} adds an empty entry.`, 'It helps to commit older ones.'],
+      [`${formatNodeName(server)} adds an empty entry.`, 'It helps to commit older ones.'],
       emphasize(`appended a no-op as entry ${index}`),
       ': once it is committed, so is everything before it',
     ),
   EntryAdded: ({ server, index, term, text }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
+      [`${formatNodeName(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
       emphasize(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
     ),
@@ -40,7 +40,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     factDescription(`got ${possessive(leader)} heartbeat: their logs agree up to entry ${upTo}`),
   EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
     const erased = formatEntryRange(first, last)
-    const plain = `${nameOf(server)} erases ${erased}.`
+    const plain = `${formatNodeName(server)} erases ${erased}.`
     if (theirs === null)
       return descriptionWithSummary(
         [plain, `${possessive(leader)} message ends before them.`],
@@ -55,7 +55,10 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     )
   },
   EntriesAppended: ({ first, last, leader }) =>
-    factDescription(emphasize(`appended ${formatEntryRange(first, last)}`), ` from leader ${nameOf(leader)}`),
+    factDescription(
+      emphasize(`appended ${formatEntryRange(first, last)}`),
+      ` from leader ${formatNodeName(leader)}`,
+    ),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
     factDescription(
       `already had ${possessive(leader)} ${formatEntryRange(first, last)}`,
@@ -64,13 +67,13 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   MatchAdvanced: ({ follower, from, to, lostBy }) =>
     factDescription(
       lostBy === undefined
-        ? `knows that ${nameOf(follower)} has all entries up to ${to}: matchIndex `
-        : `got ${possessive(follower)} acknowledgement of entry ${to}, which ${nameOf(follower)} has since lost: matchIndex `,
+        ? `knows that ${formatNodeName(follower)} has all entries up to ${to}: matchIndex `
+        : `got ${possessive(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
       emphasize(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
     descriptionWithSummary(
-      [`${nameOf(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
+      [`${formatNodeName(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
       `moved ${possessive(fact.follower)} nextIndex back `,
       emphasize(`${fact.from} → ${fact.to}`),
       `, ${explainNextIndex(fact)}`,
@@ -78,10 +81,10 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
     if (staleMatchIndex !== undefined)
       return factDescription(
-        `ignored ${possessive(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${nameOf(follower)} has lost; a new election resets it`,
+        `ignored ${possessive(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${formatNodeName(follower)} has lost; a new election resets it`,
       )
     return why === 'NothingNew'
-      ? factDescription(`heard from ${nameOf(follower)}: nothing new`)
+      ? factDescription(`heard from ${formatNodeName(follower)}: nothing new`)
       : factDescription(
           `ignored ${possessive(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
         )
@@ -105,9 +108,9 @@ function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'Entr
   if (heldFor !== undefined)
     return factDescription(
       emphasize('queued'),
-      ` ${formatEntryRange(first, last)} for ${nameOf(to)}: the message is waiting for its disk`,
+      ` ${formatEntryRange(first, last)} for ${formatNodeName(to)}: the message is waiting for its disk`,
     )
-  const what = ` ${formatEntryRange(first, last)} to ${nameOf(to)}`
+  const what = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
   switch (why) {
     case 'NewCommand':
       return factDescription(emphasize('sent'), ` new${what}`)
@@ -126,7 +129,7 @@ function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'Entr
 
 function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescription {
   const { server, leader, why, staleMatchIndex } = fact
-  const [mine, theirs] = [nameOf(server), nameOf(leader)]
+  const [mine, theirs] = [formatNodeName(server), formatNodeName(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return descriptionWithSummary(
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
@@ -195,7 +198,7 @@ function explainIgnoredReply(
     case 'LaterTerm':
       return 'it is from a later term'
     case 'NotLeader':
-      return `${nameOf(server)} no longer leads`
+      return `${formatNodeName(server)} no longer leads`
     case 'KnownToMatch':
       return 'according to matchIndex, the logs agree there'
     case 'AlreadyBackedUp':
@@ -214,7 +217,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
     if (alreadyCommitted)
       return descriptionWithSummary(
-        [`Entry ${index} is committed.`, `${nameOf(server)} does not know that yet.`],
+        [`Entry ${index} is committed.`, `${formatNodeName(server)} does not know that yet.`],
         emphasize(`could not tell that entry ${index} is committed`),
         `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
       )
@@ -230,7 +233,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     )
   },
   CommitLearned: ({ first, last, leader }) =>
-    factDescription(`learned from ${nameOf(leader)} that `, emphasize(areCommitted(first, last))),
+    factDescription(`learned from ${formatNodeName(leader)} that `, emphasize(areCommitted(first, last))),
   Applied: ({ first, last }) => factDescription(`applied ${formatEntryRange(first, last)} to its store`),
 }
 
@@ -239,7 +242,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   const committed = formatEntryRange(first, last)
   if (fact.lostBy !== undefined)
     return descriptionWithSummary(
-      [`${nameOf(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
+      [`${formatNodeName(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
       emphasize(`committed ${committed}`),
       `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
     )
@@ -287,13 +290,13 @@ export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']
     factDescription(emphasize('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
     factDescription(
-      `paused sending to ${nameOf(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
+      `paused sending to ${formatNodeName(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
     ),
   ModeChanged: ({ follower, mode, why }) =>
     factDescription(
       mode === 'probe'
-        ? emphasize(`no longer sends ahead to ${nameOf(follower)}`)
-        : emphasize(`sends ahead to ${nameOf(follower)}`),
+        ? emphasize(`no longer sends ahead to ${formatNodeName(follower)}`)
+        : emphasize(`sends ahead to ${formatNodeName(follower)}`),
       `: ${MODE_CHANGE_REASONS[why]}`,
     ),
   WriteDone: ({ upTo }) =>

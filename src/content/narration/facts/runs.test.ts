@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest'
-import { at, firstLeader, put, Run } from '../../../core/simulation/testing/test-kit.ts'
+import {
+  atMillis,
+  ELECT_S1_SCRIPT,
+  ObservedRun,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
 import { toPlainText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 
@@ -13,23 +18,23 @@ function factsOfRun(seed: number) {
     clientPatience: 600_000,
   }
   const script = [
-    ...firstLeader,
-    at(300, {
+    ...ELECT_S1_SCRIPT,
+    atMillis(300, {
       kind: 'Partition',
       groups: [
         [1, 2],
         [3, 4, 5],
       ],
     }),
-    at(400, put('7', 3)),
-    at(600, { kind: 'Pause', server: 4 }),
-    at(800, { kind: 'Heal' }),
-    at(900, { kind: 'Crash', server: 1 }),
-    at(950, { kind: 'Resume', server: 4 }),
-    at(1200, { kind: 'Restart', server: 1 }),
-    at(1300, { kind: 'SetClock', server: 2, rate: 1500 }),
+    atMillis(400, putIntervention('7', 3)),
+    atMillis(600, { kind: 'Pause', server: 4 }),
+    atMillis(800, { kind: 'Heal' }),
+    atMillis(900, { kind: 'Crash', server: 1 }),
+    atMillis(950, { kind: 'Resume', server: 4 }),
+    atMillis(1200, { kind: 'Restart', server: 1 }),
+    atMillis(1300, { kind: 'SetClock', server: 2, rate: 1500 }),
   ] as const
-  return new Run({ seed, servers: 5, settings, script }).until(2000).facts
+  return new ObservedRun({ seed, servers: 5, settings, script }).until(2000).facts
 }
 
 it('every sentence from a simulated run is well formed', () => {

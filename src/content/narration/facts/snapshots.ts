@@ -1,5 +1,5 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { SnapshotFact } from '../../../core/raft/snapshot-facts.ts'
 import { emphasize, formatEntryRange, possessive } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
@@ -15,7 +15,7 @@ import {
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ server, first, last, bytes }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} saves its data as a snapshot.`, 'Its log gets shorter.'],
+      [`${formatNodeName(server)} saves its data as a snapshot.`, 'Its log gets shorter.'],
       emphasize(`took a snapshot up to entry ${last}`),
       `: its ${bytes} bytes replace ${formatEntryRange(first, last)}`,
     ),
@@ -30,21 +30,23 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     ),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} ignores an old snapshot.`, 'It already has everything in it.'],
+      [`${formatNodeName(server)} ignores an old snapshot.`, 'It already has everything in it.'],
       emphasize(`ignored ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
       `: it has already committed everything up to entry ${commitIndex}`,
     ),
   SnapshotInstalled: ({ server, leader, lastIncludedIndex, kept, dropped }) =>
     descriptionWithSummary(
       [
-        `${nameOf(server)} loads ${possessive(leader)} snapshot.`,
+        `${formatNodeName(server)} loads ${possessive(leader)} snapshot.`,
         `It now has the data up to entry ${lastIncludedIndex}.`,
       ],
       emphasize(`installed ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
       dropped > 0 ? ', in place of its own log' : kept > 0 ? ', and kept the entries after it' : '',
     ),
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }) =>
-    factDescription(`knows that ${nameOf(follower)} has the snapshot up to entry ${lastIncludedIndex}`),
+    factDescription(
+      `knows that ${formatNodeName(follower)} has the snapshot up to entry ${lastIncludedIndex}`,
+    ),
   SnapshotReplyIgnored: ({ follower, laterTerm }) =>
     factDescription(
       `ignored ${possessive(follower)} reply to a snapshot: it is ${laterTerm ? 'from a later term' : 'out of date'}`,
@@ -61,18 +63,21 @@ function describeSnapshotSent({
   why,
 }: FactOfKind<'SnapshotSent'>): FactDescription {
   const part = bytes === total ? '' : ` (bytes ${offset + 1} to ${offset + bytes} of ${total})`
-  const sent = emphasize(`sent ${nameOf(to)} its snapshot up to entry ${lastIncludedIndex}`)
+  const sent = emphasize(`sent ${formatNodeName(to)} its snapshot up to entry ${lastIncludedIndex}`)
   switch (why) {
     case 'TooFarBehind': {
       const lacks = `no longer has the entry at ${possessive(to)} nextIndex`
       return descriptionWithSummary(
-        [`${nameOf(server)} sends ${nameOf(to)} its snapshot.`, 'Its log no longer goes back far enough.'],
+        [
+          `${formatNodeName(server)} sends ${formatNodeName(to)} its snapshot.`,
+          'Its log no longer goes back far enough.',
+        ],
         sent,
         `${part}: it ${lacks}`,
       )
     }
     case 'NextChunk':
-      return factDescription(emphasize(`sent ${nameOf(to)} the next part of its snapshot`), part)
+      return factDescription(emphasize(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
     case 'Unanswered':
       return factDescription(sent, `${part} again: no answer yet`)
     default:

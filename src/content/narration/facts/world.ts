@@ -1,11 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type {
-  ClientWorldFact,
+  ClientSideFact,
   Fact,
   MessageFact,
+  NoEffectReason,
   SettingsFact,
-  WhyNothing,
   WorldFact,
 } from '../../../core/simulation/facts.ts'
 import { describeMessageKind } from '../messages.ts'
@@ -33,7 +33,7 @@ import {
   factDescription,
 } from './fact-description.ts'
 
-type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientWorldFact>
+type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientSideFact>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: describeCrash,
@@ -42,7 +42,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
   ServerRestarted: ({ server, lastIndex }) =>
     descriptionWithSummary(
       [
-        `${nameOf(server)} is back, as a follower.`,
+        `${formatNodeName(server)} is back, as a follower.`,
         lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
       ],
       emphasize('restarted'),
@@ -50,7 +50,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
     ),
   ServerPaused: ({ server }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} is paused.`, 'Messages to it wait until it runs again.'],
+      [`${formatNodeName(server)} is paused.`, 'Messages to it wait until it runs again.'],
       emphasize('paused'),
       ': messages to it wait until it resumes',
     ),
@@ -58,7 +58,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
     const were = pluralForm(waiting, 'was', 'were')
     const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
     return descriptionWithSummary(
-      [`${nameOf(server)} is running again.`, `${capitalize(waited)}.`],
+      [`${formatNodeName(server)} is running again.`, `${capitalize(waited)}.`],
       emphasize('resumed'),
       `: ${waited}`,
     )
@@ -75,21 +75,21 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
   },
   Isolated: ({ server }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} is cut off.`, 'It cannot reach the other servers.'],
+      [`${formatNodeName(server)} is cut off.`, 'It cannot reach the other servers.'],
       emphasize('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
     descriptionWithSummary(
-      [`Messages from ${nameOf(from)} no longer reach ${nameOf(to)}.`],
+      [`Messages from ${formatNodeName(from)} no longer reach ${formatNodeName(to)}.`],
       emphasize('Link cut'),
-      ` from ${nameOf(from)} to ${nameOf(to)}`,
+      ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   LinkMended: ({ from, to }) =>
     descriptionWithSummary(
-      [`Messages from ${nameOf(from)} can reach ${nameOf(to)} again.`],
+      [`Messages from ${formatNodeName(from)} can reach ${formatNodeName(to)} again.`],
       emphasize('Link repaired'),
-      ` from ${nameOf(from)} to ${nameOf(to)}`,
+      ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   Healed: () =>
     descriptionWithSummary(
@@ -124,7 +124,7 @@ const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
     ),
   ServerAdded: ({ server }) =>
     descriptionWithSummary(
-      [`${nameOf(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
+      [`${formatNodeName(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
       emphasize('started'),
       ': its log is empty, and it is not a member yet',
     ),
@@ -135,7 +135,7 @@ const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
     factDescription(emphasize('Settings changed'), `: ${describeSettingsChange(settings)}`),
   LinkChanged: ({ from, to, settings }) =>
     factDescription(
-      emphasize(`Link from ${nameOf(from)} to ${nameOf(to)} changed`),
+      emphasize(`Link from ${formatNodeName(from)} to ${formatNodeName(to)} changed`),
       `: ${describeLinkSettings(settings)}`,
     ),
 }
@@ -150,7 +150,7 @@ function describeCrash({
   diskIncomplete,
 }: FactOfKind<'ServerCrashed'>): FactDescription {
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
-  const plain = `${nameOf(server)} has crashed.`
+  const plain = `${formatNodeName(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
     return descriptionWithSummary([plain], emphasize('crashed'))
   if (unwritten === 0)
@@ -169,28 +169,28 @@ function describeCrash({
 const describeLogLength = (lastIndex: number): string =>
   lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
 
-function explainNoEffect(why: WhyNothing): string {
+function explainNoEffect(why: NoEffectReason): string {
   switch (why.kind) {
     case 'ServerDown':
-      return `${nameOf(why.server)} is down`
+      return `${formatNodeName(why.server)} is down`
     case 'ServerUp':
-      return `${nameOf(why.server)} is up`
+      return `${formatNodeName(why.server)} is up`
     case 'ServerNotPaused':
-      return `${nameOf(why.server)} is not paused`
+      return `${formatNodeName(why.server)} is not paused`
     case 'ServerPaused':
-      return `${nameOf(why.server)} is paused`
+      return `${formatNodeName(why.server)} is paused`
     case 'NotLeader':
-      return `${nameOf(why.server)} is not the leader`
+      return `${formatNodeName(why.server)} is not the leader`
     case 'NothingUnanswered':
-      return `${nameOf(why.peer)} has answered all requests from ${nameOf(why.server)}`
+      return `${formatNodeName(why.peer)} has answered all requests from ${formatNodeName(why.server)}`
     case 'NoSuchServer':
-      return `there is no ${nameOf(why.server)}`
+      return `there is no ${formatNodeName(why.server)}`
     case 'NoSuchMessage':
-      return `that message from ${nameOf(why.from)} to ${nameOf(why.to)} is not in flight`
+      return `that message from ${formatNodeName(why.from)} to ${formatNodeName(why.to)} is not in flight`
     case 'NoSuchCommand':
-      return `${nameOf(why.client)} is not waiting for such a command`
+      return `${formatNodeName(why.client)} is not waiting for such a command`
     case 'EnoughCopies':
-      return `that message from ${nameOf(why.from)} to ${nameOf(why.to)} already has ${why.most} copies`
+      return `that message from ${formatNodeName(why.from)} to ${formatNodeName(why.to)} already has ${why.most} copies`
     default:
       return unreachable(why)
   }
@@ -212,11 +212,11 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
 
 /** Returns a noun phrase such as `S1’s vote request to S4`. */
 const identifyMessage = ({ from, to, message }: MessageFact): string =>
-  `${possessive(from)} ${describeMessageKind(message)} to ${nameOf(to)}`
+  `${possessive(from)} ${describeMessageKind(message)} to ${formatNodeName(to)}`
 
 function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): FactDescription {
   const message = identifyMessage(fact)
-  const to = nameOf(fact.to)
+  const to = formatNodeName(fact.to)
   switch (fact.why) {
     case 'Loss':
       return factDescription(emphasize('Lost'), `: ${message}, on the way`)

@@ -6,7 +6,7 @@ import type { LogEntryRef } from '../../../analysis/queries/entry.ts'
 import type { CommitObstacle } from '../../../analysis/queries/obstacles.ts'
 import type { ElectionForecast } from '../../../analysis/search/elections.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import { describeQuorumCount, describeQuorumShortage } from '../quorum.ts'
 import {
@@ -43,7 +43,7 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
       '§5.4.1',
     )
   if (found !== null) {
-    const leader = nameOf(found.leader)
+    const leader = formatNodeName(found.leader)
     const why = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
     return fate === 'committed'
       ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
@@ -95,7 +95,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
       : `${count}, and a quorum is ${spellOutNumber(stored.needed)}.`,
     ...(isOld ? ['A leader counts only copies of entries of its own term. Older entries follow.'] : []),
     ...(leader !== null && !leader.hasIt
-      ? [`${nameOf(leader.id)} leads term ${leader.term} without it.`]
+      ? [`${formatNodeName(leader.id)} leads term ${leader.term} without it.`]
       : []),
     ...obstacles.map(describeObstacle),
   ]
@@ -161,13 +161,13 @@ function describeObstacle(obstacle: CommitObstacle): string {
       return 'No server can exchange messages with a majority.'
     case 'LeaderCutOff': {
       const { followers } = obstacle
-      const leader = nameOf(obstacle.leader)
+      const leader = formatNodeName(obstacle.leader)
       const cutOff = `Right now the leader, ${leader}, cannot exchange messages with a majority.`
       if (followers.length === 0) return cutOff
       return `${cutOff} ${formatNodeList(followers)} can, but each heartbeat from ${leader} resets ${pluralForm(followers.length, 'its election timer', 'their election timers')}.`
     }
     case 'LostEntries': {
-      const [leader, follower] = [nameOf(obstacle.leader), nameOf(obstacle.follower)]
+      const [leader, follower] = [formatNodeName(obstacle.leader), formatNodeName(obstacle.follower)]
       return `${leader}’s matchIndex still counts entries that ${follower} has lost, so ${leader} does not resend them. The next election resets matchIndex.`
     }
     case 'WaitingForDisk':
@@ -192,15 +192,15 @@ function describeStep(step: RemedyStep): string {
     case 'Heal':
       return 'heal the network'
     case 'Restart':
-      return `restart ${nameOf(step.server)}`
+      return `restart ${formatNodeName(step.server)}`
     case 'Resume':
-      return `resume ${nameOf(step.server)}`
+      return `resume ${formatNodeName(step.server)}`
     case 'Crash':
-      return `crash ${nameOf(step.server)}`
+      return `crash ${formatNodeName(step.server)}`
     case 'Reboot':
-      return `crash and restart ${nameOf(step.server)}`
+      return `crash and restart ${formatNodeName(step.server)}`
     case 'Elect':
-      return `have ${nameOf(step.server)} win an election`
+      return `have ${formatNodeName(step.server)} win an election`
     case 'Command':
       return 'send a new command'
     default:

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { ClientOperation } from '../../../core/check/client-operation.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
-import type { Command } from '../../../core/raft/commands.ts'
+import type { KeyValueCommand } from '../../../core/raft/commands.ts'
 import { describeClientOperation, describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
 import { getSafetyPropertyStatus } from './status.ts'
 
@@ -14,7 +14,7 @@ test('the five properties of Figure 3 come first', () => {
   expect(sections.findLastIndex(({ section }) => section === 'Fig. 3')).toBe(4)
 })
 
-const put = (value: string): Command => ({ kind: 'Put', key: 'x', value })
+const put = (value: string): KeyValueCommand => ({ kind: 'Put', key: 'x', value })
 const moment = (place: number) => ({ place, event: place, at: (1000 * place) as Micros })
 const later: ClientOperation = {
   client: clientId(12),

@@ -1,17 +1,17 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Address, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
 import type { ClientOperation, RegisterValue } from '../../../core/check/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../../core/check/evidence.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
-import type { Rule } from '../../../core/raft/facts.ts'
-import { commandWords, resultText } from '../../../core/raft/format-command.ts'
+import type { PaperSection } from '../../../core/raft/facts.ts'
+import { formatClientCommand, formatCommandResult } from '../../../core/raft/format-command.ts'
 import { formatNodeList, pluralForm } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */
 export interface SafetyPropertyText {
   readonly name: string
   readonly statement: string
-  readonly section: Rule
+  readonly section: PaperSection
 }
 
 /** Display text for each safety property. The five from Figure 3 of the Raft paper come first. */
@@ -135,7 +135,7 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
       ]
     case 'OneVote': {
       const { term, was, votedFor } = violation
-      const named = (id: ServerId) => (id === servers[0] ? 'itself' : nameOf(id))
+      const named = (id: ServerId) => (id === servers[0] ? 'itself' : formatNodeName(id))
       const now = votedFor === null ? 'forgot it' : `then for ${named(votedFor)}`
       return [
         `${who} voted for ${named(was)} in term ${term} and ${now}.`,
@@ -183,7 +183,7 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
     case 'ExactlyOnce': {
       const { client, command, first, index, promised } = violation
       return [
-        `${nameOf(client)}’s ${commandWords(command)} was applied at index ${first} and again at ${index}.`,
+        `${formatNodeName(client)}’s ${formatClientCommand(command)} was applied at index ${first} and again at ${index}.`,
         promised
           ? 'The client has a session, so servers must recognize the repeated command and not apply it again.'
           : 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
@@ -212,7 +212,7 @@ function describeHolders({
 
 const serverNameAt = (servers: readonly ServerId[], i: number): string => {
   const server = servers[i]
-  return server === undefined ? 'another server' : nameOf(server)
+  return server === undefined ? 'another server' : formatNodeName(server)
 }
 
 const formatKeyValue = (key: string, value: string | null): string =>
@@ -224,7 +224,7 @@ export function describeLinearizabilityViolation(
   who: string,
 ): [string, string] {
   const { command, answered } = operation
-  const given = answered === null ? '' : ` with “${resultText(command, answered.result)}”`
+  const given = answered === null ? '' : ` with “${formatCommandResult(command, answered.result)}”`
   const was =
     source === null && found !== null
       ? 'but no client has written that'
@@ -244,8 +244,10 @@ function describePossibleValues(key: string, possible: readonly RegisterValue[])
 
 /** Returns a noun phrase such as `C1’s get x`. Commands from the initial logs have no client. */
 function identifyOperation({ client, command }: ClientOperation): string {
-  const words = commandWords(command)
-  return client === null ? `${words}, there from the start,` : `${nameOf(client as Address)}’s ${words}`
+  const words = formatClientCommand(command)
+  return client === null
+    ? `${words}, there from the start,`
+    : `${formatNodeName(client as NodeId)}’s ${words}`
 }
 
 /** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */
@@ -256,7 +258,7 @@ export function describeClientOperation(operation: ClientOperation): string {
       ? identifyOperation(operation).replace(/,$/, '')
       : `${identifyOperation(operation)}: sent at ${formatTimestamp(invoked.at)}`
   if (answered === null) return client === null ? sent : `${sent}, no answer`
-  return `${sent}, answered “${resultText(command, answered.result)}” at ${formatTimestamp(answered.at)}`
+  return `${sent}, answered “${formatCommandResult(command, answered.result)}” at ${formatTimestamp(answered.at)}`
 }
 
 /** Formats microseconds as milliseconds, rounding down to match other timestamps in the UI. */

@@ -3,16 +3,26 @@ import { expect, test } from 'vitest'
 import { toCourseLabFormat } from '../../../analysis/trace/testing/rewrite-kit.ts'
 import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts'
 import type { TraceOutputLine } from '../../../analysis/trace/writing/run-writer.ts'
-import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 function someTrace(): readonly TraceOutputLine[] {
-  const restart = [at(300, { kind: 'Crash', server: 1 }), at(900, { kind: 'Restart', server: 1 })]
-  const script = [...firstLeader, at(100, put('1')), at(120, put('2')), ...restart]
-  const world = new World(setupOf({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
+  const restart = [atMillis(300, { kind: 'Crash', server: 1 }), atMillis(900, { kind: 'Restart', server: 1 })]
+  const script = [
+    ...ELECT_S1_SCRIPT,
+    atMillis(100, putIntervention('1')),
+    atMillis(120, putIntervention('2')),
+    ...restart,
+  ]
+  const world = new World(createTestConfig({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
   const writer = new InMemoryTraceWriter(world, true)
-  world.trace = writer
+  world.observer = writer
   while (world.nextAt() <= 2_000_000 && world.advance());
   writer.end()
   return writer.lines

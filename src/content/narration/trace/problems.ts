@@ -1,6 +1,6 @@
 import type { TraceProblem, TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Address, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
 import { describeMessageKind } from '../messages.ts'
@@ -34,7 +34,7 @@ export function describeTraceProblem(
   { server, what }: TraceProblem,
   names: readonly string[],
 ): TraceProblemDescription {
-  const [sentence, detail, section] = describeFinding(nameOf(server), server, what)
+  const [sentence, detail, section] = describeFinding(formatNodeName(server), server, what)
   const hint =
     what.kind === 'PromiseBroken' ? DEBUGGING_HINTS[what.violation.kind] : DEBUGGING_HINTS[hintKeyFor(what)]
   const field = OFFENDING_TRACE_FIELDS[what.kind]
@@ -61,17 +61,17 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
   switch (what.kind) {
     case 'VotedAgainstRule': {
       const { candidate, term, why, rule } = what.fact
-      return [...describeIllegalVote(who, nameOf(candidate), term, why), rule]
+      return [...describeIllegalVote(who, formatNodeName(candidate), term, why), rule]
     }
     case 'AcceptedAgainstRule': {
       const { leader, why, rule } = what.fact
-      return [...describeIllegalAppend(who, nameOf(leader), why), rule]
+      return [...describeIllegalAppend(who, formatNodeName(leader), why), rule]
     }
     case 'EntryMissing': {
       const { leader, index, term } = what
       return [
-        `${who} told ${nameOf(leader)} that it has entry ${index}, but its log lacks it.`,
-        `${nameOf(leader)} sent an entry ${index} of term ${term}. It will count ${who} as a server that stores it.`,
+        `${who} told ${formatNodeName(leader)} that it has entry ${index}, but its log lacks it.`,
+        `${formatNodeName(leader)} sent an entry ${index} of term ${term}. It will count ${who} as a server that stores it.`,
         '§5.3',
       ]
     }
@@ -86,7 +86,7 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
     case 'ErasedWithoutConflict': {
       const { leader, first, last } = what
       return [
-        `${who} erased ${formatEntryRange(first, last)}, though nothing from ${nameOf(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
+        `${who} erased ${formatEntryRange(first, last)}, though nothing from ${formatNodeName(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
         'A late or repeated AppendEntries is shorter than the log. The leader may already count on the rest.',
         '§5.3',
       ]
@@ -101,7 +101,7 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
       const { leader, commitIndex, allowed, leaderCommit } = what
       return [
         `${who} set its commitIndex to ${commitIndex}, but may know only of ${allowed}.`,
-        `${nameOf(leader)} has committed up to ${leaderCommit}, and the logs are known to agree up to ${allowed}.`,
+        `${formatNodeName(leader)} has committed up to ${leaderCommit}, and the logs are known to agree up to ${allowed}.`,
         '§5.3',
       ]
     }
@@ -132,9 +132,9 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
     case 'VoteNotKept': {
       const { candidate, term, votedFor } = what
       const kept =
-        votedFor === null ? 'for nobody' : `for ${votedFor === server ? 'itself' : nameOf(votedFor)}`
+        votedFor === null ? 'for nobody' : `for ${votedFor === server ? 'itself' : formatNodeName(votedFor)}`
       return [
-        `${who} voted for ${nameOf(candidate)} in term ${term}, but did not keep that vote.`,
+        `${who} voted for ${formatNodeName(candidate)} in term ${term}, but did not keep that vote.`,
         `Its state has a vote ${kept}, so it can vote once more in the same term.`,
         '§5.2',
       ]
@@ -160,7 +160,7 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
     case 'ClaimedOtherLog': {
       const { to, claimed, mine } = what
       return [
-        `${who} told ${nameOf(to)} that its log ends with ${formatLastEntry(claimed)}, but it ends with ${formatLastEntry(mine)}.`,
+        `${who} told ${formatNodeName(to)} that its log ends with ${formatLastEntry(claimed)}, but it ends with ${formatLastEntry(mine)}.`,
         'Servers vote by what a candidate says here, so a wrong leader can win.',
         '§5.4.1',
       ]
@@ -169,7 +169,7 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
       const { to, index, mine, theirs } = what
       const own = mine === null ? `has no entry ${index}` : `has one of term ${mine} there`
       return [
-        `${who} sent ${nameOf(to)} an entry ${index} of term ${theirs} that is not in its own log.`,
+        `${who} sent ${formatNodeName(to)} an entry ${index} of term ${theirs} that is not in its own log.`,
         `${who} ${own}. A leader sends its own entries, and names the one before them.`,
         '§5.3',
       ]
@@ -177,16 +177,16 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
     case 'AnnouncedTooMuch': {
       const { to, leaderCommit, commitIndex } = what
       return [
-        `${who} told ${nameOf(to)} that entry ${leaderCommit} is committed, though it knows only of ${commitIndex}.`,
-        `${nameOf(to)} may apply entries that a later leader replaces.`,
+        `${who} told ${formatNodeName(to)} that entry ${leaderCommit} is committed, though it knows only of ${commitIndex}.`,
+        `${formatNodeName(to)} may apply entries that a later leader replaces.`,
         '§5.3',
       ]
     }
     case 'EntryForgotten': {
       const { index, term, leader } = what
       return [
-        `${who} had told ${nameOf(leader)} that it has entry ${index}, and lost it in a restart.`,
-        `The entry was of term ${term}. ${nameOf(leader)} may already count on it.`,
+        `${who} had told ${formatNodeName(leader)} that it has entry ${index}, and lost it in a restart.`,
+        `The entry was of term ${term}. ${formatNodeName(leader)} may already count on it.`,
         'Fig. 2',
       ]
     }
@@ -210,8 +210,8 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
       const { leader, why, rule } = what.fact
       const terms = why.kind === 'StaleTerm' ? why : null
       return [
-        `${who} installed a snapshot from ${nameOf(leader)}, whose term was over.`,
-        `${nameOf(leader)} sent it in term ${terms?.theirs}, but ${who} was in term ${terms?.mine} already.`,
+        `${who} installed a snapshot from ${formatNodeName(leader)}, whose term was over.`,
+        `${formatNodeName(leader)} sent it in term ${terms?.theirs}, but ${who} was in term ${terms?.mine} already.`,
         rule,
       ]
     }
@@ -255,8 +255,8 @@ function describeFinding(who: string, server: ServerId, what: TraceRuleViolation
     case 'AppliedDifferently': {
       const { index, mine, other, theirs } = what
       return [
-        `${who} and ${nameOf(other)} applied different commands as entry ${index}.`,
-        `${who} applied “${truncate(mine)}”, ${nameOf(other)} “${truncate(theirs)}”.`,
+        `${who} and ${formatNodeName(other)} applied different commands as entry ${index}.`,
+        `${who} applied “${truncate(mine)}”, ${formatNodeName(other)} “${truncate(theirs)}”.`,
         'Fig. 3',
       ]
     }
@@ -291,7 +291,7 @@ function describeIllegalVote(
       ]
     }
     case 'AlreadyVoted': {
-      const first = nameOf(why.votedFor)
+      const first = formatNodeName(why.votedFor)
       return [
         `${who} voted for ${candidate} in term ${term}, though it had voted for ${first === who ? 'itself' : first}.`,
         'With two votes of one server, a term can get two leaders.',
@@ -344,7 +344,7 @@ export const formatTraceServerName = (name: string): string => (/^\d+$/.test(nam
 /** Replaces the positional names S1, S2, … in `text` with the names that the trace uses. */
 export function substituteServerNames(text: string, names: readonly string[]): string {
   const replacements = new Map(
-    names.map((name, i) => [nameOf((i + 1) as Address), formatTraceServerName(name)]),
+    names.map((name, i) => [formatNodeName((i + 1) as NodeId), formatTraceServerName(name)]),
   )
   return text.replace(/\b[SC]\d+\b/g, (address) => replacements.get(address) ?? address)
 }

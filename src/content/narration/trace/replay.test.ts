@@ -4,22 +4,27 @@ import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import { TraceWriter } from '../../../analysis/trace/writing/run-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
-import { runTo } from '../../../core/simulation/position.ts'
-import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { advanceWorldTo } from '../../../core/simulation/position.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { describeFact } from '../facts/describe-fact.ts'
 import { toPlainText } from '../sentence.ts'
 
-const setup = setupOf({
+const setup = createTestConfig({
   servers: 3,
   script: [
-    ...firstLeader,
-    at(100, put('1')),
-    at(150, { kind: 'Isolate', server: 1 }),
-    at(160, put('2')),
-    at(500, { kind: 'Crash', server: 2 }),
-    at(700, { kind: 'Restart', server: 2 }),
-    at(800, { kind: 'Heal' }),
+    ...ELECT_S1_SCRIPT,
+    atMillis(100, putIntervention('1')),
+    atMillis(150, { kind: 'Isolate', server: 1 }),
+    atMillis(160, putIntervention('2')),
+    atMillis(500, { kind: 'Crash', server: 2 }),
+    atMillis(700, { kind: 'Restart', server: 2 }),
+    atMillis(800, { kind: 'Heal' }),
   ],
 })
 
@@ -33,8 +38,8 @@ function traceOf(until: number): string[] {
   const world = new World(setup)
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(JSON.stringify(line)))
-  world.trace = writer
-  runTo(world, millis(until), null)
+  world.observer = writer
+  advanceWorldTo(world, millis(until), null)
   writer.end()
   return lines
 }
@@ -43,7 +48,7 @@ test('a replayed trace matches the original run’s state at all times', () => {
   const replay = replayOf(traceOf(1500))
   const world = new World(setup)
   for (let time = 5; time < 1500; time += 5) {
-    runTo(world, millis(time), null)
+    advanceWorldTo(world, millis(time), null)
     const over = replay.stepsBy(millis(time))
     for (const [node, { server, up }] of world.hosts.entries()) {
       const { currentTerm, role, commitIndex, log, votedFor } = server

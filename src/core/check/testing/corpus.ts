@@ -1,8 +1,13 @@
 import { type Micros, millis, type ServerId, serverId, term } from '../../base/ids.ts'
-import { MANUAL_CLIENT } from '../../simulation/clients.ts'
-import type { InitialServer, Intervention, ScriptItem, Setup } from '../../simulation/script.ts'
-import { type Settings, section5Defaults } from '../../simulation/settings.ts'
-import { stateHash } from '../../simulation/state-hash.ts'
+import { MANUAL_CLIENT_ID } from '../../simulation/clients.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  ScriptItem,
+  SimulationConfig,
+} from '../../simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../simulation/settings.ts'
+import { hashWorldState } from '../../simulation/state-hash.ts'
 import { World } from '../../simulation/world.ts'
 
 /** After how many events the state is hashed. */
@@ -29,13 +34,13 @@ function setup(
   servers: number,
   settings: Partial<Settings>,
   script: readonly ScriptItem[],
-  initial: readonly InitialServer[] | null = null,
-): Setup {
-  return { seed, servers, settings: { ...section5Defaults, ...settings }, initial, script }
+  initial: readonly InitialServerState[] | null = null,
+): SimulationConfig {
+  return { seed, servers, settings: { ...BASIC_CLUSTER_SETTINGS, ...settings }, initial, script }
 }
 
 /** A disk whose log is given by the terms of its entries. */
-const disk = (currentTerm: number, ...terms: number[]): InitialServer => ({
+const disk = (currentTerm: number, ...terms: number[]): InitialServerState => ({
   currentTerm: term(currentTerm),
   votedFor: null,
   log: terms.map((t) => ({ term: term(t), command: { kind: 'Put', key: 'x', value: `${t}` } })),
@@ -59,7 +64,7 @@ const messageInterventions: readonly ScriptItem[] = [
   at(600, put('x', '1')),
   at(610, { kind: 'Heartbeat', server: S1 }, 1),
   at(700, { kind: 'Retry', server: S1, peer: S2 }),
-  at(710, { kind: 'ClientTimeOut', client: MANUAL_CLIENT, serial: 1 }),
+  at(710, { kind: 'ClientTimeOut', client: MANUAL_CLIENT_ID, serial: 1 }),
 ]
 
 const commandsOfAllKinds: readonly ScriptItem[] = [
@@ -99,7 +104,7 @@ const leadershipTransfers: readonly ScriptItem[] = [...Array(12).keys()].flatMap
 ])
 
 /** What goes beyond §5, a run for each. */
-const FEATURES: Readonly<Record<string, Setup>> = {
+const FEATURES: Readonly<Record<string, SimulationConfig>> = {
   'no-op': setup(21, 5, { noOp: true, clientRate: 10 }, crashAndRestartEach),
   PreVote: setup(22, 5, { preVote: true, clientRate: 10 }, cutOffInTurn),
   CheckQuorum: setup(23, 5, { checkQuorum: true, clientRate: 10 }, cutOffInTurn),
@@ -190,7 +195,7 @@ const FEATURES: Readonly<Record<string, Setup>> = {
 }
 
 /** Runs of every sort, whose histories must stay the same on every machine and in every browser. */
-export const DETERMINISM_CORPUS: Readonly<Record<string, Setup>> = {
+export const DETERMINISM_CORPUS: Readonly<Record<string, SimulationConfig>> = {
   quiet: setup(1, 3, {}, []),
   'one server': setup(2, 1, { clientRate: 10 }, [
     at(900, { kind: 'Crash', server: S1 }),
@@ -274,10 +279,10 @@ export function computeCorpusHashes(): Record<string, number[]> {
   )
 }
 
-export function computeCheckpointHashes(setup: Setup): number[] {
+export function computeCheckpointHashes(setup: SimulationConfig): number[] {
   const world = new World(setup)
   return HASH_CHECKPOINTS.map((events) => {
     while (world.events < events && world.advance());
-    return stateHash(world)
+    return hashWorldState(world)
   })
 }

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import type { Micros } from '../../base/ids.ts'
-import type { Command } from '../../raft/commands.ts'
+import type { KeyValueCommand } from '../../raft/commands.ts'
 import { BREAKABLE_RULES, type BreakableRule } from '../../raft/settings.ts'
 import type { Intervention } from '../../simulation/script.ts'
-import { defaultSettings, type Settings } from '../../simulation/settings.ts'
-import { KINDS } from '../../simulation/testing/test-kit.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
+import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/test-kit.ts'
 import type { FuzzMove, FuzzPlan } from './test-kit.ts'
 
 const between = (min: number, max: number) => fc.integer({ min: min, max: max })
@@ -99,7 +99,7 @@ function settingsWith(overrides: Overrides) {
   const all: fc.Arbitrary<Settings> = fc.oneof(
     {
       weight: 4,
-      arbitrary: fc.record(overrides).map((drawn): Settings => ({ ...defaultSettings, ...drawn })),
+      arbitrary: fc.record(overrides).map((drawn): Settings => ({ ...DEFAULT_SETTINGS, ...drawn })),
     },
     { weight: 4, arbitrary: fc.record({ ...realistic, ...overrides }) },
     fc.record({ ...adversarial, ...overrides }),
@@ -109,7 +109,7 @@ function settingsWith(overrides: Overrides) {
 
 const key = fc.constantFrom('x', 'y', 'z', '')
 const value = fc.constantFrom('1', '2', '')
-const command: fc.Arbitrary<Command> = fc.oneof(
+const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   fc.record({ kind: fc.constant('Put' as const), key, value }),
   fc.record({ kind: fc.constant('Get' as const), key }),
   fc.record({ kind: fc.constant('Delete' as const), key }),
@@ -160,7 +160,9 @@ const DEFAULT_WEIGHT = 4
 
 function plansWith(overrides: Overrides, weights: Weights): fc.Arbitrary<FuzzPlan> {
   const settings = settingsWith(overrides)
-  const kinds = KINDS.flatMap((kind) => Array<typeof kind>(weights[kind] ?? DEFAULT_WEIGHT).fill(kind))
+  const kinds = ALL_INTERVENTION_KINDS.flatMap((kind) =>
+    Array<typeof kind>(weights[kind] ?? DEFAULT_WEIGHT).fill(kind),
+  )
   const move: fc.Arbitrary<FuzzMove> = fc.record({
     gap: fc.oneof(between(0, 8), between(0, 80)),
     kind: fc.constantFrom(...kinds),

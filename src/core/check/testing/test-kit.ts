@@ -1,10 +1,16 @@
 import { type Micros, type ServerId, serverId } from '../../base/ids.ts'
-import { type Command, isCommand } from '../../raft/commands.ts'
-import { MANUAL_CLIENT, STEADY_CLIENT } from '../../simulation/clients.ts'
-import type { InitialServer, Intervention, MessageName, ScriptItem, Setup } from '../../simulation/script.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../../raft/commands.ts'
+import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '../../simulation/clients.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  MessageId,
+  ScriptItem,
+  SimulationConfig,
+} from '../../simulation/script.ts'
 import type { LinkSettings, Settings } from '../../simulation/settings.ts'
-import { interventionOf } from '../../simulation/testing/test-kit.ts'
-import type { Trace } from '../../simulation/trace.ts'
+import { buildIntervention } from '../../simulation/testing/test-kit.ts'
+import type { SimulationObserver } from '../../simulation/trace.ts'
 import { World } from '../../simulation/world.ts'
 import { RunChecker } from '../judges.ts'
 import type { CheckerNote, SafetyViolation } from '../properties.ts'
@@ -16,7 +22,7 @@ export interface FuzzMove {
   readonly a: number
   readonly b: number
   readonly c: number
-  readonly command: Command
+  readonly command: KeyValueCommand
   readonly settings: Partial<Settings>
   readonly link: LinkSettings | null
 }
@@ -34,7 +40,7 @@ export interface FuzzPlan {
 
 /** A run under a plan. The script grows as it goes, so that it can aim at what there is at the moment. */
 export class FuzzRun {
-  readonly setup: Setup
+  readonly setup: SimulationConfig
   readonly world: World
   /** The first of Raft's promises that was broken. */
   broken: SafetyViolation | null = null
@@ -112,7 +118,10 @@ export class FuzzRun {
   }
 }
 
-function disksAfter(events: number, setup: Pick<Setup, 'seed' | 'servers' | 'settings'>): InitialServer[] {
+function disksAfter(
+  events: number,
+  setup: Pick<SimulationConfig, 'seed' | 'servers' | 'settings'>,
+): InitialServerState[] {
   // What a scenario can start from is logs of commands.
   const settings = { ...setup.settings, noOp: false, sessions: false, snapshotAt: 0 }
   const world = new World({ ...setup, settings, initial: null, script: [] })
@@ -122,19 +131,19 @@ function disksAfter(events: number, setup: Pick<Setup, 'seed' | 'servers' | 'set
     votedFor,
     log: log.buffer
       .slice(0, log.length)
-      .flatMap(({ term, command }) => (isCommand(command) ? [{ term, command }] : [])),
+      .flatMap(({ term, command }) => (isKeyValueCommand(command) ? [{ term, command }] : [])),
   }))
 }
 
 interface FuzzOptions {
   readonly mayBreak?: boolean
   /** Who watches what happens. */
-  readonly trace?: (world: World) => Trace
+  readonly trace?: (world: World) => SimulationObserver
 }
 
 export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOptions = {}): FuzzRun {
   const trial = new FuzzRun(plan, mayBreak)
-  if (trace !== undefined) trial.world.trace = trace(trial.world)
+  if (trace !== undefined) trial.world.observer = trace(trial.world)
   for (const move of plan.moves) {
     trial.run(move.gap)
     const act = resolveMove(move, trial.world)
@@ -150,11 +159,11 @@ function resolveMove(
 ): Intervention | undefined {
   const server = pick(world, kind, a)
   const peer = serverId((b % world.hosts.length) + 1)
-  const client = a % 2 === 0 ? MANUAL_CLIENT : STEADY_CLIENT
+  const client = a % 2 === 0 ? MANUAL_CLIENT_ID : WORKLOAD_CLIENT_ID
   const { open } = world.client(client)
   const servers = [server, peer]
   const members = membershipChange(world, servers, c)
-  return interventionOf(kind, {
+  return buildIntervention(kind, {
     server: () => servers.shift(),
     anyServer: () => (b % 2 === 0 ? null : server),
     servers: () => members.shift(),
@@ -197,7 +206,7 @@ function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
   return among[(a >> 1) % among.length]?.id ?? serverId(1)
 }
 
-function messageOf(world: World, b: number): MessageName | undefined {
+function messageOf(world: World, b: number): MessageId | undefined {
   const flights = world.network.flights.all()
   return flights[b % Math.max(1, flights.length)]?.name
 }

@@ -1,9 +1,17 @@
 import { clientId, logIndex, type Micros, micros, serverId, term } from '../../base/ids.ts'
-import type { Command, Request } from '../commands.ts'
-import { type ConfigurationAt, majorityOf } from '../configuration.ts'
-import type { Context } from '../effects.ts'
+import type { ClientCommand, KeyValueCommand } from '../commands.ts'
+import { type IndexedConfiguration, majoritySize } from '../configuration.ts'
+import type { RaftContext } from '../effects.ts'
 import type { RaftFact } from '../facts.ts'
-import { append, compactTo, type Entry, emptyLog, entriesBetween, type Log, lastIndex } from '../log.ts'
+import {
+  appendToLog,
+  compactLogTo,
+  emptyLog,
+  entriesBetween,
+  type Log,
+  type LogEntry,
+  lastIndex,
+} from '../log.ts'
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -16,26 +24,26 @@ import type {
   ServerMessage,
   TimeoutNow,
 } from '../messages.ts'
-import { configuration, firstConfiguration, type Server, startServer } from '../server.ts'
-import { type RaftSettings, section5Settings } from '../settings.ts'
+import { currentConfiguration, initialConfiguration, type Server, startServer } from '../server.ts'
+import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../settings.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type Input, step } from '../step.ts'
+import { type ServerInput, stepServer } from '../step.ts'
 
 /** The same shape with plain numbers for the branded ones: tables of examples read better so. */
-export type Loose<T> = T extends number
+export type Unbranded<T> = T extends number
   ? number
   : T extends string | boolean | null | undefined
     ? T
-    : { readonly [K in keyof T]: Loose<T[K]> }
+    : { readonly [K in keyof T]: Unbranded<T[K]> }
 
 /** What a server did, in order. */
-export type Deed =
+export type RecordedEffect =
   | { readonly kind: 'sent'; readonly message: Message }
   | { readonly kind: 'told'; readonly fact: RaftFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
 
 /** A server's state when a test begins. A log is written as the terms of its entries. */
-export interface Start {
+export interface TestServerOptions {
   readonly id?: number
   readonly servers?: number
   readonly term?: number
@@ -46,20 +54,20 @@ export interface Start {
   /** The members, where they are not S1 to the last of `servers`; none for a server that was told nothing yet. */
   readonly voters?: readonly number[]
   /** Settings that differ from §5 alone. */
-  readonly settings?: Partial<Loose<RaftSettings>>
+  readonly settings?: Partial<Unbranded<RaftSettings>>
 }
 
 /** One server on a bench: everything around it is played by the test, and everything it does is written down. */
-export class Bench {
+export class ServerTestBench {
   readonly server: Server
   readonly settings: RaftSettings
-  deeds: Deed[] = []
+  effects: RecordedEffect[] = []
   now: Micros = micros(1_000_000)
   /** The length of every election timeout. */
   timeout = 200_000
   /** Whether writes to the disk take until the test says that they are done. */
   slowDisk = false
-  readonly context: Context
+  readonly context: RaftContext
 
   constructor({
     id = 1,
@@ -70,23 +78,23 @@ export class Bench {
     base = 0,
     voters = Array.from({ length: servers }, (_, i) => i + 1),
     settings,
-  }: Start = {}) {
-    const first = firstConfiguration(voters.map(serverId))
+  }: TestServerOptions = {}) {
+    const first = initialConfiguration(voters.map(serverId))
     const voted = votedFor === null ? null : serverId(votedFor)
-    const log = logOf(terms)
-    if (base > 0) compactTo(log, logIndex(base))
-    const snapshot = base > 0 ? snapshotOf(terms.slice(0, base), first) : null
+    const log = logFromTerms(terms)
+    if (base > 0) compactLogTo(log, logIndex(base))
+    const snapshot = base > 0 ? snapshotFromTerms(terms.slice(0, base), first) : null
     const disk = { currentTerm: term(currentTerm), votedFor: voted, log, snapshot }
     this.server = startServer(serverId(id), first, disk)
-    this.settings = { ...section5Settings, ...(settings as Partial<RaftSettings>) }
+    this.settings = { ...BASIC_RAFT_SETTINGS, ...(settings as Partial<RaftSettings>) }
     this.context = this.contextOf(this.settings)
     this.step({ kind: 'Started' })
-    this.forget()
+    this.clearEffects()
   }
 
-  step(input: Input): this {
+  step(input: ServerInput): this {
     this.context.now = this.now
-    step(this.server, input, this.context)
+    stepServer(this.server, input, this.context)
     return this
   }
 
@@ -102,32 +110,34 @@ export class Bench {
   }
 
   /** Settings are changed while the server runs. */
-  change(settings: Partial<Loose<RaftSettings>>): this {
+  change(settings: Partial<Unbranded<RaftSettings>>): this {
     Object.assign(this.settings, settings)
     return this
   }
 
   /** Forgets what happened so far. */
-  forget(): this {
-    this.deeds = []
+  clearEffects(): this {
+    this.effects = []
     return this
   }
 
   /** Everything sent, of one kind. */
   sent<Kind extends Message['kind']>(kind: Kind): (Message & { kind: Kind })[] {
-    return this.deeds.flatMap((deed) =>
-      deed.kind === 'sent' && isOf(deed.message, kind) ? [deed.message] : [],
+    return this.effects.flatMap((effect) =>
+      effect.kind === 'sent' && isOf(effect.message, kind) ? [effect.message] : [],
     )
   }
 
   /** The facts of one kind. */
-  told<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
-    return this.deeds.flatMap((deed) => (deed.kind === 'told' && isOf(deed.fact, kind) ? [deed.fact] : []))
+  factsOfKind<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
+    return this.effects.flatMap((effect) =>
+      effect.kind === 'told' && isOf(effect.fact, kind) ? [effect.fact] : [],
+    )
   }
 
   /** The log as the terms of its entries, without those in a snapshot. */
   get log(): string {
-    return termsOf(this.server.log)
+    return formatLogTerms(this.server.log)
   }
 
   peer(id: number) {
@@ -136,20 +146,20 @@ export class Bench {
     return peer
   }
 
-  private contextOf(settings: RaftSettings): Context {
+  private contextOf(settings: RaftSettings): RaftContext {
     return {
       now: this.now,
       settings,
       out: {
-        send: (message) => this.deeds.push({ kind: 'sent', message }),
-        fact: (fact) => this.deeds.push({ kind: 'told', fact }),
+        send: (message) => this.effects.push({ kind: 'sent', message }),
+        fact: (fact) => this.effects.push({ kind: 'told', fact }),
         persist: (server) => {
           const { currentTerm, votedFor, log } = server
           if (!this.slowDisk) {
             server.durableIndex = lastIndex(log)
             server.durableTerm = currentTerm
           }
-          this.deeds.push({ kind: 'stored', term: currentTerm, votedFor, log: termsOf(log) })
+          this.effects.push({ kind: 'stored', term: currentTerm, votedFor, log: formatLogTerms(log) })
         },
       },
       electionTimeout: () => micros(this.timeout),
@@ -164,59 +174,59 @@ function isOf<T extends { kind: string }, Kind extends T['kind']>(
   return item.kind === kind
 }
 
-export const follower = (start: Start = {}): Bench => new Bench(start)
+export const follower = (start: TestServerOptions = {}): ServerTestBench => new ServerTestBench(start)
 
 /** A candidate of `start.term`, which must be 1 or more. */
-export function candidate(start: Start = {}): Bench {
-  const bench = new Bench({ ...start, term: (start.term ?? 1) - 1 })
+export function candidate(start: TestServerOptions = {}): ServerTestBench {
+  const bench = new ServerTestBench({ ...start, term: (start.term ?? 1) - 1 })
   const { preVote, reads } = bench.settings
   bench.change({ preVote: false, reads: 'log' }).step({ kind: 'ElectionTimeout' })
-  return bench.change({ preVote, reads }).forget()
+  return bench.change({ preVote, reads }).clearEffects()
 }
 
 /** A server of `start.term` that asks whether it could win the next. */
-export function preCandidate(start: Start = {}): Bench {
-  const bench = new Bench({ ...start, settings: { preVote: true, ...start.settings } })
-  return bench.step({ kind: 'ElectionTimeout' }).forget()
+export function preCandidate(start: TestServerOptions = {}): ServerTestBench {
+  const bench = new ServerTestBench({ ...start, settings: { preVote: true, ...start.settings } })
+  return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
 }
 
 /** The leader of `start.term`, with the votes of the first servers that make a majority. */
-export function leader(start: Start = {}): Bench {
+export function leader(start: TestServerOptions = {}): ServerTestBench {
   const bench = candidate(start)
   const { server } = bench
-  for (const peer of server.peers.slice(0, majorityOf(configuration(server).voters) - 1)) {
+  for (const peer of server.peers.slice(0, majoritySize(currentConfiguration(server).voters) - 1)) {
     bench.receive(voteReply({ from: peer.id, to: server.id, term: server.currentTerm }))
   }
-  return bench.forget()
+  return bench.clearEffects()
 }
 
-export function logOf(terms: string): Log {
+export function logFromTerms(terms: string): Log {
   const log = emptyLog()
-  for (const entry of entriesOf(terms)) append(log, entry)
+  for (const entry of entriesFromTerms(terms)) appendToLog(log, entry)
   return log
 }
 
 /** Entries with these terms, the first at index `from`. An index and a term decide a command, as in any real run. */
-export function entriesOf(terms: string, from = 1): Entry[] {
+export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
   return [...terms].map((digit, i) => {
-    const command: Command = { kind: 'Put', key: 'x', value: `${digit}.${from + i}` }
+    const command: KeyValueCommand = { kind: 'Put', key: 'x', value: `${digit}.${from + i}` }
     return { index: logIndex(from + i), term: term(Number(digit)), command, request: null }
   })
 }
 
 /** What a log with these terms comes to: a snapshot of 100 bytes. */
-export function snapshotOf(
+export function snapshotFromTerms(
   terms: string,
-  configuration: ConfigurationAt = firstConfiguration([1, 2, 3].map(serverId)),
+  configuration: IndexedConfiguration = initialConfiguration([1, 2, 3].map(serverId)),
 ): Snapshot {
-  const last = entriesOf(terms).at(-1)
+  const last = entriesFromTerms(terms).at(-1)
   if (last?.command.kind !== 'Put') throw new Error('a snapshot needs entries')
   const { index: lastIncludedIndex, term: lastIncludedTerm, command } = last
   const store = new Map([[command.key, command.value]])
   return { lastIncludedIndex, lastIncludedTerm, store, sessions: new Map(), configuration, bytes: 100 }
 }
 
-export const termsOf = (log: Log): string =>
+export const formatLogTerms = (log: Log): string =>
   entriesBetween(log, logIndex(1), logIndex(log.length))
     .map((entry) => entry.term)
     .join('')
@@ -224,7 +234,7 @@ export const termsOf = (log: Log): string =>
 /** The last term of a log written as terms; 0 if it is empty. */
 const lastOf = (terms: string): number => Number(terms.at(-1) ?? 0)
 
-interface Ends {
+interface EnvelopeOptions {
   readonly from?: number
   readonly to?: number
   readonly term?: number
@@ -236,7 +246,7 @@ export function requestVote({
   to = 1,
   term: of = 2,
   log = '',
-}: Ends & { log?: string }): RequestVote {
+}: EnvelopeOptions & { log?: string }): RequestVote {
   return {
     kind: 'RequestVote',
     from: serverId(from),
@@ -250,7 +260,7 @@ export function requestVote({
   }
 }
 
-type Vote = Ends & { voteGranted?: boolean; requestTerm?: number }
+type Vote = EnvelopeOptions & { voteGranted?: boolean; requestTerm?: number }
 
 export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, requestTerm = of }: Vote) {
   const reply: RequestVoteReply = {
@@ -266,7 +276,7 @@ export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, 
 }
 
 /** A question of a server with that log; `term` is the one that its election would have. */
-export function preVote(given: Ends & { log?: string }): PreVote {
+export function preVote(given: EnvelopeOptions & { log?: string }): PreVote {
   const { transfer: _, ...request } = requestVote(given)
   return { ...request, kind: 'PreVote' }
 }
@@ -277,12 +287,18 @@ export function preVoteReply({ term: of = 1, requestTerm = of + 1, ...rest }: Vo
 }
 
 /** A leader tells a server to start an election at once. */
-export function timeoutNow({ from = 2, to = 1, term: of = 1 }: Ends): TimeoutNow {
+export function timeoutNow({ from = 2, to = 1, term: of = 1 }: EnvelopeOptions): TimeoutNow {
   const leader = serverId(from)
   return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(of) }
 }
 
-type Append = Ends & { log?: string; prev?: number; count?: number; leaderCommit?: number; rpcId?: number }
+type Append = EnvelopeOptions & {
+  log?: string
+  prev?: number
+  count?: number
+  leaderCommit?: number
+  rpcId?: number
+}
 
 /** What a leader with that log sends: `count` entries after `prev`, by default all of them. */
 export function appendEntries(given: Append): AppendEntries {
@@ -297,7 +313,7 @@ export function appendEntries(given: Append): AppendEntries {
     leaderId: serverId(from),
     prevLogIndex: logIndex(prev),
     prevLogTerm: term(lastOf(log.slice(0, prev))),
-    entries: entriesOf(log.slice(prev, prev + count), prev + 1),
+    entries: entriesFromTerms(log.slice(prev, prev + count), prev + 1),
     leaderCommit: logIndex(leaderCommit),
     rpcId,
   }
@@ -306,7 +322,7 @@ export function appendEntries(given: Append): AppendEntries {
 /** The answer to a request: by default that it was accepted. */
 export function appendReply(
   request: AppendEntries,
-  { term: of = request.term, conflict = null }: Partial<Loose<AppendEntriesReply>> = {},
+  { term: of = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
 ): AppendEntriesReply {
   return {
     kind: 'AppendEntriesReply',
@@ -326,7 +342,7 @@ export function appendReply(
 /** C1 asks for `put x …`. */
 export function clientRequest(
   serial = 1,
-  command: Request = { kind: 'Put', key: 'x', value: '1' },
+  command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },
   { session = null, firstOpen = serial }: { session?: number | null; firstOpen?: number } = {},
 ): ClientRequest {
   return {

@@ -1,40 +1,46 @@
 import { type Micros, micros, millis, type ServerId, serverId, type Term } from '../../base/ids.ts'
-import type { Loose } from '../../raft/testing/test-kit.ts'
+import type { Unbranded } from '../../raft/testing/test-kit.ts'
 import type { Fact } from '../facts.ts'
-import type { Flight } from '../flight.ts'
+import type { InFlightMessage } from '../flight.ts'
 import {
-  type FieldTypes,
-  INTERVENTIONS,
-  type InitialServer,
+  INTERVENTION_SCHEMAS,
+  type InitialServerState,
   type Intervention,
+  type InterventionFieldTypes,
   type ScriptItem,
-  type Setup,
+  type SimulationConfig,
 } from '../script.ts'
-import { type Settings, section5Defaults } from '../settings.ts'
-import type { Happening, Trace } from '../trace.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../settings.ts'
+import type { EventTrigger, SimulationObserver } from '../trace.ts'
 import { World } from '../world.ts'
 
-interface Given {
+interface TestRunOptions {
   readonly seed?: number
   readonly servers?: number
-  readonly settings?: Partial<Loose<Settings>>
+  readonly settings?: Partial<Unbranded<Settings>>
   /** The log of each server, written as the terms of its entries. */
   readonly logs?: readonly string[]
   readonly script?: readonly ScriptItem[]
 }
 
-export function setupOf({ seed = 1, servers = 3, settings, logs, script = [] }: Given = {}): Setup {
+export function createTestConfig({
+  seed = 1,
+  servers = 3,
+  settings,
+  logs,
+  script = [],
+}: TestRunOptions = {}): SimulationConfig {
   const initial = logs === undefined ? null : logs.map(diskOf)
   return {
     seed,
     servers,
-    settings: { ...section5Defaults, ...(settings as Partial<Settings>) },
+    settings: { ...BASIC_CLUSTER_SETTINGS, ...(settings as Partial<Settings>) },
     initial,
     script,
   }
 }
 
-function diskOf(terms: string): InitialServer {
+function diskOf(terms: string): InitialServerState {
   const log = [...terms].map((digit, i) => ({
     term: Number(digit) as Term,
     command: { kind: 'Put', key: 'x', value: `${digit}.${i + 1}` } as const,
@@ -43,45 +49,54 @@ function diskOf(terms: string): InitialServer {
 }
 
 /** One line of a script: at so many milliseconds. */
-export const at = (time: number, act: Loose<Intervention>, skip = 0): ScriptItem => ({
+export const atMillis = (time: number, act: Unbranded<Intervention>, skip = 0): ScriptItem => ({
   at: millis(time),
   skip,
   act: act as Intervention,
 })
 
 /** S1 becomes leader of term 1 soon after the start, whatever the seed. */
-export const firstLeader: readonly ScriptItem[] = [at(1, { kind: 'TimeOut', server: 1 })]
+export const ELECT_S1_SCRIPT: readonly ScriptItem[] = [atMillis(1, { kind: 'TimeOut', server: 1 })]
 
 /** C1 sends `put x …` */
-export const put = (value: string, server: number | null = 1): Loose<Intervention> => ({
+export const putIntervention = (value: string, server: number | null = 1): Unbranded<Intervention> => ({
   kind: 'Command',
   server,
   command: { kind: 'Put', key: 'x', value },
 })
 
-export const KINDS = Object.keys(INTERVENTIONS) as Intervention['kind'][]
+export const ALL_INTERVENTION_KINDS = Object.keys(INTERVENTION_SCHEMAS) as Intervention['kind'][]
 
 /** Gives a value for each type of field; `undefined` where there is nothing to name. */
-export type FieldMakers = { readonly [Type in keyof FieldTypes]: () => FieldTypes[Type] | undefined }
+export type InterventionFieldFactories = {
+  readonly [Type in keyof InterventionFieldTypes]: () => InterventionFieldTypes[Type] | undefined
+}
 
 /** An intervention whose fields are made one after the other; `undefined` if one of them cannot be. */
-export function interventionOf(kind: Intervention['kind'], make: FieldMakers): Intervention | undefined {
-  const fields = Object.entries(INTERVENTIONS[kind][1]).map(([name, type]) => [name, make[type]()])
+export function buildIntervention(
+  kind: Intervention['kind'],
+  make: InterventionFieldFactories,
+): Intervention | undefined {
+  const fields = Object.entries(INTERVENTION_SCHEMAS[kind][1]).map(([name, type]) => [name, make[type]()])
   if (fields.some(([, value]) => value === undefined)) return undefined
   return { kind, ...Object.fromEntries(fields) }
 }
 
 /** A run with everything written down. */
-export class Run implements Trace {
+export class ObservedRun implements SimulationObserver {
   readonly world: World
   readonly facts: { readonly at: Micros; readonly fact: Fact }[] = []
-  readonly flights: Flight[] = []
-  readonly ends: { readonly at: Micros; readonly flight: Flight; readonly how: 'arrived' | 'lost' }[] = []
-  readonly events: { readonly at: Micros; readonly cause: number; readonly what: Happening }[] = []
+  readonly flights: InFlightMessage[] = []
+  readonly ends: {
+    readonly at: Micros
+    readonly flight: InFlightMessage
+    readonly how: 'arrived' | 'lost'
+  }[] = []
+  readonly events: { readonly at: Micros; readonly cause: number; readonly what: EventTrigger }[] = []
 
-  constructor(given: Given = {}) {
-    this.world = new World(setupOf(given))
-    this.world.trace = this
+  constructor(given: TestRunOptions = {}) {
+    this.world = new World(createTestConfig(given))
+    this.world.observer = this
   }
 
   /** Runs everything up to and including a time in milliseconds. */
@@ -91,7 +106,7 @@ export class Run implements Trace {
   }
 
   /** The facts of one kind. */
-  told<Kind extends Fact['kind']>(kind: Kind): (Fact & { kind: Kind })[] {
+  factsOfKind<Kind extends Fact['kind']>(kind: Kind): (Fact & { kind: Kind })[] {
     return this.facts.flatMap(({ fact }) => (isOf(fact, kind) ? [fact] : []))
   }
 
@@ -116,7 +131,7 @@ export class Run implements Trace {
     return this.world.hosts.filter(({ server, up }) => up && server.role === 'leader').map(({ id }) => id)
   }
 
-  event(_: number, when: Micros, cause: number, what: Happening): void {
+  event(_: number, when: Micros, cause: number, what: EventTrigger): void {
     this.events.push({ at: when, cause, what })
   }
 
@@ -124,11 +139,11 @@ export class Run implements Trace {
     this.facts.push({ at: this.world.now, fact })
   }
 
-  sent(flight: Flight): void {
+  sent(flight: InFlightMessage): void {
     this.flights.push(flight)
   }
 
-  ended(flight: Flight, how: 'arrived' | 'lost'): void {
+  ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void {
     this.ends.push({ at: micros(this.world.now), flight, how })
   }
 

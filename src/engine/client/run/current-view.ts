@@ -1,4 +1,4 @@
-import { type Micros, MOST_SERVERS } from '../../../core/base/ids.ts'
+import { MAX_SERVERS, type Micros } from '../../../core/base/ids.ts'
 import {
   countScenarioServers,
   ENGINE_VERSION,
@@ -64,6 +64,6 @@ export function viewAt(
 function existing(selection: ScenarioSelection | null, scenario: Scenario): ScenarioSelection | null {
   if (selection === null) return null
   const { server, message } = { server: 0, message: { from: 0, to: 0 }, ...selection }
-  const named = [server, message.from, message.to].filter((id) => id <= MOST_SERVERS)
+  const named = [server, message.from, message.to].filter((id) => id <= MAX_SERVERS)
   return Math.max(...named) <= countScenarioServers(scenario) ? selection : null
 }

@@ -1,12 +1,12 @@
 import { countWhile } from '../../../core/base/count-while.ts'
-import { Records } from '../../../core/simulation/records.ts'
+import { RunRecords } from '../../../core/simulation/records.ts'
 import type { News } from '../../protocol/protocol.ts'
 
 /**
  * The page's mirror of what the worker has on record. It is changed in place, sixty times a second: whoever draws from it
  * looks at `version`.
  */
-export class Mirror extends Records {
+export class Mirror extends RunRecords {
   /** Up to where the history is known, in µs. */
   knownTo = 0
   /** Rises with every change. */
@@ -25,15 +25,15 @@ export class Mirror extends Records {
   take(news: News): void {
     const { from, changed } = news
     if (from < this.upTo || changed.length > 0) this.rewrites++
-    this.cutTo(from)
+    this.truncateFrom(from)
     for (const record of news.messages) this.messages.push(record)
     for (const condition of news.conditions) this.conditions.push(condition)
     for (const fact of news.facts) this.facts.push(fact)
     for (const record of changed) {
-      const place = this.placeOf(record.serial)
+      const place = this.indexOfMessage(record.serial)
       if (place >= 0) this.messages[place] = record
     }
-    this.forget()
+    this.evictOldest()
     this.number = news.number
     this.upTo = news.upTo
     this.knownTo = news.knownTo

@@ -1,7 +1,7 @@
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { draw, Purpose } from '../../../core/base/random.ts'
+import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
-import { interventionOf, KINDS } from '../../../core/simulation/testing/test-kit.ts'
+import { ALL_INTERVENTION_KINDS, buildIntervention } from '../../../core/simulation/testing/test-kit.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 
 /** The draws of one random run, in their order. */
@@ -14,7 +14,7 @@ export class Dice {
   }
 
   below(limit: number): number {
-    return draw(this.seed, Purpose.ClientChoice, 99, this.n++) % limit
+    return randomUint32(this.seed, RandomPurpose.ClientChoice, 99, this.n++) % limit
   }
 
   pick<T>(things: readonly T[]): T {
@@ -26,7 +26,7 @@ const slow = { latencyMin: 1 as Micros, latencyMax: 3000 as Micros, loss: 0 }
 
 /** Some intervention that the page offers at a moment. */
 export function anyAct(dice: Dice, frame: Frame): Intervention {
-  const kind = dice.pick(KINDS)
+  const kind = dice.pick(ALL_INTERVENTION_KINDS)
   const { flights, clients } = frame
   const servers = serversFor(kind, dice, frame)
   const members = [[], servers.slice(0, 1)]
@@ -36,7 +36,7 @@ export function anyAct(dice: Dice, frame: Frame): Intervention {
   )
   const open = clients.flatMap(({ id, open: operations }) => operations.map(({ serial }) => ({ id, serial })))
   const operation = open.length === 0 ? undefined : dice.pick(open)
-  const act = interventionOf(kind, {
+  const act = buildIntervention(kind, {
     server: () => servers.shift(),
     anyServer: () => dice.pick([null, ...servers]),
     servers: () => members.shift(),

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { decodeScenarioLink } from '../../../core/scenario/link.ts'
 import { validateScenario } from '../../../core/scenario/validate.ts'
-import { defaultSettings, type Settings } from '../../../core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../../core/simulation/settings.ts'
 import type { SearchJob, SearchReport } from './search-messages.ts'
 import { Searching } from './searching.ts'
 
@@ -10,7 +10,7 @@ type Task = Extract<SearchJob, { kind: 'search' }>
 
 const task = (settings: Partial<Settings>, rest: Partial<Task> = {}): Task => ({
   kind: 'search',
-  settings: { ...defaultSettings, ...settings },
+  settings: { ...DEFAULT_SETTINGS, ...settings },
   clocks: [],
   wanted: 'best',
   seed: 1,

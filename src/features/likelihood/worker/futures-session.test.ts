@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../../core/base/ids.ts'
-import { firstLeader, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
 import { LikelihoodWorkerSession } from './futures-session.ts'
 
 test('a worker answers each job once, and two workers agree', () => {
-  const setup = setupOf({ settings: { noOp: true }, script: firstLeader })
+  const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
   const heard = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
     session.do({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
     session.do({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),

@@ -3,14 +3,14 @@ import { OutcomeSampler, type SampleBatch, type SampleBatchResult } from '../../
 import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import type { Setup } from '../../../core/simulation/script.ts'
+import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
 /** What the page tells a worker that tries futures. */
 export type LikelihoodWorkerRequest =
   /** Begin with this scenario, whose history is looked at up to a time. */
   | {
       readonly kind: 'begin'
-      readonly setup: Setup
+      readonly setup: SimulationConfig
       readonly outcome: SampledOutcome
       readonly until: Micros
     }

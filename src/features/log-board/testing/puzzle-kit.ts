@@ -6,7 +6,7 @@ import { findBoardHistory } from '../../../analysis/log-board/past.ts'
 import { randomWalk } from '../../../analysis/log-board/testing/wander-kit.ts'
 import { encodeBoardForUrl } from '../../../content/log-board/board-text.ts'
 import { term } from '../../../core/base/ids.ts'
-import { drawBetween, Purpose } from '../../../core/base/random.ts'
+import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 
 /** How many puzzles there are, and in which places the logs are impossible: now and then, and not in a row. */
 const PUZZLE_COUNT = 20
@@ -47,7 +47,7 @@ export function generateLogPuzzles(): string[] {
 }
 
 function boardFor(seed: number): LogBoardState {
-  const pick = (what: number, max: number) => drawBetween(seed, Purpose.Search, 2, what, 0, max)
+  const pick = (what: number, max: number) => randomIntBetween(seed, RandomPurpose.Search, 2, what, 0, max)
   const { board } = randomWalk(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
   const latest = Math.max(0, ...board.flatMap(({ log }) => log))
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1

@@ -1,5 +1,5 @@
 import { toPlainText } from '../../../content/narration/sentence.ts'
-import { commandText } from '../../../core/raft/format-command.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
 import { type ReportData, SequenceDiagram } from './Diagram.tsx'
@@ -83,7 +83,7 @@ function ServerRow({ server }: { server: ServerFrame }) {
       <td>
         {entries.map((entry, i) => (
           <span key={i} className="entry">
-            <b>{entry.term}</b> {commandText(entry.command)}
+            <b>{entry.term}</b> {formatEntryPayload(entry.command)}
           </span>
         ))}
       </td>

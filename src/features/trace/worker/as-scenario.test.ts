@@ -4,30 +4,35 @@ import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
 import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { validateScenario } from '../../../core/scenario/validate.ts'
-import { runTo } from '../../../core/simulation/position.ts'
-import type { Setup } from '../../../core/simulation/script.ts'
-import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { advanceWorldTo } from '../../../core/simulation/position.ts'
+import type { SimulationConfig } from '../../../core/simulation/script.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { convertTraceToScenario } from './as-scenario.ts'
 
-const original = setupOf({
+const original = createTestConfig({
   servers: 3,
   script: [
-    ...firstLeader,
-    at(100, put('1')),
-    at(150, { kind: 'Isolate', server: 3 }),
-    at(160, put('2')),
-    at(300, { kind: 'Heal' }),
-    at(400, { kind: 'Crash', server: 2 }),
-    at(450, { kind: 'Restart', server: 2 }),
+    ...ELECT_S1_SCRIPT,
+    atMillis(100, putIntervention('1')),
+    atMillis(150, { kind: 'Isolate', server: 3 }),
+    atMillis(160, putIntervention('2')),
+    atMillis(300, { kind: 'Heal' }),
+    atMillis(400, { kind: 'Crash', server: 2 }),
+    atMillis(450, { kind: 'Restart', server: 2 }),
   ],
 })
 
-function replayOf(setup: Setup): TraceReplay {
+function replayOf(setup: SimulationConfig): TraceReplay {
   const world = new World(setup)
   const writer = new InMemoryTraceWriter(world)
-  world.trace = writer
-  runTo(world, millis(600), null)
+  world.observer = writer
+  advanceWorldTo(world, millis(600), null)
   writer.end()
   const reading = new TraceParser()
   for (const line of writer.lines) reading.take(line)
@@ -36,15 +41,15 @@ function replayOf(setup: Setup): TraceReplay {
 
 test('the servers take snapshots of as many entries', () => {
   const { settings, script } = original
-  const compacting = setupOf({ settings: { ...settings, snapshotAt: 2 }, script })
+  const compacting = createTestConfig({ settings: { ...settings, snapshotAt: 2 }, script })
   expect(convertTraceToScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
   expect(convertTraceToScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
 })
 
 test('a change of members is noticed, though a trace does not say who they are', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
-  const script = [...firstLeader, at(100, change)]
-  expect(convertTraceToScenario(replayOf(setupOf({ script }))).changesMembers).toBe(true)
+  const script = [...ELECT_S1_SCRIPT, atMillis(100, change)]
+  expect(convertTraceToScenario(replayOf(createTestConfig({ script }))).changesMembers).toBe(true)
 })
 
 test('the same faults and commands at the same times lead a correct Raft to the same logs', () => {
@@ -60,7 +65,7 @@ test('the same faults and commands at the same times lead a correct Raft to the 
     'Restart',
   ])
   const again = new World(scenario)
-  runTo(again, millis(600), null)
+  advanceWorldTo(again, millis(600), null)
   const logs = again.hosts.map(({ server }) => server.log.buffer.map(({ command }) => command))
   expect(logs[0]).toMatchObject([{ kind: 'NoOp' }, { kind: 'Put', value: '1' }, { kind: 'Put', value: '2' }])
   expect(logs).toEqual([logs[0], logs[0], logs[0]])

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../analysis/trace/event.ts'
 import type { ReplayMessage } from '../../../analysis/trace/playing/carried.ts'
 import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
-import type { Command } from '../../../core/raft/commands.ts'
+import type { KeyValueCommand } from '../../../core/raft/commands.ts'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '../../../core/scenario/scenario.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
@@ -81,7 +81,7 @@ function restartInterventions(replay: TraceReplay, node: number, step: number): 
 }
 
 /** The commands of another program mean nothing here. Those that read like `x←3` or `x=3` stay as they are. */
-function commandOf(text: string, step: number): Command {
+function commandOf(text: string, step: number): KeyValueCommand {
   const [, key, set] = /^([\w-]{1,16})\s*(?:←|=)\s*([\w-]{1,16})$/.exec(text) ?? []
   if (key !== undefined && set !== undefined) return { kind: 'Put', key, value: set }
   return { kind: 'Put', key: 'x', value: /^[\w-]{1,16}$/.test(text) ? text : String(step) }

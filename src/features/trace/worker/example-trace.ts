@@ -11,7 +11,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../../core/scenario/script-builders.ts'
-import { runTo } from '../../../core/simulation/position.ts'
+import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 
 /** S3 misses an entry and is elected all the same, because voters do not compare logs. */
@@ -36,8 +36,8 @@ export function generateExampleTrace(): string {
   const world = new World(FAULTY_SCENARIO)
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
-  world.trace = writer
-  runTo(world, millis(500), null)
+  world.observer = writer
+  advanceWorldTo(world, millis(500), null)
   writer.end()
   return lines.join('')
 }

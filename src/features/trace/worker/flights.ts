@@ -4,8 +4,8 @@ import { toPeerMessage } from '../../../analysis/trace/playing/message.ts'
 import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import { type MessageRecord, recordOf } from '../../../core/simulation/columns.ts'
-import { type Flight, WHOLE_WAY } from '../../../core/simulation/flight.ts'
+import { type MessageRecord, toMessageRecord } from '../../../core/simulation/columns.ts'
+import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/flight.ts'
 
 const BLOCK_SIZE = 64
 
@@ -15,7 +15,7 @@ export class InFlightMessageIndex {
   /** The latest end among the messages of each block. */
   private readonly ends: number[] = []
   /** Those that were on their way at the moment asked for last: they stay the same objects. */
-  private cache = new Map<number, Flight>()
+  private cache = new Map<number, InFlightMessage>()
 
   constructor(replay: TraceReplay) {
     this.replay = replay
@@ -26,10 +26,13 @@ export class InFlightMessageIndex {
   }
 
   /** Those that are on their way when so many steps are over, the first to end first; and when the next one changes by itself. */
-  at(eventCount: number, time: number): { readonly flights: readonly Flight[]; readonly until: number } {
+  at(
+    eventCount: number,
+    time: number,
+  ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
     const { messages } = this.replay
     const sent = countWhile(messages, ({ after }) => after < eventCount)
-    const known = new Map<number, Flight>()
+    const known = new Map<number, InFlightMessage>()
     let until = Number.POSITIVE_INFINITY
     for (let block = 0; block * BLOCK_SIZE < sent; block++) {
       if ((this.ends[block] ?? 0) < time) continue
@@ -50,7 +53,7 @@ export class InFlightMessageIndex {
 }
 
 /** `null` for what the core does not know. */
-export function toInFlightMessage(replay: TraceReplay, serial: number): Flight | null {
+export function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
     serial
   ] as ReplayMessage
@@ -74,7 +77,7 @@ export function toInFlightMessage(replay: TraceReplay, serial: number): Flight |
     seq: serial,
     copies: 0,
     legAt: Math.round(sentAt) as Micros,
-    legFrom: isUnsent ? WHOLE_WAY / 2 : 0,
+    legFrom: isUnsent ? ARRIVAL_PROGRESS / 2 : 0,
     arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
     lossPlace: 0,
     lost: isLost ? 'Loss' : null,
@@ -85,7 +88,7 @@ export function replayMessageRecord(replay: TraceReplay, serial: number): Messag
   const flight = toInFlightMessage(replay, serial)
   if (flight === null) return null
   const { sent, arrived } = replay.messages[serial] as ReplayMessage
-  const record = recordOf(flight)
+  const record = toMessageRecord(flight)
   if (arrived < 0) return { ...record, lost: false, unseen: 'arrival' }
   return sent < 0 ? { ...record, unseen: 'sending' } : record
 }

@@ -6,9 +6,9 @@ import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { shortenServerNames } from '../../../analysis/trace/playing/shown-names.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
-import { weightOf } from '../../../core/simulation/notable.ts'
-import type { Position } from '../../../core/simulation/position.ts'
-import { section5Defaults } from '../../../core/simulation/settings.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
+import type { RunPosition } from '../../../core/simulation/position.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type {
   Answers,
   Frame,
@@ -131,7 +131,7 @@ export class TraceReplaySession implements RecordedSource {
       cuts: [],
       links: [],
       clients: [],
-      settings: section5Defaults,
+      settings: BASIC_CLUSTER_SETTINGS,
       firstLogIndex: first,
       happened:
         facts.length === 0
@@ -150,7 +150,7 @@ export class TraceReplaySession implements RecordedSource {
     }
   }
 
-  private stepsAt(position: Position): number {
+  private stepsAt(position: RunPosition): number {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.events))
     const { at, skip } = position
@@ -176,7 +176,7 @@ export class TraceReplaySession implements RecordedSource {
     const facts = deriveReplayFacts(this.replay, step)
     switch (what) {
       case 'beat':
-        return facts.some((fact) => weightOf(fact) === 'beat')
+        return facts.some((fact) => factImportance(fact) === 'beat')
       case 'election':
         return facts.some(({ kind }) => kind === 'BecameLeader')
       case 'commit':

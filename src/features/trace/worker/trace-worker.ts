@@ -1,5 +1,5 @@
 import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
-import { type Micros, MOST_SERVERS } from '../../../core/base/ids.ts'
+import { MAX_SERVERS, type Micros } from '../../../core/base/ids.ts'
 import { createRequestDispatcher } from '../../../engine/worker/dispatcher.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import { LineIndexedFile } from './file-lines.ts'
@@ -19,7 +19,7 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     const recording = await parseTraceFile(lines, (share) => respond({ kind: 'progress', share }))
     const { names, events } = recording
     // The stage has no room for more.
-    const canPlay = events.length > 0 && names.length <= MOST_SERVERS
+    const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(recording), lines) : null
     if (session !== null && port !== undefined) {
       port.onmessage = createRequestDispatcher(session, (reply) => port.postMessage(reply))

@@ -2,18 +2,18 @@ import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
 import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { weightOf } from '../../../core/simulation/notable.ts'
-import { RECORDS, Records } from '../../../core/simulation/records.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
+import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/records.ts'
 import type { Written } from '../../../engine/worker/telling.ts'
 import { replayMessageRecord } from './flights.ts'
 
 /** How many steps before a place are written down with it, and how many after it. */
 const EVENTS_BEFORE = 3000
 /** With more, the place itself could be forgotten. */
-const EVENTS_AFTER = RECORDS / 2
+const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
 /** What the page is told of a recorded run: what happened around one place in it. */
-export class ReplayRecordWindow extends Records implements Written {
+export class ReplayRecordWindow extends RunRecords implements Written {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay
@@ -50,13 +50,13 @@ export class ReplayRecordWindow extends Records implements Written {
       this.writeStep(this.end)
       this.end++
     }
-    this.forget()
+    this.evictOldest()
     return true
   }
 
   private writeStep(step: number): void {
     for (const fact of deriveReplayFacts(this.replay, step))
-      if (weightOf(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
+      if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
     while ((this.replay.messages[this.next]?.after ?? Infinity) <= step) this.writeMessage(this.next++)
   }
 

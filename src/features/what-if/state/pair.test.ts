@@ -2,13 +2,13 @@ import { afterEach, expect, test } from 'vitest'
 import { compareRunsUntil } from '../../../analysis/compare/course.ts'
 import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
-import { votersOf } from '../../../core/raft/configuration.ts'
+import { listVoters } from '../../../core/raft/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/log.ts'
-import { configuration } from '../../../core/raft/server.ts'
+import { currentConfiguration } from '../../../core/raft/server.ts'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import { at, firstLeader } from '../../../core/simulation/testing/test-kit.ts'
+import { atMillis, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
@@ -114,7 +114,7 @@ function statesAt({ scenario }: RunState, ms: number) {
     const peers = role === 'follower' ? [] : server.peers
     const known = peers.map(({ id, nextIndex, matchIndex, vote }) => [id, nextIndex, matchIndex, vote])
     const state = [role, currentTerm, votedFor, commitIndex, lastApplied, up && electionDue, known]
-    const members = votersOf(configuration(server))
+    const members = listVoters(currentConfiguration(server))
     return JSON.stringify([up, paused, state, members, snapshot?.lastIncludedIndex])
   })
   const logs = hosts.map(({ server: { log } }) =>
@@ -209,8 +209,8 @@ test('what is tried becomes the scenario in one step, which can be undone', asyn
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
-  const original = { ...DEFAULT_SCENARIO, seed, script: firstLeader }
-  const changed = { ...original, script: [...firstLeader, ...changes] }
+  const original = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
+  const changed = { ...original, script: [...ELECT_S1_SCRIPT, ...changes] }
   const { times, lags } = compareRunsUntil(original, changed, millis(500))
   const [own, other] = [await runOf(original), await runOf(changed)]
   const shown = new Set<string>()
@@ -228,13 +228,13 @@ test.each([1, 2])('one lost vote request changes only the timing (seed %i)', asy
   const shown: string[] = []
   for (const to of [2, 3, 4, 5])
     shown.push(
-      ...(await outcomesWith(seed, at(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
+      ...(await outcomesWith(seed, atMillis(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
     )
   expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
   expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
 })
 
 test('a commit that one run never reaches is a different outcome', async () => {
-  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, at(42, { kind: 'Isolate', server: 1 }))
+  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, atMillis(42, { kind: 'Isolate', server: 1 }))
   expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
 })

@@ -1,7 +1,7 @@
 import { CopyPlus, FastForward, Hourglass, Trash2 } from 'lucide-react'
 import { memo } from 'react'
 import { millis } from '../../../core/base/ids.ts'
-import type { MessageName } from '../../../core/simulation/script.ts'
+import type { MessageId } from '../../../core/simulation/script.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
@@ -12,7 +12,7 @@ import './flight-actions.css'
 const MESSAGE_DELAY = millis(50)
 
 interface Props {
-  readonly message: MessageName
+  readonly message: MessageId
   /** With words beside the icons. */
   readonly showLabels?: boolean
 }
@@ -21,7 +21,7 @@ interface Props {
 export const MessageActions = memo(function FlightActions({ message, showLabels = false }: Props) {
   const run = useRun()
   const { from, to, n, copy } = message
-  const name: MessageName = { from, to, n, copy }
+  const name: MessageId = { from, to, n, copy }
   const actions = [
     { label: 'Deliver now', icon: <FastForward />, deed: () => act(run, { kind: 'Deliver', message: name }) },
     {

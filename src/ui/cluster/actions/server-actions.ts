@@ -15,7 +15,7 @@ import {
   UserMinus,
   UserPlus,
 } from 'lucide-react'
-import { type Micros, millis, nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
@@ -59,7 +59,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'pause',
       label: state === 'paused' ? 'Resume' : 'Pause',
       icon: state === 'paused' ? CirclePlay : CirclePause,
-      whyNot: isDown ? `${nameOf(id)} is down.` : null,
+      whyNot: isDown ? `${formatNodeName(id)} is down.` : null,
       does: () => act(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
     },
     {
@@ -82,7 +82,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
     {
       kind: 'command',
       label: 'Send a command',
-      fullLabel: `Send a command to ${nameOf(id)}`,
+      fullLabel: `Send a command to ${formatNodeName(id)}`,
       icon: Terminal,
       hotkey: shortcutHint('tool.command'),
       whyNot: null,
@@ -94,7 +94,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: Crown,
       whyNot: whyNoTransfer(server),
       does: heirsOf(server).map((to) => ({
-        label: nameOf(to),
+        label: formatNodeName(to),
         holds: null,
         does: () => act(run, { kind: 'Transfer', server: id, to }),
       })),
@@ -107,7 +107,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: Scissors,
       whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
       does: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
-        label: `${nameOf(from)} → ${nameOf(to)}`,
+        label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
         holds: isCut,
         does: () => act(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
       })),

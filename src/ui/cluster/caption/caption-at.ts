@@ -1,6 +1,6 @@
 import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { weightOf } from '../../../core/simulation/notable.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
 import type { Mirror } from '../../../engine/client/run/records.ts'
 
 /**
@@ -24,4 +24,4 @@ export function findCaptionFact(
 }
 
 const isNotable = (record: FactRecord | undefined): boolean =>
-  record !== undefined && weightOf(record.fact) === 'beat'
+  record !== undefined && factImportance(record.fact) === 'beat'

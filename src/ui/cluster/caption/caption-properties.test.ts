@@ -6,15 +6,15 @@ import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
-import { draw, Purpose } from '../../../core/base/random.ts'
+import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
 import { RunChecker } from '../../../core/check/judges.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '../../../core/check/testing/plans-kit.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../../core/check/testing/test-kit.ts'
 import { type Log, lastTerm, termAt } from '../../../core/raft/log.ts'
-import { configuration } from '../../../core/raft/server.ts'
+import { currentConfiguration } from '../../../core/raft/server.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { History } from '../../../core/simulation/history.ts'
+import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import type { News } from '../../../engine/protocol/protocol.ts'
@@ -57,7 +57,7 @@ const agree = (m: OracleContext, a: Host, b: Host, index: number) =>
   termIn(m, a.server.log, index) === termIn(m, b.server.log, index)
 
 function majority(m: OracleContext, { server }: Host, counts: (host: Host) => boolean): boolean {
-  const { voters, next } = configuration(server)
+  const { voters, next } = currentConfiguration(server)
   return [voters, next ?? voters].every((set) => 2 * set.map(m.host).filter(counts).length > set.length)
 }
 
@@ -90,11 +90,11 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/still has its log/, (m) => m.self.server.log.length > 0],
   [
     /is not a member yet/,
-    (m) => m.world.hosts.every(({ server }) => !configuration(server).voters.includes(m.self.id)),
+    (m) => m.world.hosts.every(({ server }) => !currentConfiguration(server).voters.includes(m.self.id)),
   ],
-  [/It is no longer a member/, (m) => !configuration(m.self.server).voters.includes(m.self.id)],
-  [/needs two majorities/, (m) => configuration(m.self.server).next !== null],
-  [/counts three members/, (m) => configuration(m.self.server).voters.length === 3],
+  [/It is no longer a member/, (m) => !currentConfiguration(m.self.server).voters.includes(m.self.id)],
+  [/needs two majorities/, (m) => currentConfiguration(m.self.server).next !== null],
+  [/counts three members/, (m) => currentConfiguration(m.self.server).voters.length === 3],
   [/All servers can reach/, (m) => m.world.hosts.every((a) => m.world.hosts.every((b) => reaches(m, a, b)))],
   [/network is split/, (m) => m.world.hosts.some((a) => !reaches(m, a, m.host(1)))],
   [/cannot reach the other/, (m) => m.world.hosts.every((a) => a === m.self || !reaches(m, m.self, a))],
@@ -174,7 +174,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
   for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const trial = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
-    const history: Judged = new History(trial.setup, (world) => new RunChecker(world))
+    const history: Judged = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
     const committed = new Map<number, number>()
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {
@@ -183,7 +183,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
       for (const { server } of world.hosts)
         for (let index = committed.size + 1; index <= server.commitIndex; index++)
           committed.set(index, termAt(server.log, logIndex(index)))
-      const random = (n: number) => draw(seed, Purpose.ClientChoice, events, n)
+      const random = (n: number) => randomUint32(seed, RandomPurpose.ClientChoice, events, n)
       if (random(0) % 6 !== 0) continue
       const { facts, messages } = recording
       const sentTo = messages

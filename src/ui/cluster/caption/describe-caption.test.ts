@@ -4,9 +4,14 @@ import { toPlainText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { RunChecker } from '../../../core/check/judges.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { History } from '../../../core/simulation/history.ts'
+import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import { at, firstLeader, put, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
 import type { News } from '../../../engine/protocol/protocol.ts'
 import { frameOf } from '../../../engine/worker/frame.ts'
 import type { Judged } from '../../../engine/worker/safety-frame.ts'
@@ -15,9 +20,9 @@ import { describeCaption } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
-  const script = [...firstLeader, at(100, put('1')), ...faults]
-  const setup = setupOf({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
-  const history: Judged = new History(setup, (world) => new RunChecker(world))
+  const script = [...ELECT_S1_SCRIPT, atMillis(100, putIntervention('1')), ...faults]
+  const setup = createTestConfig({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
+  const history: Judged = new SimulationHistory(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
@@ -42,20 +47,22 @@ test('a command that half of the servers have stored cannot be lost', () => {
 test('a caption that no longer holds is marked as past', () => {
   const { record, caption } = play(50, 3)
   expect(caption).toContain('S1 leads now.')
-  expect(describeCaption(record, play(105, 3, at(101, { kind: 'Crash', server: 1 })).frame)).toMatchObject({
+  expect(
+    describeCaption(record, play(105, 3, atMillis(101, { kind: 'Crash', server: 1 })).frame),
+  ).toMatchObject({
     headline: expect.stringMatching(/^Earlier: S1 was elected/),
     event: expect.stringMatching(/^At 21.0 ms: /),
   })
 })
 
 test('an entry stays committed when the only server that knew it crashes', () => {
-  const { caption, events } = play(1000, 5, at(135, { kind: 'Crash', server: 1 }))
+  const { caption, events } = play(1000, 5, atMillis(135, { kind: 'Crash', server: 1 }))
   expect(caption).toBe('Entry 1 is committed. No running server knows that.')
   expect(events).not.toContain('cannot commit')
 })
 
 test('messages are reported as sent only once the disk has released them', () => {
-  const slowDisk = at(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
+  const slowDisk = atMillis(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
   const { caption, events } = play(185, 3, slowDisk)
   expect(caption).toContain('It is waiting for the disk.')
   const sinceAppend = events.slice(events.indexOf('S1 appended'))
@@ -65,7 +72,7 @@ test('messages are reported as sent only once the disk has released them', () =>
 })
 
 describe('a follower whose disk is wiped', () => {
-  const wipe = at(400, { kind: 'RestartWithout', server: 3, loses: 'disk' })
+  const wipe = atMillis(400, { kind: 'RestartWithout', server: 3, loses: 'disk' })
 
   test('is not said to keep its log', () => {
     const { caption, events } = play(400, 3, wipe)
@@ -78,6 +85,8 @@ describe('a follower whose disk is wiped', () => {
     expect(caption).toBe('S1 still counts entries that S3 lost. A new election would end that.')
     expect(events).toContain('ignored S3’s refusal: matchIndex 1 still counts entries that S3 has lost')
     expect(frame.servers[2]?.lastIndex).toBe(0)
-    expect(play(2200, 3, wipe, at(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex).toBe(1)
+    expect(
+      play(2200, 3, wipe, atMillis(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex,
+    ).toBe(1)
   })
 })

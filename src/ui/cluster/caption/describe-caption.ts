@@ -7,7 +7,7 @@ import {
 } from '../../../analysis/queries/cluster.ts'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeDuration } from '../../../content/narration/sentence.ts'
-import { type LogIndex, nameOf, type ServerId, type Term } from '../../../core/base/ids.ts'
+import { formatNodeName, type LogIndex, type ServerId, type Term } from '../../../core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/configuration.ts'
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
@@ -237,7 +237,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
   )
-    return `But a leader was elected after ${nameOf(id)}.`
+    return `But a leader was elected after ${formatNodeName(id)}.`
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
     return 'It is waiting for the disk.'
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.

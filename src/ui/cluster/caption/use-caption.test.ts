@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import type { Loose } from '../../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../../core/raft/testing/test-kit.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { Run } from '../../../engine/client/run/run.ts'
@@ -27,7 +27,7 @@ afterAll(() => {
 })
 
 /** The next event of a run that plays. */
-function playEvent(event: number, fact: Loose<Fact>): void {
+function playEvent(event: number, fact: Unbranded<Fact>): void {
   run.records.facts.push({ event, at: event, cause: -1, fact } as unknown as FactRecord)
   run.state.setState({ frame: { events: event + 1, epoch: 0, servers: [] } as unknown as Frame })
   vi.advanceTimersByTime(60)

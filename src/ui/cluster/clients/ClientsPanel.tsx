@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { nameOf, type ServerId, serverId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { ClientFrame, Frame } from '../../../engine/protocol/protocol.ts'
 import { useCalm } from '../../hooks/run-context.ts'
 import { CommandBox } from './CommandBox.tsx'
@@ -39,11 +39,11 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientFrame }) 
           onChange={({ target }) => setTo(target.value === '' ? null : serverId(Number(target.value)))}
         >
           <option value="">
-            {client.leader === null ? 'any server' : `the leader it knows, ${nameOf(client.leader)}`}
+            {client.leader === null ? 'any server' : `the leader it knows, ${formatNodeName(client.leader)}`}
           </option>
           {frame.servers.map(({ id }) => (
             <option key={id} value={id}>
-              {nameOf(id)}
+              {formatNodeName(id)}
             </option>
           ))}
         </select>
@@ -69,14 +69,16 @@ function SteadyClient({ frame, client }: { frame: Frame; client: ClientFrame }) 
 }
 
 function KnownLeader({ client: { leader } }: { client: ClientFrame }) {
-  return <small>{leader === null ? 'knows no leader' : `thinks ${nameOf(leader)} is the leader`}</small>
+  return (
+    <small>{leader === null ? 'knows no leader' : `thinks ${formatNodeName(leader)} is the leader`}</small>
+  )
 }
 
 function OperationList({ client, none }: { client: ClientFrame; none: string }) {
   const { open, done } = client
   if (open.length + done.length === 0) return <p className="clients-none">{none}</p>
   return (
-    <ol className="clients-operations" aria-label={`Commands of ${nameOf(client.id)}`}>
+    <ol className="clients-operations" aria-label={`Commands of ${formatNodeName(client.id)}`}>
       {open.map((operation) => (
         <OperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}

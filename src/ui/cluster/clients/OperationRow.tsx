@@ -1,8 +1,8 @@
 import { memo } from 'react'
 import { unreachable } from '../../../core/base/assert.ts'
-import { type ClientId, nameOf } from '../../../core/base/ids.ts'
-import { commandWords, resultText } from '../../../core/raft/format-command.ts'
-import type { Operation } from '../../../core/simulation/clients.ts'
+import { type ClientId, formatNodeName } from '../../../core/base/ids.ts'
+import { formatClientCommand, formatCommandResult } from '../../../core/raft/format-command.ts'
+import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import { act } from '../../../services/actions/edit.ts'
 import { goToEvents } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
@@ -13,7 +13,7 @@ import { isStaleRead } from './is-stale.ts'
 
 interface OperationRowProps {
   readonly client: ClientId
-  readonly operation: Operation
+  readonly operation: ClientOperation
 }
 
 /** One command of a client, from its first try to its answer. */
@@ -26,7 +26,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
       <span className="operation-mark" aria-hidden="true">
         {STATUS_SYMBOLS[state]}
       </span>
-      <span className="mono operation-command">{commandWords(command)}</span>
+      <span className="mono operation-command">{formatClientCommand(command)}</span>
       <span className="operation-state">
         <OperationStatus client={client} operation={operation} />
       </span>
@@ -64,7 +64,7 @@ function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
   )
 }
 
-const STATUS_SYMBOLS: Readonly<Record<Operation['state'], string>> = {
+const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
   waiting: '…',
   'backing off': '…',
   'no session': '…',
@@ -81,7 +81,7 @@ function OperationStatus({ client, operation }: OperationRowProps) {
     case 'waiting':
       return (
         <>
-          waiting <ElapsedTime at={issuedAt} /> for {nameOf(server)}
+          waiting <ElapsedTime at={issuedAt} /> for {formatNodeName(server)}
           {tried}
         </>
       )
@@ -97,8 +97,8 @@ function OperationStatus({ client, operation }: OperationRowProps) {
       return (
         <>
           {isStaleRead(run, client, operation) && <b className="operation-stale">stale: </b>}
-          {result === null ? 'done' : resultText(command, result)}, from {nameOf(server)} after{' '}
-          {durationText(dueAt - issuedAt)}
+          {result === null ? 'done' : formatCommandResult(command, result)}, from {formatNodeName(server)}{' '}
+          after {durationText(dueAt - issuedAt)}
           {tried}
         </>
       )

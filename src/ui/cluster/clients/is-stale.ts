@@ -1,10 +1,10 @@
 import type { ClientId } from '../../../core/base/ids.ts'
-import type { Operation } from '../../../core/simulation/clients.ts'
+import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 
 /** Whether a get missed a write that had been answered before the get was sent. */
-export function isStaleRead(run: Run, client: ClientId, { cause, command }: Operation): boolean {
+export function isStaleRead(run: Run, client: ClientId, { cause, command }: ClientOperation): boolean {
   if (command.kind !== 'Get') return false
   for (let i = run.records.factsUpTo(cause); run.records.facts[i]?.event === cause; i++) {
     const { fact } = run.records.facts[i] as FactRecord

@@ -1,12 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId } from '../../../core/base/ids.ts'
-import type { Operation } from '../../../core/simulation/clients.ts'
+import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { OperationRow } from './OperationRow.tsx'
 
-const operation: Operation = {
+const operation: ClientOperation = {
   serial: 1,
   command: { kind: 'Put', key: 'x', value: '3' },
   session: null,
@@ -23,14 +23,14 @@ const operation: Operation = {
 }
 
 /** The row as text, without what its buttons say. */
-function textOf(changes: Partial<Operation>): string {
+function textOf(changes: Partial<ClientOperation>): string {
   const row = <OperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
   const markup = renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
   return markup.replace(/<button.*?<\/button>/g, '').replace(/<[^>]*>/g, '')
 }
 
 // How long it has waited is written between the words by the clock.
-test.for<[string, Partial<Operation>]>([
+test.for<[string, Partial<ClientOperation>]>([
   ['waiting  for S3', {}],
   ['waiting  for S3, attempt 2', { attempt: 2 }],
   ['done, from S3 after 80 ms', { state: 'answered' }],

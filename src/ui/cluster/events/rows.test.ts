@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
-import { STEADY_CLIENT } from '../../../core/simulation/clients.ts'
-import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
+import { WORKLOAD_CLIENT_ID } from '../../../core/simulation/clients.ts'
+import type { FactRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { buildEventListWindow, findLeaderTermAt } from './rows.ts'
 
@@ -71,7 +71,7 @@ test('a whole event is told with its quiet parts, and once', () => {
 test('an event that did nothing is told in a line, so that the present is marked', () => {
   const idle = {
     ...at(100),
-    happened: { ...at(100).happened, what: { kind: 'Client', client: STEADY_CLIENT } as never },
+    happened: { ...at(100).happened, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
   const now = buildEventListWindow(facts, 100, idle, 'main', true, null).rows.filter(
     ({ tense }) => tense === 'now',
@@ -110,7 +110,12 @@ test('a list that is held begins where it did, and ends before the present if th
 })
 
 test('a server leads from the event that made it leader to the next change of its condition', () => {
-  const condition = (event: number, server: number, role: Condition['role'], t: number): Condition => ({
+  const condition = (
+    event: number,
+    server: number,
+    role: ServerStatusChange['role'],
+    t: number,
+  ): ServerStatusChange => ({
     event,
     at: event as Micros,
     server: serverId(server),

@@ -2,7 +2,7 @@ import { describeEventWithoutFacts, describeFact } from '../../../content/narrat
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
-import type { Condition, FactRecord } from '../../../core/simulation/columns.ts'
+import type { FactRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
@@ -142,7 +142,7 @@ function subjectOf({ subject }: EventSentence): ServerId | null {
 
 /** The term that a server led in when an event was over; `null` if it did not lead. */
 export function findLeaderTermAt(
-  changes: readonly Condition[],
+  changes: readonly ServerStatusChange[],
   server: ServerId,
   event: number,
 ): number | null {

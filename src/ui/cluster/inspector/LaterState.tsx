@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { type Micros, nameOf, type ServerId } from '../../../core/base/ids.ts'
-import { isVoter, majorityOf } from '../../../core/raft/configuration.ts'
+import { formatNodeName, type Micros, type ServerId } from '../../../core/base/ids.ts'
+import { isVoter, majoritySize } from '../../../core/raft/configuration.ts'
 import type { Frame, OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
@@ -103,7 +103,7 @@ export function MembershipSection({ frame, server }: { frame: Frame; server: Ser
         <Field name="its own vote">{describeOwnVote(isVoter(members, id), catchUpLeader !== null)}</Field>
         {catchUpLeader !== null && (
           <Field name="learns from">
-            {nameOf(catchUpLeader.id)}
+            {formatNodeName(catchUpLeader.id)}
             <small>
               round {catchUpLeader.round}, up to entry {catchUpLeader.upTo}
             </small>
@@ -136,7 +136,7 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
   <Field name={name}>
     {formatServerRanges(set)}
     <small>
-      majority {majorityOf(set)} of {set.length}
+      majority {majoritySize(set)} of {set.length}
     </small>
   </Field>
 )
@@ -164,7 +164,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
             <small>
               {index === null
                 ? 'until an entry of its own term is committed'
-                : `for ${nameOf(client)}, until ${describeQuorum(server)} answers`}
+                : `for ${formatNodeName(client)}, until ${describeQuorum(server)} answers`}
             </small>
           </Field>
         ))}
@@ -200,7 +200,7 @@ function leaderFields(office: OfficeFrame, server: ServerFrame): [string, ReactN
     fields.push([
       'hands over to',
       <>
-        {nameOf(transfer.to)}
+        {formatNodeName(transfer.to)}
         <small>{what}; new commands wait</small>
       </>,
     ])
@@ -237,7 +237,7 @@ export function SessionsSection({ server: { sessions } }: { server: ServerFrame 
       <dl className="inspector-fields">
         {sessions.map(({ session, client, usedAt, answers }) => (
           <Field key={session} name={`session ${session}`}>
-            {nameOf(client)}
+            {formatNodeName(client)}
             <small>
               last used by entry {usedAt}; answers kept:{' '}
               {answers.length === 0 ? 'none' : answers.map((serial) => `#${serial}`).join(' ')}

@@ -1,7 +1,7 @@
 import { ChevronRight, SlidersHorizontal } from 'lucide-react'
 import { useState } from 'react'
 import { describeLinkSettings } from '../../../content/narration/settings.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { LinkSettings } from '../../../core/simulation/settings.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { act } from '../../../services/actions/edit.ts'
@@ -28,7 +28,7 @@ export function ServerLinksSection({ frame, server }: Props) {
       </summary>
       <ul>
         {links.map(({ from, to, isCut }) => {
-          const key = `${nameOf(from)} → ${nameOf(to)}`
+          const key = `${formatNodeName(from)} → ${formatNodeName(to)}`
           const own = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
           return (
             <LinkRow

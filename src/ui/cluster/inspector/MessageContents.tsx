@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import { commandText } from '../../../core/raft/format-command.ts'
-import type { Entry } from '../../../core/raft/log.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 import { termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
@@ -27,7 +27,7 @@ export const MessageContents = memo(function MessageContents({ message }: { mess
   )
 })
 
-function Entries({ entries }: { entries: readonly Entry[] }) {
+function Entries({ entries }: { entries: readonly LogEntry[] }) {
   return (
     <div>
       <dt>entries[]</dt>
@@ -48,7 +48,7 @@ function Entries({ entries }: { entries: readonly Entry[] }) {
                 <b style={{ color: termColor(term) }}>{term}</b>
                 {command.kind === 'Configuration'
                   ? formatCompactConfiguration(command.configuration)
-                  : commandText(command)}
+                  : formatEntryPayload(command)}
               </li>
             ))}
           </ol>

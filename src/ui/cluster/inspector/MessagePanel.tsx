@@ -1,9 +1,9 @@
 import { memo, useEffect, useRef, useState } from 'react'
 import { formatMessageTitle, summarizeMessage } from '../../../content/narration/messages.ts'
-import { type Address, nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
-import type { MessageName } from '../../../core/simulation/script.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
+import type { MessageId } from '../../../core/simulation/script.ts'
 import type { Frame, Upcoming } from '../../../engine/protocol/protocol.ts'
 import { goToEvents, goToTime, pause } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
@@ -50,15 +50,15 @@ export function MessagePanel() {
   )
 }
 
-function findMessage({ flights, servers }: Frame, name: MessageName): Flight | null {
+function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMessage | null {
   const waiting = servers.flatMap((server) => server.waiting)
   return [...flights, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
 }
 
 /** The selected message as it last was on its way, so that it can still be read when it has arrived. */
-function useLastKnown(frame: Frame | null, name: MessageName | null): Flight | null {
-  const last = useRef<Flight | null>(null)
-  const [known, setKnown] = useState<Flight | null>(null)
+function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
+  const last = useRef<InFlightMessage | null>(null)
+  const [known, setKnown] = useState<InFlightMessage | null>(null)
   useEffect(() => {
     const flight = frame === null || name === null ? null : findMessage(frame, name)
     if (flight !== null) last.current = flight
@@ -68,14 +68,14 @@ function useLastKnown(frame: Frame | null, name: MessageName | null): Flight | n
   return known
 }
 
-const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: Flight; frame: Frame }) {
+const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
   const { message } = flight
   const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
     <>
       <Title flight={flight} />
       {waits ? (
-        <p>It has arrived and waits until {nameOf(message.to)} resumes.</p>
+        <p>It has arrived and waits until {formatNodeName(message.to)} resumes.</p>
       ) : (
         <>
           <MessageProgress flight={flight} />
@@ -90,7 +90,7 @@ const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: Flig
   )
 })
 
-function Title({ flight }: { flight: Flight }) {
+function Title({ flight }: { flight: InFlightMessage }) {
   const { message, name } = flight
   const { label, detail } = summarizeMessage(message)
   const title = formatMessageTitle(message.kind)
@@ -99,7 +99,7 @@ function Title({ flight }: { flight: Flight }) {
       <MessageIcon flight={flight} />
       <b>{title}</b>
       <span className="mono">
-        {nameOf(message.from)} → {nameOf(message.to)}
+        {formatNodeName(message.from)} → {formatNodeName(message.to)}
       </span>
       <span>{`${label === title ? '' : label}${detail}`.trim()}</span>
       {name.copy > 0 && <span className="chip">copy {name.copy}</span>}
@@ -107,7 +107,7 @@ function Title({ flight }: { flight: Flight }) {
   )
 }
 
-function NotInFlightDetails({ name, known }: { name: MessageName; known: Flight | null }) {
+function NotInFlightDetails({ name, known }: { name: MessageId; known: InFlightMessage | null }) {
   const run = useRun()
   const record = run.records.messages.findLast((one) => isSameMessageId(one, name))
   const now = useCalm((state) => state.frame?.time ?? 0)
@@ -129,7 +129,7 @@ function NotInFlightDetails({ name, known }: { name: MessageName; known: Flight 
 function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
   if (now < sentAt) return `It is sent at ${msText(sentAt)} ms.`
   if (lost) return `It was sent at ${msText(sentAt)} ms and lost at ${msText(endsAt)} ms.`
-  return `It was sent at ${msText(sentAt)} ms and reached ${nameOf(to)} at ${msText(endsAt)} ms.`
+  return `It was sent at ${msText(sentAt)} ms and reached ${formatNodeName(to)} at ${msText(endsAt)} ms.`
 }
 
 function SeekButtons({ record }: { record: MessageRecord }) {
@@ -152,12 +152,14 @@ function SeekButtons({ record }: { record: MessageRecord }) {
   )
 }
 
-const formatEndpoints = ({ from, to }: MessageName): string =>
-  `Message ${nameOf(from as Address)} → ${nameOf(to as Address)}`
+const formatEndpoints = ({ from, to }: MessageId): string =>
+  `Message ${formatNodeName(from as NodeId)} → ${formatNodeName(to as NodeId)}`
 
 function MessagePicker({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
-  const messages = frame.upcoming.filter((next): next is Upcoming & { flight: Flight } => 'flight' in next)
+  const messages = frame.upcoming.filter(
+    (next): next is Upcoming & { flight: InFlightMessage } => 'flight' in next,
+  )
   if (messages.length === 0) {
     return (
       <div className="panel">

@@ -1,13 +1,13 @@
 import { useLayoutEffect, useRef } from 'react'
-import { nameOf } from '../../../core/base/ids.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import { msText } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { messageProgressAt } from '../stage/flights.ts'
 
 /** How far a message has come, as a bar from sender to receiver. */
-export function MessageProgress({ flight }: { flight: Flight }) {
+export function MessageProgress({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
   const bar = useRef<HTMLDivElement>(null)
   useLayoutEffect(
@@ -20,7 +20,7 @@ export function MessageProgress({ flight }: { flight: Flight }) {
   const { message, sentAt, at, lost } = flight
   return (
     <div className="message-way">
-      <span className="mono">{nameOf(message.from)}</span>
+      <span className="mono">{formatNodeName(message.from)}</span>
       <div className="message-track" data-lost={lost === null ? undefined : ''}>
         <div ref={bar} className="message-bar" />
         {lost !== null && (
@@ -33,7 +33,7 @@ export function MessageProgress({ flight }: { flight: Flight }) {
           </span>
         )}
       </div>
-      <span className="mono">{nameOf(message.to)}</span>
+      <span className="mono">{formatNodeName(message.to)}</span>
       <p>
         Sent at <span className="mono">{msText(sentAt)} ms</span>,{' '}
         {lost === null ? 'arrives' : lost === 'Cut' ? 'is dropped at the cut link' : 'is lost on the way'} at{' '}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { type Micros, nameOf } from '../../../core/base/ids.ts'
-import { majorityOf } from '../../../core/raft/configuration.ts'
+import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
+import { majoritySize } from '../../../core/raft/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
@@ -41,7 +41,7 @@ export function PeersTable({ server, settings }: Props) {
         <tbody>
           {peers.map((peer) => (
             <tr key={peer.id} data-vote={leads ? undefined : peer.vote}>
-              <th scope="row">{nameOf(peer.id)}</th>
+              <th scope="row">{formatNodeName(peer.id)}</th>
               {columns.map(({ name, render }) => (
                 <td key={name}>{render(peer)}</td>
               ))}
@@ -106,8 +106,8 @@ export function formatVoteTally({
     one === id || peers.some((peer) => peer.id === one && peer.vote === 'granted')
   const part = (set: readonly number[]) => set.filter(grants).length
   const own = voters.includes(id) || next?.includes(id) === true ? ', its own included' : ''
-  if (next === null) return `${part(voters)} of the ${majorityOf(voters)} it needs${own}`
-  return `${part(voters)} of ${majorityOf(voters)} in C-old and ${part(next)} of ${majorityOf(next)} in C-new${own}`
+  if (next === null) return `${part(voters)} of the ${majoritySize(voters)} it needs${own}`
+  return `${part(voters)} of ${majoritySize(voters)} in C-old and ${part(next)} of ${majoritySize(next)} in C-new${own}`
 }
 
 const None = ({ children }: { children: ReactNode }) => <span className="inspector-none">{children}</span>

@@ -1,5 +1,5 @@
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { select } from '../../../services/selection/selection.ts'
 import { openPanel } from '../../../services/ui-state/page.ts'
@@ -38,7 +38,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
   return (
     <div className="panel">
       <header className="panel-title">
-        <b>{nameOf(id)}</b>
+        <b>{formatNodeName(id)}</b>
         <ServerStatusLine frame={frame} server={server} />
       </header>
       <ViolationNote violation={frame.violation} server={id} />
@@ -56,7 +56,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
         <h3>
           Send it a command <small>from client C1, even if it is not the leader</small>
         </h3>
-        <CommandBox key={id} server={id} name={`Command for ${nameOf(id)}`} />
+        <CommandBox key={id} server={id} name={`Command for ${formatNodeName(id)}`} />
       </section>
       {!alone && <ServerLinksSection key={id} frame={frame} server={id} />}
     </div>
@@ -126,7 +126,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
         <span className="panel-actions">
           {frame.servers.map(({ id }) => (
             <Button key={id} small onClick={() => select(run, id)}>
-              {nameOf(id)}
+              {formatNodeName(id)}
             </Button>
           ))}
         </span>

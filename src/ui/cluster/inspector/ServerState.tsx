@@ -1,5 +1,5 @@
 import { HardDrive, MemoryStick } from 'lucide-react'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
 import { Countdown } from '../panels/Countdown.tsx'
@@ -102,4 +102,4 @@ function TermValue({ term }: { term: number }) {
   return term === 0 ? '0' : <b style={{ color: termColor(term) }}>{term}</b>
 }
 
-const nameOrNone = (id: ServerId | null): string => (id === null ? 'none' : nameOf(id))
+const nameOrNone = (id: ServerId | null): string => (id === null ? 'none' : formatNodeName(id))

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
-import { commandWords, whyNoChange } from '../../../core/raft/format-command.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
+import { describeMembershipRefusal, formatClientCommand } from '../../../core/raft/format-command.ts'
 import type { ClientReply, Message } from '../../../core/raft/messages.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
@@ -28,7 +28,7 @@ function kindSpecificFields(message: Message): MessageField[] {
     case 'RequestVote':
       return [
         field('term', message.term),
-        field('candidateId', nameOf(message.candidateId)),
+        field('candidateId', formatNodeName(message.candidateId)),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
         ...(message.transfer ? [field('transfer', true, 'the leader asked for this election')] : []),
@@ -42,7 +42,7 @@ function kindSpecificFields(message: Message): MessageField[] {
     case 'AppendEntries':
       return [
         field('term', message.term),
-        field('leaderId', nameOf(message.leaderId)),
+        field('leaderId', formatNodeName(message.leaderId)),
         field('prevLogIndex', message.prevLogIndex),
         field('prevLogTerm', message.prevLogTerm),
         field('leaderCommit', message.leaderCommit),
@@ -53,7 +53,7 @@ function kindSpecificFields(message: Message): MessageField[] {
     case 'PreVote':
       return [
         field('term', message.term, 'the term of the planned election'),
-        field('candidateId', nameOf(message.candidateId)),
+        field('candidateId', formatNodeName(message.candidateId)),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
       ]
@@ -66,7 +66,7 @@ function kindSpecificFields(message: Message): MessageField[] {
     case 'InstallSnapshot':
       return [
         field('term', message.term),
-        field('leaderId', nameOf(message.leaderId)),
+        field('leaderId', formatNodeName(message.leaderId)),
         field('lastIncludedIndex', message.lastIncludedIndex),
         field('lastIncludedTerm', message.lastIncludedTerm),
         field('offset', message.offset, `of ${message.snapshot.bytes} bytes`),
@@ -88,7 +88,7 @@ function kindSpecificFields(message: Message): MessageField[] {
       return [field('term', message.term)]
     case 'ClientRequest':
       return [
-        field('command', commandWords(message.command)),
+        field('command', formatClientCommand(message.command)),
         field('serial', message.serial, 'which of the client’s commands'),
         ...(message.session === null
           ? []
@@ -130,7 +130,7 @@ function field(name: string, value: string | number | boolean, note?: string): M
   return note === undefined ? { name, value: String(value) } : { name, value: String(value), note }
 }
 
-const formatLeader = (id: ServerId | null): string => (id === null ? 'none known' : nameOf(id))
+const formatLeader = (id: ServerId | null): string => (id === null ? 'none known' : formatNodeName(id))
 
 /** What the bytes of a snapshot are of. */
 const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageField[] => [
@@ -154,7 +154,7 @@ function describeResult({ result, leader, from }: ClientReply): string {
     case 'SessionExpired':
       return 'not done: the session has expired'
     case 'ChangeRefused':
-      return `not done: ${whyNoChange(result.why)}`
+      return `not done: ${describeMembershipRefusal(result.why)}`
     case 'Mismatch':
       return result.value === null ? 'not done: no such key' : `not done: it is ${result.value}`
     default:

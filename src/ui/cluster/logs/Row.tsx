@@ -1,7 +1,7 @@
 import { type CSSProperties, memo } from 'react'
-import type { Payload } from '../../../core/raft/commands.ts'
-import { commandText } from '../../../core/raft/format-command.ts'
-import type { Entry } from '../../../core/raft/log.ts'
+import type { EntryPayload } from '../../../core/raft/commands.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName, termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
@@ -117,7 +117,7 @@ const isScrolledPast = ({
 const dependsOnScroll = (props: LogRowProps): boolean =>
   isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
 
-const isDoomed = ({ index }: Entry, doomedFrom: number | null): boolean =>
+const isDoomed = ({ index }: LogEntry, doomedFrom: number | null): boolean =>
   doomedFrom !== null && index >= doomedFrom
 
 type CellStatus = 'committed' | 'open' | 'doomed'
@@ -128,11 +128,13 @@ const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
   doomed: 'about to be erased',
 }
 
-const payloadText = (payload: Payload): string =>
-  payload.kind === 'Configuration' ? formatCompactConfiguration(payload.configuration) : commandText(payload)
+const payloadText = (payload: EntryPayload): string =>
+  payload.kind === 'Configuration'
+    ? formatCompactConfiguration(payload.configuration)
+    : formatEntryPayload(payload)
 
 /** What entries are that are no commands. */
-const PAYLOAD_PREFIXES: Partial<Readonly<Record<Payload['kind'], string>>> = {
+const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> = {
   NoOp: '',
   OpenSession: 'opens a ',
   Configuration: 'members ',
@@ -155,7 +157,7 @@ interface CellProps {
   readonly index: number
   readonly term: number
   readonly text: string
-  readonly kind: Payload['kind']
+  readonly kind: EntryPayload['kind']
   readonly status: CellStatus
   /** It is on the server's own disk. */
   readonly isWritten: boolean

@@ -4,7 +4,7 @@ import {
   listLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
-import { type Configuration, majorityOf } from '../../../core/raft/configuration.ts'
+import { type Configuration, majoritySize } from '../../../core/raft/configuration.ts'
 import type { MembersFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../components/format.ts'
 
@@ -71,7 +71,7 @@ const formatQuorum = ({ voters, next }: MembersFrame): string =>
   next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
 
 const formatMajority = (set: readonly ServerId[]): string =>
-  `${majorityOf(set)} of ${formatServerRanges(set)}`
+  `${majoritySize(set)} of ${formatServerRanges(set)}`
 
 /** `S1–S4, S6` */
 export const formatServerRanges = (set: readonly number[]): string =>

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { addServer, changeMembers, newcomer, whyNoChange } from '../../../services/actions/members.ts'
@@ -44,13 +44,13 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         onClick={add}
       >
         <Plus aria-hidden="true" />
-        Add {next === null ? 'a server' : nameOf(next)}
+        Add {next === null ? 'a server' : formatNodeName(next)}
       </Button>
       <span className="members-list">
         {frame.servers.map(({ id }) => (
           <label key={id}>
             <input type="checkbox" checked={wanted.includes(id)} onChange={() => toggle(id)} />
-            {nameOf(id)}
+            {formatNodeName(id)}
           </label>
         ))}
       </span>

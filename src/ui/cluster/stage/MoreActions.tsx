@@ -1,7 +1,7 @@
 import { Menu } from '@base-ui/react/menu'
 import { ChevronRight } from 'lucide-react'
 import type { KeyboardEvent } from 'react'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import {
@@ -34,7 +34,7 @@ export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
             className="more"
             finalFocus={false}
             onKeyDown={suppressShortcuts}
-            aria-label={nameOf(id)}
+            aria-label={formatNodeName(id)}
           >
             {actions
               .filter((action) => !losesStorage(action))

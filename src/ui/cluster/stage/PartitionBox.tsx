@@ -1,4 +1,4 @@
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import { applyPartition, chosenGroups } from '../../../services/selection/tools.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -11,7 +11,7 @@ export function PartitionControls() {
   const text =
     chosen === null
       ? 'Click the servers on one side.'
-      : chosen.map((side) => side.map(nameOf).join(' ')).join(' | ')
+      : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>
       <span>{text}</span>

@@ -1,5 +1,5 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import { Slot } from '../../extensions/registry.ts'
 import { useCalm } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/FlightActions.tsx'
@@ -15,7 +15,7 @@ export function SelectedMessage() {
   return (
     <div className="tools-help">
       <span>
-        {formatMessageTitle(kind)}, {nameOf(from)} → {nameOf(to)}
+        {formatMessageTitle(kind)}, {formatNodeName(from)} → {formatNodeName(to)}
       </span>
       <MessageActions message={flight.name} />
       <Slot name="messageActions" message={flight.name} compact />

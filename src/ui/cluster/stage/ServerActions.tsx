@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react'
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
-import { nameOf, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
 import { Part } from '../../errors/Part.tsx'
 import { useCalm, useRun, useRunState } from '../../hooks/run-context.ts'
@@ -24,7 +24,7 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
   if (frame === null || server === undefined) return null
   const hasBadges = findConfigurationSource(frame.servers)?.members.next != null
   const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isBeside })
-  const name = nameOf(server.id)
+  const name = formatNodeName(server.id)
   return (
     <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
       {listServerActions(run, frame, server)
@@ -99,7 +99,7 @@ function OverflowButton({ id }: { id: ServerId }) {
         ref={button}
         look="quiet"
         small
-        label={`More for ${nameOf(id)}`}
+        label={`More for ${formatNodeName(id)}`}
         aria-haspopup="menu"
         aria-expanded={open}
         onClick={() => setOpen(!open)}

@@ -1,6 +1,6 @@
 import { MousePointer2, Network, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Tool } from '../../../engine/client/run/state.ts'
 import { putToolAway } from '../../../services/selection/tools.ts'
 import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
@@ -102,7 +102,7 @@ const TOOL_CONTENT: Readonly<Record<Exclude<Tool, 'select'>, ReactNode>> = {
 function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
-  const to = server === null ? 'the leader' : nameOf(server)
+  const to = server === null ? 'the leader' : formatNodeName(server)
   return (
     <CommandBox
       server={server}

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { firstLeader, setupOf } from '../../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { findMessageAtPoint, messageProgressAt, quantizeProgress } from './flights.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from './geometry.ts'
 
 test('with reduced motion, a message is picked where it is drawn', () => {
-  const world = new World(setupOf({ script: firstLeader }))
+  const world = new World(createTestConfig({ script: ELECT_S1_SCRIPT }))
   while ([...world.network.flights.all()].length === 0) world.advance()
   const flights = [...world.network.flights.all()]
   const layout = computeStageLayout(5, 900, 600, defaultStageInsets(900, 0))

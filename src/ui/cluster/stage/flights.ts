@@ -1,12 +1,12 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { StageLayout } from './geometry.ts'
 import { pointOnMessagePath } from './geometry.ts'
 
 /** The share of its way, 0 to 1, that a message has behind it at a time in µs. */
-export const messageProgressAt = ({ legAt, legFrom, arrivesAt }: Flight, now: number): number =>
+export const messageProgressAt = ({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number =>
   interpolateMessageProgress(legAt, legFrom, arrivesAt, now)
 
 /** The same from a flight's leg alone. */
@@ -41,7 +41,7 @@ export const MESSAGE_GLYPH_KINDS = [
 ] as const
 export type MessageGlyphKind = (typeof MESSAGE_GLYPH_KINDS)[number]
 
-export function getMessageGlyphKind({ message }: Flight): MessageGlyphKind {
+export function getMessageGlyphKind({ message }: InFlightMessage): MessageGlyphKind {
   switch (message.kind) {
     case 'RequestVote':
       return 'vote'
@@ -94,15 +94,15 @@ const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
 
 /** The flight whose glyph is nearest to a point, within `reach` pixels. With reduced motion, glyphs move in steps. */
 export function findMessageAtPoint(
-  flights: readonly Flight[],
+  flights: readonly InFlightMessage[],
   layout: StageLayout,
   now: number,
   x: number,
   y: number,
   hitRadius: number,
   reducedMotion = false,
-): Flight | null {
-  const distanceOf = (flight: Flight) => {
+): InFlightMessage | null {
+  const distanceOf = (flight: InFlightMessage) => {
     const along = messageProgressAt(flight, now)
     const at = pointOnMessagePath(
       layout,

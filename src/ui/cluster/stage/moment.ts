@@ -1,5 +1,5 @@
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { encodeGlyphData } from './cells.ts'
@@ -26,7 +26,7 @@ export const STAGE_TIMER_KINDS = ['election', 'lease', 'quorum', 'write'] as con
 export const PACKED_LOSS_STRIDE = 4
 
 /** Packs the messages on their way, those that wait for a server to resume among them. */
-export function packInFlightMessages(flights: readonly Flight[]): PackedStageScene['flights'] {
+export function packInFlightMessages(flights: readonly InFlightMessage[]): PackedStageScene['flights'] {
   const packed = new Float64Array(flights.length * PACKED_MESSAGE_STRIDE)
   let i = 0
   for (const flight of flights) {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, type Micros, micros, NEVER, serverId, term } from '../../../core/base/ids.ts'
-import type { Entry } from '../../../core/raft/log.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
 import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
-import { section5Defaults } from '../../../core/simulation/settings.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type { OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { findVoteInOpenElection } from './Cluster.tsx'
 import { candidateOfVoteMessage, encodeGlyphData, GLYPH_DATA_RADIX } from './cells.ts'
@@ -113,7 +113,7 @@ const chunk = (offset: number, bytes: number): InstallSnapshot => ({
 })
 
 describe('what messages look like', () => {
-  const look = (message: Message) => getMessageGlyphKind({ message } as Flight)
+  const look = (message: Message) => getMessageGlyphKind({ message } as InFlightMessage)
   const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
 
   test('a vote that is only asked about looks otherwise than a vote (D 9.6)', () => {
@@ -151,7 +151,7 @@ describe('what messages look like', () => {
   })
 
   test('the terms of Figure 7 have eight colours in flight, too', () => {
-    const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as Entry)
+    const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as LogEntry)
     const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
     expect([
       encodeGlyphData(sent) % GLYPH_DATA_RADIX,
@@ -199,7 +199,7 @@ describe('timers', () => {
       ...more,
     }) as ServerFrame
   const told = (one: ServerFrame) => {
-    const packed = packServerTimers([one], { ...section5Defaults, diskLatency: micros(20_000) })
+    const packed = packServerTimers([one], { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) })
     return Array.from({ length: packed.length / PACKED_TIMER_STRIDE }, (_, i) => {
       const [which = 0, , , , from, to] = packed.subarray(
         i * PACKED_TIMER_STRIDE,

@@ -20,10 +20,10 @@ import {
 import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/configuration.ts'
-import type { Entry, Log } from '../../../core/raft/log.ts'
-import { type Host, setWake } from '../../../core/simulation/host.ts'
-import type { Intervention, ScriptItem, Setup } from '../../../core/simulation/script.ts'
-import { defaultSettings } from '../../../core/simulation/settings.ts'
+import type { Log, LogEntry } from '../../../core/raft/log.ts'
+import { type Host, updateWakeTime } from '../../../core/simulation/host.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/simulation/script.ts'
+import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { serverFrame } from '../../../engine/worker/server-frame.ts'
 import { getStatusChipValues } from './Vitals.tsx'
@@ -247,7 +247,7 @@ function winsUnopposed(run: Run, id: ServerId, ms: number): boolean {
       for (const host of future.world.hosts) {
         if (host === own || host.server.electionDue === NEVER) continue
         host.server.electionDue = NEVER
-        setWake(host, future.world.now)
+        updateWakeTime(host, future.world.now)
       }
       return leads(own) && (role !== 'leader' || own.server.currentTerm > currentTerm)
     })
@@ -273,13 +273,13 @@ class Run {
   readonly world: World
   readonly random: Random
   /** By index. There is more than one entry at an index only after a disk has lost data. */
-  commits = new Map<number, readonly Entry[]>()
+  commits = new Map<number, readonly LogEntry[]>()
   /** Whether no disk has lost data. */
   isSafe = true
   private readonly script: ScriptItem[]
   private commitIndexes: number[] = []
 
-  constructor(setup: Setup, random: Random) {
+  constructor(setup: SimulationConfig, random: Random) {
     this.script = [...setup.script]
     this.world = new World({ ...setup, script: this.script })
     this.random = random
@@ -288,9 +288,9 @@ class Run {
   host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
   runs = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
   moment = (): ForkPoint => new ForkPoint(this.world.setup, this.world.snapshot())
-  isCommitted = ({ index, term }: Entry): boolean =>
+  isCommitted = ({ index, term }: LogEntry): boolean =>
     this.commits.get(index)?.some((one) => one.term === term) === true
-  isReplaced = ({ index, term }: Entry): boolean =>
+  isReplaced = ({ index, term }: LogEntry): boolean =>
     this.commits.get(index)?.some((one) => one.term !== term) === true
 
   lacksCommitted = ({ server: { log } }: Host): boolean =>
@@ -350,7 +350,7 @@ class Run {
       server: { log, commitIndex },
     } of this.world.hosts) {
       for (let index = Math.max(log.base, this.commitIndexes[id] ?? 0) + 1; index <= commitIndex; index++) {
-        const entry = log.buffer[index - 1 - log.base] as Entry
+        const entry = log.buffer[index - 1 - log.base] as LogEntry
         const known = this.commits.get(index) ?? []
         // A server with a wiped disk can reuse an index and a term for another command.
         if (!known.some((one) => isDeepStrictEqual(one, entry))) this.commits.set(index, [...known, entry])
@@ -364,12 +364,12 @@ class Run {
 type VoterSets = readonly (readonly ServerId[])[]
 
 const setsOf = ({ voters, next }: Configuration): VoterSets => (next === null ? [voters] : [voters, next])
-const configurationsIn = (entries: readonly Entry[]) =>
+const configurationsIn = (entries: readonly LogEntry[]) =>
   entries.flatMap(({ command }) => (command.kind === 'Configuration' ? [setsOf(command.configuration)] : []))
 const isMajority = (sets: VoterSets, agrees: (id: ServerId) => boolean) =>
   sets.every((set) => set.filter(agrees).length > set.length / 2)
 const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - base)
-const has = (log: Log, { index, term }: Entry) =>
+const has = (log: Log, { index, term }: LogEntry) =>
   entriesOf(log).some((one) => one.index === index && one.term === term)
 const leads = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
 const textOf = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
@@ -407,10 +407,10 @@ class Random {
   }
 }
 
-function randomSetup(seed: number, random: Random): Setup {
+function randomSetup(seed: number, random: Random): SimulationConfig {
   const oneIn = (n: number) => random.below(n) === 0
   const settings = {
-    ...defaultSettings,
+    ...DEFAULT_SETTINGS,
     noOp: oneIn(2),
     preVote: oneIn(2),
     checkQuorum: oneIn(3),
@@ -472,5 +472,5 @@ function randomIntervention({ world, random }: Run, disksLoseData: boolean): Int
 }
 
 /** One of the last entries of some log, where their fate is most often open. */
-const randomEntry = ({ world, random }: Run): Entry | undefined =>
+const randomEntry = ({ world, random }: Run): LogEntry | undefined =>
   random.pick(world.hosts.flatMap(({ server }) => entriesOf(server.log).slice(-2)))

@@ -1,5 +1,5 @@
 import { countWhile } from '../../../core/base/count-while.ts'
-import type { Condition } from '../../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../../core/simulation/columns.ts'
 
 export type LaneIconKind =
   | 'snapshot'
@@ -29,7 +29,7 @@ export interface TermStart {
 /** What is needed to draw the lanes and the band of a stretch of time. */
 export interface TimelineLaneSlice {
   /** The conditions by server id − 1, each list in the order of time. */
-  readonly lanes: readonly (readonly Condition[])[]
+  readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TermStart[]
   readonly signs: readonly LaneIcon[]
 }
@@ -37,9 +37,9 @@ export interface TimelineLaneSlice {
 /** The conditions of each server in order, and the highest term so far, kept up with the growing record. */
 export class ServerStatusIndex {
   readonly termStarts: TermStart[] = []
-  private readonly lanes: Condition[][] = []
+  private readonly lanes: ServerStatusChange[][] = []
   private count = 0
-  private last: Condition | undefined
+  private last: ServerStatusChange | undefined
 
   /** How many servers there ever are, as far as is known: a lane is there before its server comes. */
   get servers(): number {
@@ -47,7 +47,7 @@ export class ServerStatusIndex {
   }
 
   /** The conditions of one server in the order of time. */
-  forServer(server: number): readonly Condition[] {
+  forServer(server: number): readonly ServerStatusChange[] {
     return this.lanes[server] ?? NO_CHANGES
   }
 
@@ -60,17 +60,17 @@ export class ServerStatusIndex {
   }
 
   /** Takes in what is new. Returns from when on something is different now: Infinity if nothing is. */
-  update(changes: readonly Condition[]): number {
+  update(changes: readonly ServerStatusChange[]): number {
     // Records are only ever cut off at the end: if the last one seen still stands, so do all before it.
     const wasTruncated = changes[this.count - 1] !== this.last
     if (wasTruncated) this.clear()
     const changedFrom = wasTruncated ? 0 : (changes[this.count]?.at ?? Infinity)
-    for (; this.count < changes.length; this.count++) this.add(changes[this.count] as Condition)
+    for (; this.count < changes.length; this.count++) this.add(changes[this.count] as ServerStatusChange)
     this.last = changes[this.count - 1]
     return changedFrom
   }
 
-  private add(change: Condition): void {
+  private add(change: ServerStatusChange): void {
     const { server, at, term } = change
     const lane = this.lanes[server]
     if (lane === undefined) this.lanes[server] = [change]
@@ -88,7 +88,7 @@ export class ServerStatusIndex {
   }
 }
 
-const NO_CHANGES: readonly Condition[] = []
+const NO_CHANGES: readonly ServerStatusChange[] = []
 
 /** Where to begin in a list ordered by time so as to cover all from `time` on: the last one at or before it. */
 export function findIndexAtTime(list: readonly { readonly at: number }[], time: number): number {

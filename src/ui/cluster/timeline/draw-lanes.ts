@@ -1,4 +1,4 @@
-import type { Condition } from '../../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../../core/simulation/columns.ts'
 import type { Pen } from '../../canvas/painting.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './band-name.ts'
 import { findIndexAtTime, type TimelineLaneSlice } from './condition-index.ts'
@@ -18,7 +18,7 @@ export function drawServerLanes(
     const y = serverLaneY(layout, server)
     const list = lanes[server - 1] ?? []
     for (let i = findIndexAtTime(list, view.start); i < list.length; i++) {
-      const status = list[i] as Condition
+      const status = list[i] as ServerStatusChange
       const x1 = Math.max(timeToViewportX(view, status.at), -10)
       if (x1 > view.width) break
       const x2 = Math.min(timeToViewportX(view, list[i + 1]?.at ?? Infinity), view.width + 10)
@@ -45,7 +45,7 @@ export function drawLaneGuides(
 
 function drawStatusSegment(
   context: Pen,
-  { role, term, state }: Condition,
+  { role, term, state }: ServerStatusChange,
   x1: number,
   x2: number,
   y: number,

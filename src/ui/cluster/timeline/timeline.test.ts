@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, logIndex, micros, type ServerId, serverId, term } from '../../../core/base/ids.ts'
-import type { Condition, FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import { TimelineCamera } from './camera.ts'
 import { findIndexAtTime, ServerStatusIndex } from './condition-index.ts'
 import { computeAxisTicks } from './draw-axis.ts'
@@ -210,7 +210,7 @@ describe('message index', () => {
 })
 
 describe('conditions', () => {
-  const change = (at: number, server: number, term: number): Condition => ({
+  const change = (at: number, server: number, term: number): ServerStatusChange => ({
     event: 0,
     at: micros(at),
     server: serverId(server),

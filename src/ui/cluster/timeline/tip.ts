@@ -1,5 +1,5 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
-import { nameOf } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import { msText, serverName } from '../../components/format.ts'
 import type { LaneIcon, LaneIconKind } from './condition-index.ts'
@@ -41,7 +41,7 @@ export function formatTimelineTooltip(
   const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
   const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''
   const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN_SUFFIXES[record.unseen]
-  return `${text}  ${kind}${tone} ${nameOf(record.from)} → ${nameOf(record.to)}${end}`
+  return `${text}  ${kind}${tone} ${formatNodeName(record.from)} → ${formatNodeName(record.to)}${end}`
 }
 
 /** How near to a sign the pointer has to be, in CSS pixels. */

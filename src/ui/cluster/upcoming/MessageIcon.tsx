@@ -1,10 +1,10 @@
-import type { Flight } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import { candidateColor } from '../../components/format.ts'
 import { candidateOfVoteMessage } from '../stage/cells.ts'
 import { getMessageGlyphKind, type MessageGlyphKind } from '../stage/flights.ts'
 
 /** The mark of a message, as on the stage. */
-export function MessageIcon({ flight }: { flight: Flight }) {
+export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   const candidate = candidateOfVoteMessage(flight.message)
   return (
     <svg

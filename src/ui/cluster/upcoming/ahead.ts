@@ -1,6 +1,6 @@
 import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import type { Flight } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Upcoming } from '../../../engine/protocol/protocol.ts'
 
@@ -55,5 +55,5 @@ export function isSameUpcomingEvent(a: Upcoming, b: Upcoming): boolean {
 }
 
 /** After an edit, another message may have the place of one that was on its way. */
-export const isSameDelivery = (a: Flight, b: Flight): boolean =>
+export const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost

@@ -1,9 +1,9 @@
-import type { Loose } from '../../../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../../../core/raft/testing/test-kit.ts'
 import type { Fact, FactKind } from '../../../../core/simulation/facts.ts'
 
 /** Test facts keyed by kind, with at least one sample for each wording that the formatter can produce. */
 type FactSamples = {
-  readonly [K in FactKind]: readonly Omit<Loose<Extract<Fact, { kind: K }>>, 'kind'>[]
+  readonly [K in FactKind]: readonly Omit<Unbranded<Extract<Fact, { kind: K }>>, 'kind'>[]
 }
 
 const s5 = { server: 5, rule: '§5.2', term: 4 } as const
