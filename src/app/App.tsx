@@ -34,9 +34,9 @@ export function App() {
 
 /** Normal-mode layout: the stage and side panel above the playback bar and timeline. */
 function Desk() {
-  const hasStory = useTour((tour) => tour.legs.length > 0)
+  const hasStory = useTour((tour) => tour.entries.length > 0)
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
-  const curve = useRunState((state) => state.curve)
+  const curve = useRunState((state) => state.showsProbabilityCurve)
   useCommands()
   return (
     <div className="app">

@@ -1,6 +1,6 @@
 import { StrictMode } from 'react'
 import type { Run } from '../engine/client/run/run.ts'
-import { messageOf } from '../services/ui-state/faults.ts'
+import { getErrorMessage } from '../services/ui-state/faults.ts'
 import { closeDialog, stopPresenting } from '../services/ui-state/page.ts'
 import { Failure } from '../ui/errors/Failure.tsx'
 import { Guard } from '../ui/errors/Guard.tsx'
@@ -11,7 +11,7 @@ import { Root } from './Root.tsx'
 export const Whole = ({ run }: { readonly run: Run }) => (
   <StrictMode>
     <RunContext value={run}>
-      <Guard broken={(error) => <Failure message={messageOf(error)} />} onBroken={closeAll}>
+      <Guard broken={(error) => <Failure message={getErrorMessage(error)} />} onBroken={closeAll}>
         <Root />
       </Guard>
     </RunContext>

@@ -1,24 +1,36 @@
-import { setNotice } from '../services/ui-state/page.ts'
+import { setToast } from '../services/ui-state/page.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
-import { undoneVersions } from '../engine/client/run/edits.ts'
+import { listAbandonedVersions } from '../engine/client/run/edits.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { SlowPort } from '../engine/worker/testing/test-port.ts'
-import { act, bringBack, redo, rename, undo } from '../services/actions/edit.ts'
-import { goToTime } from '../services/actions/navigate.ts'
-import { earlierWorks, idOf, openAnother, openEarlier, save } from '../services/persistence/current.ts'
-import { takeOver } from '../services/persistence/old-works.ts'
-import { shelf, type Work } from '../services/persistence/shelf.ts'
-import { recall } from '../services/persistence/tab.ts'
-import { lasting, lastingStore } from '../services/storage/safe-storage.ts'
-import { page } from '../services/ui-state/page.ts'
+import { ManualWorkerPort } from '../engine/worker/testing/test-port.ts'
+import {
+  addIntervention,
+  redoEdit,
+  renameScenario,
+  restoreAbandonedVersion,
+  undoEdit,
+} from '../services/actions/edit.ts'
+import { seekToTime } from '../services/actions/navigate.ts'
+import {
+  getOpenScenarioId,
+  listOtherSavedScenarios,
+  openSavedScenarioById,
+  openScenario,
+  saveOpenScenario,
+} from '../services/persistence/current.ts'
+import { migrateLegacyScenarios } from '../services/persistence/old-works.ts'
+import { type SavedScenario, scenarioRepository } from '../services/persistence/shelf.ts'
+import { loadTabScenario } from '../services/persistence/tab.ts'
+import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
+import { uiStore } from '../services/ui-state/page.ts'
 import { begin } from './begin.ts'
 
 let run = new Run()
-let port: SlowPort
+let port: ManualWorkerPort
 
 /** Creates an empty in-memory stand-in for Web Storage. */
 function storage() {
@@ -42,16 +54,16 @@ vi.stubGlobal('document', { addEventListener: () => undefined })
 vi.stubGlobal('addEventListener', () => undefined)
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 
-const crash = (server: number) => act(run, { kind: 'Crash', server: serverId(server) })
+const crash = (server: number) => addIntervention(run, { kind: 'Crash', server: serverId(server) })
 const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
-const said = () => page.getState().notice?.text ?? null
-const earlier = async () => (await earlierWorks(run)).works.map(({ name }) => name)
+const said = () => uiStore.getState().toast?.text ?? null
+const earlier = async () => (await listOtherSavedScenarios(run)).records.map(({ name }) => name)
 const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
 /** Waits for pending writes, then reads the saved record of the open scenario. */
-async function kept(): Promise<Work | null> {
+async function kept(): Promise<SavedScenario | null> {
   await new Promise((resolve) => setTimeout(resolve, 20))
-  return shelf.find(idOf(run))
+  return scenarioRepository.find(getOpenScenarioId(run))
 }
 
 /** Simulates a page load: either a reload of this tab or a new visit. */
@@ -62,29 +74,29 @@ async function visit(how: 'reload' | 'new'): Promise<void> {
   run.state.setState({ playing: false })
   await begin(run)
   run.start(() => {
-    port = new SlowPort()
+    port = new ManualWorkerPort()
     return port
   })
-  await port.answerAll()
+  await port.respondToAll()
 }
 
 async function show(ms: number): Promise<void> {
-  goToTime(run, millis(ms))
-  await port.answerAll()
+  seekToTime(run, millis(ms))
+  await port.respondToAll()
 }
 
 beforeEach(async () => {
   vi.stubGlobal('localStorage', storage())
   vi.stubGlobal('sessionStorage', storage())
-  for (const { id } of (await shelf.all()).works) await shelf.remove(id)
-  setNotice(null)
+  for (const { id } of (await scenarioRepository.all()).records) await scenarioRepository.remove(id)
+  setToast(null)
   await visit('new')
 })
 
 test('saves an edit immediately', async () => {
   await show(500)
   crash(1)
-  expect(recall(idOf(run))?.journal).toMatch(/"Crash"/)
+  expect(loadTabScenario(getOpenScenarioId(run))?.journal).toMatch(/"Crash"/)
   expect(await kept()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
 })
 
@@ -92,109 +104,109 @@ test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', a
   await show(500)
   for (const server of [1, 2, 3]) {
     crash(server)
-    await port.answerAll()
+    await port.respondToAll()
   }
   await show(0)
   crash(4)
   expect(said()).toBe('Your change replaced 3 later interventions.')
-  await port.answerAll()
+  await port.respondToAll()
   await visit(how)
   expect(script()).toEqual([4])
-  undo(run)
+  undoEdit(run)
   expect(script()).toEqual([1, 2, 3])
-  undo(run)
-  await port.answerAll()
+  undoEdit(run)
+  await port.respondToAll()
   await visit(how)
   expect(script()).toEqual([1, 2])
-  redo(run)
-  redo(run)
+  redoEdit(run)
+  redoEdit(run)
   expect(script()).toEqual([4])
 })
 
 test('an abandoned redo branch can be restored after a reload', async () => {
   await show(500)
   crash(1)
-  await port.answerAll()
+  await port.respondToAll()
   crash(2)
-  undo(run)
-  undo(run)
-  await port.answerAll()
+  undoEdit(run)
+  undoEdit(run)
+  await port.respondToAll()
   crash(3)
-  await port.answerAll()
+  await port.respondToAll()
   await visit('reload')
-  const [version, ...others] = undoneVersions(run.state.getState())
+  const [version, ...others] = listAbandonedVersions(run.state.getState())
   expect([version?.scenario.script.length, others]).toEqual([2, []])
-  if (version !== undefined) bringBack(run, version)
-  expect([script(), undoneVersions(run.state.getState())]).toEqual([[1, 2], []])
-  undo(run)
+  if (version !== undefined) restoreAbandonedVersion(run, version)
+  expect([script(), listAbandonedVersions(run.state.getState())]).toEqual([[1, 2], []])
+  undoEdit(run)
   expect(script()).toEqual([3])
 })
 
 test('never saves the target of an unfinished seek as the position', async () => {
   const busy = { ...named('Far'), settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
-  void openAnother(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
-  for (let i = 0; i < 4; i++) await port.answer()
+  void openScenario(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
+  for (let i = 0; i < 4; i++) await port.respond()
   const reached = run.player.now
-  rename(run, 'Mine')
-  await port.answer()
-  save(run)
+  renameScenario(run, 'Mine')
+  await port.respond()
+  saveOpenScenario(run)
   const view = (await kept())?.view
   expect(reached).toBeGreaterThan(0)
   expect(view?.at).toBeGreaterThanOrEqual(reached)
   expect(view?.at).toBeLessThan(millis(1e6))
-  undo(run)
-  expect(run.state.getState().leadsTo.at).toBe(reached)
+  undoEdit(run)
+  expect(run.state.getState().positionAfterEdit.at).toBe(reached)
 })
 
 describe('a saved scenario that is also open in another tab', () => {
   /** Simulates the other tab saving one more edit. */
   const theirs = async () => {
-    const work = (await kept()) as Work
+    const work = (await kept()) as SavedScenario
     const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
-    await shelf.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
+    await scenarioRepository.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
   }
 
   test('is forked once both tabs have edited it, with a single toast', async () => {
-    rename(run, 'Mine')
-    await port.answerAll()
+    renameScenario(run, 'Mine')
+    await port.respondToAll()
     await theirs()
-    rename(run, 'Mine too')
+    renameScenario(run, 'Mine too')
     await kept()
     expect(said()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
     expect([(await kept())?.name, await earlier()]).toEqual(['Mine too', ['Theirs']])
-    setNotice(null)
-    await port.answerAll()
-    rename(run, 'Still mine')
+    setToast(null)
+    await port.respondToAll()
+    renameScenario(run, 'Still mine')
     expect([(await kept())?.name, await earlier(), said()]).toEqual(['Still mine', ['Theirs'], null])
   })
 
   test('keeps the other tab’s version if this tab has no new edits', async () => {
-    rename(run, 'Mine')
+    renameScenario(run, 'Mine')
     await theirs()
-    save(run)
+    saveOpenScenario(run)
     expect((await kept())?.name).toBe('Theirs')
   })
 })
 
 test('a reopened scenario keeps its ID and position', async () => {
   await show(900)
-  rename(run, 'Mine')
-  await port.answerAll()
-  const id = idOf(run)
-  void openAnother(run, named('Another'))
-  await port.answerAll()
+  renameScenario(run, 'Mine')
+  await port.respondToAll()
+  const id = getOpenScenarioId(run)
+  void openScenario(run, named('Another'))
+  await port.respondToAll()
   await kept()
   expect([said(), await earlier()]).toEqual(['Your work ‘Mine’ is kept under Scenarios.', ['Mine']])
-  expect(await openEarlier(run, id)).toBe(true)
-  await port.answerAll()
-  expect([idOf(run), run.player.now, await earlier()]).toEqual([id, 900_000, []])
+  expect(await openSavedScenarioById(run, id)).toBe(true)
+  await port.respondToAll()
+  expect([getOpenScenarioId(run), run.player.now, await earlier()]).toEqual([id, 900_000, []])
 })
 
 test.for([
   ['#/learn/elections/2', '/#/learn/elections/2', 'a lesson stays in the address'],
   ['', '/', 'a plain address stays plain'],
 ])('restores the scenario in progress at fragment %s with URL %s: %s', async ([hash, address]) => {
-  rename(run, 'Mine')
+  renameScenario(run, 'Mine')
   await kept()
   vi.stubGlobal('location', { hash, pathname: '/', search: '' })
   await visit('new')
@@ -212,14 +224,14 @@ describe('scenarios saved in the legacy localStorage format', () => {
     const before = storage()
     before.kept.set('whitewater.current', JSON.stringify(old('Mine', 3)))
     before.kept.set('whitewater.shelf', JSON.stringify([old('Second', 2), { format: 2 }, old('First', 1)]))
-    const { works, unreadable } = await (async () => {
-      await takeOver(
-        lastingStore(() => before),
-        shelf,
+    const { records, unreadable } = await (async () => {
+      await migrateLegacyScenarios(
+        createSafeStorage(() => before),
+        scenarioRepository,
       )
-      return shelf.all()
+      return scenarioRepository.all()
     })()
-    expect(works.map(({ id, left }) => [id, left])).toEqual([
+    expect(records.map(({ id, left }) => [id, left])).toEqual([
       ['Mine', false],
       ['Second', true],
       ['First', true],
@@ -230,9 +242,9 @@ describe('scenarios saved in the legacy localStorage format', () => {
   })
 
   test('stay in localStorage if the migration fails', async () => {
-    lasting.set('whitewater.current', JSON.stringify(old('Mine', 3)))
-    vi.spyOn(shelf, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
-    await takeOver(lasting, shelf)
-    expect(lasting.get('whitewater.current')).not.toBeNull()
+    safeLocalStorage.set('whitewater.current', JSON.stringify(old('Mine', 3)))
+    vi.spyOn(scenarioRepository, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
+    await migrateLegacyScenarios(safeLocalStorage, scenarioRepository)
+    expect(safeLocalStorage.get('whitewater.current')).not.toBeNull()
   })
 })

@@ -1,25 +1,35 @@
 import type { ScenarioViewState } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
-import { idOf, openEarlier, openKept, save } from '../services/persistence/current.ts'
-import { titleOf } from '../services/persistence/names.ts'
-import { takeOver } from '../services/persistence/old-works.ts'
-import { IN_PROGRESS, opensFresh } from '../services/persistence/opens-fresh.ts'
-import { progress, syncProgress } from '../services/persistence/progress.ts'
-import { isBehind, shelf, type Work } from '../services/persistence/shelf.ts'
-import { recall, rememberPresenting, takePlace, wasPresenting } from '../services/persistence/tab.ts'
+import {
+  getOpenScenarioId,
+  openSavedScenario,
+  openSavedScenarioById,
+  saveOpenScenario,
+} from '../services/persistence/current.ts'
+import { formatScenarioTitle } from '../services/persistence/names.ts'
+import { migrateLegacyScenarios } from '../services/persistence/old-works.ts'
+import { IN_PROGRESS_STORAGE_KEY, shouldOpenDefaultScenario } from '../services/persistence/opens-fresh.ts'
+import { courseProgressStore, syncCourseProgress } from '../services/persistence/progress.ts'
+import { isOutdatedSave, type SavedScenario, scenarioRepository } from '../services/persistence/shelf.ts'
+import {
+  loadTabScenario,
+  replaceScenarioHistoryEntry,
+  savePresentingFlag,
+  wasPresenting,
+} from '../services/persistence/tab.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/timeout.ts'
 import {
   cancelNavigation,
   currentFragment,
   currentNavigation,
   currentRoute,
-  type Navigation,
   onNavigation,
+  type RouteNavigation,
 } from '../services/routing/navigation.ts'
-import { type ScenarioLink, scenarioLinkOf } from '../services/routing/routes.ts'
-import { openComparison, openLink } from '../services/sharing/share.ts'
-import { lasting } from '../services/storage/safe-storage.ts'
-import { isPresenting, page, say, setNotice, startPresenting } from '../services/ui-state/page.ts'
+import { getScenarioLink, type ScenarioLink } from '../services/routing/routes.ts'
+import { openLinkedComparison, openScenarioLink } from '../services/sharing/share.ts'
+import { safeLocalStorage } from '../services/storage/safe-storage.ts'
+import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/page.ts'
 import { restoreFeatureSession } from '../ui/extensions/registry.ts'
 
 /** How long startup waits for a saved scenario before it continues without it. */
@@ -32,8 +42,8 @@ const STARTUP_TIMEOUT_MS = 1000
  */
 export async function begin(run: Run): Promise<void> {
   const navigation = currentNavigation()
-  const isFresh = opensFresh()
-  if (isFresh) takePlace(idOf(run), currentFragment())
+  const isFresh = shouldOpenDefaultScenario()
+  if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
   if (wasPresenting()) startPresenting()
   keepSaving(run)
   watchProgress()
@@ -49,27 +59,27 @@ function keepSaving(run: Run): void {
   run.state.subscribe(({ edited, steps }, before) => {
     if (!edited || steps === before.steps) return
     // After an edit, the link in the URL no longer describes the scenario.
-    if (scenarioLinkOf(currentRoute()) !== null) {
+    if (getScenarioLink(currentRoute()) !== null) {
       cancelNavigation()
-      takePlace(idOf(run), null)
+      replaceScenarioHistoryEntry(getOpenScenarioId(run), null)
     }
-    save(run)
+    saveOpenScenario(run)
   })
-  addEventListener('pagehide', () => save(run))
+  addEventListener('pagehide', () => saveOpenScenario(run))
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'hidden') save(run)
+    if (document.visibilityState === 'hidden') saveOpenScenario(run)
   })
-  page.subscribe((state, before) => {
-    if (isPresenting(state) !== isPresenting(before)) rememberPresenting(isPresenting(state))
+  uiStore.subscribe((state, before) => {
+    if (isPresenting(state) !== isPresenting(before)) savePresentingFlag(isPresenting(state))
   })
 }
 
 function watchProgress(): void {
-  addEventListener('storage', syncProgress)
-  addEventListener('pageshow', syncProgress)
-  progress.subscribe(({ hasUnsaved }, before) => {
+  addEventListener('storage', syncCourseProgress)
+  addEventListener('pageshow', syncCourseProgress)
+  courseProgressStore.subscribe(({ hasUnsaved }, before) => {
     if (hasUnsaved && !before.hasUnsaved)
-      say('Your progress could not be saved because this browser’s storage is full or turned off.')
+      showToast('Your progress could not be saved because this browser’s storage is full or turned off.')
   })
 }
 
@@ -78,84 +88,90 @@ async function openOther(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
   if (restoreFeatureSession()) return
-  await openComparison(route.link, signal)
+  await openLinkedComparison(route.link, signal)
 }
 
-async function openFirst(run: Run, { route, workId, signal }: Navigation): Promise<void> {
+async function openFirst(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
   try {
     if (workId !== null && (await openPlace(run, workId, signal))) return await openOther()
-    await openLinkOrWork(run, scenarioLinkOf(route), signal)
+    await openLinkOrWork(run, getScenarioLink(route), signal)
   } catch {
-    say('The page could not open what was here before. Look for it under Scenarios.', 'bad')
+    showToast('The page could not open what was here before. Look for it under Scenarios.', 'bad')
   } finally {
-    if (workId === null && !signal.aborted) takePlace(idOf(run), currentFragment())
+    if (workId === null && !signal.aborted)
+      replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
   }
 }
 
 /** Opens the right scenario after Back, Forward or a link pasted into the address bar. */
-async function follow(run: Run, { route, workId, signal }: Navigation): Promise<void> {
-  if (workId === idOf(run)) return
+async function follow(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
+  if (workId === getOpenScenarioId(run)) return
   if (workId !== null && (await openPlace(run, workId, signal))) return
-  const link = scenarioLinkOf(route)
-  if (link !== null && (await openLink(run, link, signal))) return
-  if (!signal.aborted) takePlace(idOf(run), currentFragment())
+  const link = getScenarioLink(route)
+  if (link !== null && (await openScenarioLink(run, link, signal))) return
+  if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
 }
 
 /** Restores the scenario of a history entry. Resolves to false if the caller should open something else instead. */
 async function openPlace(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
-  const here = recall(id)
+  const here = loadTabScenario(id)
   // The session's copy may be stale after a browser crash or an edit in another tab.
-  const lookup = here?.edited === false ? Promise.resolve(null) : shelf.find(id)
-  const newer = lookup.then((kept) => (here === null || isBehind(here, kept) ? kept : null))
+  const lookup = here?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
+  const newer = lookup.then((kept) => (here === null || isOutdatedSave(here, kept) ? kept : null))
   const kept = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
     void newer.then((late) => late !== null && offerSaved(run, late))
     return null
   })
   const latest = kept ?? here
-  return signal.aborted || (latest !== null && openKept(run, latest))
+  return signal.aborted || (latest !== null && openSavedScenario(run, latest))
 }
 
 /** A link takes priority over the scenario in progress, unless that is an edited copy of the same link. */
 async function openLinkOrWork(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
-  const lookup = takeOver(lasting, shelf).then(() => shelf.inProgress())
+  const lookup = migrateLegacyScenarios(safeLocalStorage, scenarioRepository).then(() =>
+    scenarioRepository.inProgress(),
+  )
   const work = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
-  const showsLink = link !== null && work?.link !== link.fragment && (await openLink(run, link, signal))
+  const showsLink =
+    link !== null && work?.link !== link.fragment && (await openScenarioLink(run, link, signal))
   // Opening the link ended the initial navigation.
   const resumeSignal = showsLink ? currentNavigation().signal : signal
-  const onFound = (found: Work | null) => {
-    if (found === null || found.id === idOf(run) || (showsLink && found.link !== link.fragment)) return
+  const onFound = (found: SavedScenario | null) => {
+    if (found === null || found.id === getOpenScenarioId(run) || (showsLink && found.link !== link.fragment))
+      return
     // Never replace something that the user has edited or opened in the meantime.
     if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, found)
     else resume(run, found, link)
   }
   if (work !== undefined) return onFound(work)
-  const isExpected = currentFragment() === '' && lasting.get(IN_PROGRESS) !== null
+  const isExpected = currentFragment() === '' && safeLocalStorage.get(IN_PROGRESS_STORAGE_KEY) !== null
   if (isExpected)
-    void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => page.getState().notice ?? say(NOT_LOADED))
+    void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => uiStore.getState().toast ?? showToast(NOT_LOADED))
   void lookup.then(onFound)
 }
 
 const NOT_LOADED = 'Your saved work has not loaded yet because this browser’s storage is not responding.'
 
-function offerSaved(run: Run, { id, name }: Work): void {
-  say(`Your saved work ‘${titleOf(name)}’ is now available.`, 'plain', {
+function offerSaved(run: Run, { id, name }: SavedScenario): void {
+  showToast(`Your saved work ‘${formatScenarioTitle(name)}’ is now available.`, 'plain', {
     label: 'Open',
-    run: () => void openEarlier(run, id),
+    run: () => void openSavedScenarioById(run, id),
   })
 }
 
-function resume(run: Run, work: Work, link: ScenarioLink | null): void {
-  const { notice } = page.getState()
+function resume(run: Run, work: SavedScenario, link: ScenarioLink | null): void {
+  const { toast } = uiStore.getState()
   const left = leftAt()
   const hasMoved = left?.id === work.id && left.savedAt > work.savedAt
   // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
-  const isOpen = (hasMoved && openKept(run, { ...work, view: left.view })) || openKept(run, work)
+  const isOpen =
+    (hasMoved && openSavedScenario(run, { ...work, view: left.view })) || openSavedScenario(run, work)
   if (!isOpen) return
-  if (notice?.text !== NOT_LOADED) setNotice(notice)
+  if (toast?.text !== NOT_LOADED) setToast(toast)
   if (link !== null && work.link === link.fragment) {
-    say('You changed this scenario after you opened the link.', 'plain', {
+    showToast('You changed this scenario after you opened the link.', 'plain', {
       label: 'Open the link as it was',
-      run: () => void openLink(run, link),
+      run: () => void openScenarioLink(run, link),
     })
   }
 }
@@ -170,7 +186,7 @@ function leftAt(): {
   readonly view: ScenarioViewState
 } | null {
   try {
-    return JSON.parse(lasting.get(IN_PROGRESS) ?? 'null')
+    return JSON.parse(safeLocalStorage.get(IN_PROGRESS_STORAGE_KEY) ?? 'null')
   } catch {
     return null
   }

@@ -2,9 +2,9 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { resolveCommands } from '../services/commands/command.ts'
-import { shortcutOf } from '../services/commands/keys.ts'
-import { closeDialog, page } from '../services/ui-state/page.ts'
-import { preferences } from '../services/ui-state/preferences.ts'
+import { shortcutFromKeyEvent } from '../services/commands/keys.ts'
+import { closeDialog, uiStore } from '../services/ui-state/page.ts'
+import { preferencesStore } from '../services/ui-state/preferences.ts'
 import {
   activateCommandScope,
   commandTable,
@@ -19,7 +19,7 @@ let run: Run
 beforeEach(() => {
   run = new Run()
   registerFeatures(FEATURES)
-  preferences.setState({ singleKeys: true })
+  preferencesStore.setState({ singleKeys: true })
   closeDialog()
 })
 
@@ -34,7 +34,7 @@ test('every shortcut can be typed', () => {
   for (const shortcut of commandTable().flatMap(({ keys = [] }) => keys)) {
     const key = shortcut.replace(/.*\+/, '').replace('Space', ' ')
     const held = { ctrlKey: shortcut.includes('Control'), shiftKey: shortcut.includes('Shift') }
-    expect(shortcutOf({ key, ...held, metaKey: false, altKey: false })).toBe(shortcut)
+    expect(shortcutFromKeyEvent({ key, ...held, metaKey: false, altKey: false })).toBe(shortcut)
   }
 })
 
@@ -44,7 +44,7 @@ test.for(['Control+t', '0', 'b'])('%s is left to the browser', (shortcut) => {
 
 test('a shortcut disappears with its feature, even if a view binds it', () => {
   executeShortcut(run, 'r')
-  expect(page.getState().dialog).toBe('rules')
+  expect(uiStore.getState().dialog).toBe('rules')
   registerFeatures([])
   onTestFinished(activateCommandScope({ bindings: [{ id: 'dialog.rules', keys: ['r'], run: vi.fn() }] }))
   expect(executeShortcut(run, 'r')).toBe(false)
@@ -64,7 +64,7 @@ test('a binding replaces a command for keys and buttons while it is enabled', ()
 
 test.for([
   ['a view', () => onTestFinished(activateCommandScope({ only: ['page.cancel'] }))],
-  ['the user', () => preferences.setState({ singleKeys: false })],
+  ['the user', () => preferencesStore.setState({ singleKeys: false })],
 ] as const)('a button still works after %s turns its shortcut off', ([, turnOff]) => {
   turnOff()
   expect(executeShortcut(run, 'x')).toBe(false)
@@ -78,5 +78,5 @@ test('a recorded run has playback commands, but no tools or dialogs', () => {
   const recorded = new Run(DEFAULT_SCENARIO, true)
   for (const shortcut of [...'xtcmrfqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
-  expect(page.getState().dialog).toBeNull()
+  expect(uiStore.getState().dialog).toBeNull()
 })

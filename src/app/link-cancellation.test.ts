@@ -2,10 +2,10 @@ import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { openAnother } from '../services/persistence/current.ts'
+import { openScenario } from '../services/persistence/current.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'
 import { stubHistory } from '../services/routing/testing/fake-history.ts'
-import { loadScenario } from '../services/sharing/library-address.ts'
+import { loadLinkedScenario } from '../services/sharing/library-address.ts'
 import { begin } from './begin.ts'
 
 vi.mock('../services/sharing/library-address.ts')
@@ -18,7 +18,7 @@ const shown = () => [run.state.getState().scenario.name, currentFragment()]
 /** Navigates to a link, and returns a function that lets it finish loading. */
 function followSlowLink(name: string): () => Promise<void> {
   let finish = () => {}
-  vi.mocked(loadScenario).mockReturnValueOnce(
+  vi.mocked(loadLinkedScenario).mockReturnValueOnce(
     new Promise((resolve) => {
       finish = () => resolve({ ok: true, scenario: { ...DEFAULT_SCENARIO, name }, stateHash: null })
     }),
@@ -46,7 +46,7 @@ test('a slow link does not replace a later one', async () => {
 test.for([
   ['going back', () => history.back(), ['initial', '#/scenario/initial']],
   ['going to another page', () => navigate('#/learn'), ['initial', '#/learn']],
-  ['opening a scenario', () => void openAnother(run, { ...DEFAULT_SCENARIO, name: 'other' }), ['other', '']],
+  ['opening a scenario', () => void openScenario(run, { ...DEFAULT_SCENARIO, name: 'other' }), ['other', '']],
 ] as const)('%s cancels a link that is still loading', async ([, interrupt, expected]) => {
   const finish = followSlowLink('slow')
   interrupt()

@@ -1,10 +1,10 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { report } from '../engine/client/run/report.ts'
+import { reportErrorOnce } from '../engine/client/run/report.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../engine/client/workers/simulation-worker.ts'
-import { tellFaults } from '../services/ui-state/faults.ts'
-import { sayMissing } from '../services/ui-state/page.ts'
+import { installGlobalErrorHandlers } from '../services/ui-state/faults.ts'
+import { notifyChunkLoadError } from '../services/ui-state/page.ts'
 import { paintElsewhere } from '../ui/canvas/painter.ts'
 import { startRenderWorker } from '../ui/cluster/painter/start-painter.ts'
 import { registerFeatures } from '../ui/extensions/registry.ts'
@@ -28,9 +28,9 @@ export function open(first: FrameSourcePort): void {
   supportPageTranslation()
   paintElsewhere(startRenderWorker)
   const run = new Run()
-  tellFaults(run)
-  addEventListener('vite:preloadError', sayMissing)
-  const begun = begin(run).catch(report)
+  installGlobalErrorHandlers(run)
+  addEventListener('vite:preloadError', notifyChunkLoadError)
+  const begun = begin(run).catch(reportErrorOnce)
   createRoot(root).render(<Whole run={run} />)
   workOffline()
   const workers = [first]

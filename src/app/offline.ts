@@ -1,5 +1,5 @@
 import { currentRoute } from '../services/routing/navigation.ts'
-import { isPresenting, page, say } from '../services/ui-state/page.ts'
+import { isPresenting, showToast, uiStore } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 
 /** Keeps precaching from competing with the initial page load. */
@@ -34,13 +34,13 @@ async function register(): Promise<void> {
 function offerUpdate(): void {
   // The speaker window is part of a running lecture.
   if (currentRoute().kind === 'speaker') return
-  say('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
+  showToast('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
 }
 
 /** Runs `callback` now, or as soon as present mode ends. */
 function whenNotPresenting(deed: () => void): void {
   if (!isPresenting()) return deed()
-  const stop = page.subscribe(() => {
+  const stop = uiStore.subscribe(() => {
     if (isPresenting()) return
     stop()
     deed()

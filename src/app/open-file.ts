@@ -4,11 +4,11 @@ import type { Run } from '../engine/client/run/run.ts'
 import { openLecture } from '../features/lecture/state/lecture-files.ts'
 import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace.ts'
 import { startTraceCheck } from '../features/trace/state/trace-check.ts'
-import { pause } from '../services/actions/navigate.ts'
-import { openAnother } from '../services/persistence/current.ts'
+import { pausePlayback } from '../services/actions/navigate.ts'
+import { openScenario } from '../services/persistence/current.ts'
 import { navigate } from '../services/routing/navigation.ts'
-import { TRACE_ADDRESS } from '../services/routing/routes.ts'
-import { say } from '../services/ui-state/page.ts'
+import { TRACE_URL_FRAGMENT } from '../services/routing/routes.ts'
+import { showToast } from '../services/ui-state/page.ts'
 
 /** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
 export async function openFile(run: Run, file: File): Promise<boolean> {
@@ -18,12 +18,12 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
     .catch(() => '')
   if (isTraceFile(file.name, beginning)) {
     startTraceCheck(file.name, { kind: 'file', file })
-    navigate(TRACE_ADDRESS)
+    navigate(TRACE_URL_FRAGMENT)
     return true
   }
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {
     const [size, most] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
-    say(`This file is too large for a scenario: ${size} MB, and at most ${most} MB are read.`, 'bad')
+    showToast(`This file is too large for a scenario: ${size} MB, and at most ${most} MB are read.`, 'bad')
     return false
   }
   const text = await file.text().catch(() => null)
@@ -33,8 +33,8 @@ export async function openFile(run: Run, file: File): Promise<boolean> {
   const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {
     // Stay at the position at which the file was saved.
-    if (checked.scenario.view.at > 0) pause(run)
-    void openAnother(run, checked.scenario)
-  } else say(checked?.sentence ?? 'This file could not be read.', 'bad')
+    if (checked.scenario.view.at > 0) pausePlayback(run)
+    void openScenario(run, checked.scenario)
+  } else showToast(checked?.sentence ?? 'This file could not be read.', 'bad')
   return checked?.ok === true
 }

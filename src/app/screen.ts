@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { titleOf } from '../services/persistence/names.ts'
-import { isPresenting, usePage } from '../services/ui-state/page.ts'
+import { formatScenarioTitle } from '../services/persistence/names.ts'
+import { isPresenting, useUiState } from '../services/ui-state/page.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
@@ -10,7 +10,7 @@ const FULLSCREEN_EXIT_MS = 1000
  * Keeps the page in full screen during present mode. Does nothing without the Fullscreen API, as on iPhones.
  */
 export function useFullScreen(): void {
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   useEffect(() => {
     if (!presenting) {
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
@@ -59,6 +59,6 @@ function fillScreen(): void {
 export function useDocumentTitle(): void {
   const name = useRunState(({ scenario }) => scenario.name)
   useEffect(() => {
-    document.title = `${titleOf(name)} — Whitewater`
+    document.title = `${formatScenarioTitle(name)} — Whitewater`
   }, [name])
 }

@@ -1,5 +1,5 @@
 import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
-import { followPreferences } from '../../services/ui-state/preferences.ts'
+import { initPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 import { tellMissing } from './missing.ts'
 
@@ -7,7 +7,7 @@ import { tellMissing } from './missing.ts'
 const isEmbedded = 'embedded' in document.documentElement.dataset
 // Start the worker first: the browser cannot start one while the main thread is busy rendering.
 const first = isEmbedded ? null : startSimulationWorker()
-followPreferences()
+initPreferences()
 if (!rejectOldBrowser()) start().catch(tellMissing)
 
 async function start(): Promise<void> {

@@ -2,9 +2,9 @@ import { X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
 import { attemptOf } from '../../features/course/state/challenge.ts'
-import { dismissWelcome, progress } from '../../services/persistence/progress.ts'
+import { courseProgressStore, dismissWelcome } from '../../services/persistence/progress.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { lessonAddress } from '../../services/routing/routes.ts'
+import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -35,11 +35,11 @@ export function NowBar() {
 
 /** Offers the introductory lesson until the user accepts or dismisses it. */
 function Welcome() {
-  const isWelcomed = useStore(progress, (state) => state.isWelcomed)
+  const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
   if (isWelcomed) return null
   const begin = () => {
     dismissWelcome()
-    navigate(lessonAddress('raft-in-three-minutes'))
+    navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
   return (
     <aside className="now-welcome" aria-label="New to Raft?">

@@ -1,6 +1,6 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { actIn, leaveTour } from '../../services/tour/tour.ts'
+import { getCurrentTourPart, leaveTour } from '../../services/tour/tour.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -21,17 +21,17 @@ import './story-bar.css'
 export function StoryBar() {
   const run = useRun()
   const bar = useRef<HTMLElement>(null)
-  const legs = useTour((tour) => tour.legs)
-  const title = useTour((tour) => actIn(tour).title)
+  const legs = useTour((tour) => tour.entries)
+  const title = useTour((tour) => getCurrentTourPart(tour).title)
   const isFirst = useTour((tour) => tour.index === 0)
   const isAtStop = useIsAtStop()
   const back = useWayBack()
   useEffect(() => {
     // Do not move the focus or the timeline while the user is editing the tour.
     const { steps, scenario } = run.state.getState()
-    if (steps.length > 0 && legs[0]?.stop === scenario.stops[0]) return
+    if (steps.length > 0 && legs[0]?.step === scenario.stops[0]) return
     // Fit the whole tour into the timeline.
-    timelineCamera.fit(legs.at(-1)?.stop.at ?? 0)
+    timelineCamera.fit(legs.at(-1)?.step.at ?? 0)
     // A user who just arrived by a link should start at the top of the page.
     if (document.activeElement === document.body) return
     bar.current?.focus({ preventScroll: true })

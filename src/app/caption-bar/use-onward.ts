@@ -1,5 +1,5 @@
-import { openAnother } from '../../services/persistence/current.ts'
-import { nextInLibrary } from '../../services/persistence/library.ts'
+import { openScenario } from '../../services/persistence/current.ts'
+import { findNextLibraryEntry } from '../../services/persistence/library.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
 import { useWayBack } from './use-way-back.ts'
@@ -13,8 +13,8 @@ export function useOnward(): Onward | null {
   const back = useWayBack()
   // An edited scenario is no longer part of the library's sequence.
   const next = useRunState(({ scenario, undoable }) =>
-    undoable.length > 0 ? null : nextInLibrary(scenario.name),
+    undoable.length > 0 ? null : findNextLibraryEntry(scenario.name),
   )
   if (next === null) return back
-  return { label: `Next: ${next.title}`, go: () => void openAnother(run, next.scenario) }
+  return { label: `Next: ${next.title}`, go: () => void openScenario(run, next.scenario) }
 }

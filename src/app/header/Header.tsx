@@ -1,8 +1,8 @@
 import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun } from 'lucide-react'
-import { unsafeCount } from '../../services/actions/unsafe.ts'
-import { titleOf } from '../../services/persistence/names.ts'
+import { countUnsafeSettings } from '../../services/actions/unsafe.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -15,7 +15,7 @@ import '../../ui/workspace/header.css'
 export function Header() {
   const name = useRunState(({ scenario }) => scenario.name)
   const edited = useRunState((state) => state.edited)
-  const isUnsafe = useRunState((state) => unsafeCount(state) > 0)
+  const isUnsafe = useRunState((state) => countUnsafeSettings(state) > 0)
   return (
     <header className="header">
       <h1 className="header-mark">
@@ -31,13 +31,13 @@ export function Header() {
         onClick={() => openDialog('scenarios')}
         title="Rename, or open another scenario"
       >
-        {titleOf(name)}
+        {formatScenarioTitle(name)}
         {edited && <span className="header-edited"> · edited</span>}
       </button>
       {isUnsafe && <UnsafeNotice />}
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" onClick={() => navigate(COURSE_ADDRESS)}>
+        <Button look="quiet" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
           Learn
         </Button>
         <CommandButton command="dialog.scenarios" look="quiet" aria-label="Scenarios">

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { brokenNow } from '../../services/actions/unsafe.ts'
+import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
@@ -11,7 +11,7 @@ function show(): void {
 
 /** Lists the Raft rules that the settings break, and opens the Rules dialog on click. */
 export function UnsafeNotice() {
-  const names = useRunState(brokenNow).split('\n')
+  const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`
   const which = names.join(', ')
   return (

@@ -54,7 +54,7 @@ export interface SimulationSource extends FrameSource {
 /** A history that another program wrote to a file. */
 export interface RecordedSource extends FrameSource {
   /** The line of the last processed event, with `around` lines on either side. */
-  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceLine[] }>
+  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceSourceLine[] }>
   /** The same faults and commands as a scenario, or `null` if impossible. `isWhole` is false if it was truncated. */
   scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
 }
@@ -65,30 +65,34 @@ export const RECORDED_EPOCH = 0
 type Methods = SimulationSource & RecordedSource
 
 /** The parameters of each kind of request. */
-export type RequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
+export type WorkerRequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
 
 /** A request: the name of a method of the source, and its parameters. */
-export type Question = {
-  [Kind in keyof Methods]: { readonly kind: Kind } & RequestParams[Kind]
+export type WorkerRequest = {
+  [Kind in keyof Methods]: { readonly kind: Kind } & WorkerRequestParams[Kind]
 }[keyof Methods]
 
 /** The result of each kind of request. */
-export type Answers = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
+export type WorkerResponseMap = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
 
 /** A line of a trace, and who wrote it. `events` events are over behind it. Both are `null` if it says nothing about a server. */
-export interface TraceLine {
+export interface TraceSourceLine {
   readonly line: number
   readonly text: string
   readonly server: ServerId | null
   readonly events: number | null
 }
 
-export interface Ask {
+export interface RequestEnvelope {
   readonly id: number
-  readonly question: Question
+  readonly question: WorkerRequest
 }
-export type Reply =
-  | { readonly id: number; readonly kind: 'answer'; readonly answer: Answers[keyof Answers] }
+export type ResponseEnvelope =
+  | {
+      readonly id: number
+      readonly kind: 'answer'
+      readonly answer: WorkerResponseMap[keyof WorkerResponseMap]
+    }
   /** The request is for the other kind of source. The worker remains usable. */
   | { readonly id: number; readonly kind: 'unsupported' }
   /** The worker met a fault of its own: what it says is for the person, and for a report. */
@@ -132,13 +136,13 @@ export interface Frame {
   readonly firstLogIndex: LogIndex
   /** The last event. A recording does not say `what` triggered it. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
-  readonly upcoming: readonly Upcoming[]
+  readonly upcoming: readonly UpcomingEvent[]
   /** Set if the run ends here for good. */
   readonly end: EndFrame | null
   /** The promise that was first broken in the last event; `null` if none was. */
   readonly violation: SafetyViolation | null
   readonly safety: SafetyFrame
-  readonly more: News
+  readonly recordDelta: RecordDelta
 }
 
 /** What there is to say of all promises up to a moment. */
@@ -191,7 +195,7 @@ export interface ServerFrame {
   /** The terms of the last entries, for the small log on the stage; the first of them has this index. */
   readonly tail: readonly Term[]
   /** The first entry that an AppendEntries on its way is going to erase; `null` if none is. */
-  readonly doomedFrom: LogIndex | null
+  readonly pendingTruncationIndex: LogIndex | null
   /** The first of the messages that wait for it to resume, and how many wait altogether. */
   readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number
@@ -204,7 +208,7 @@ export interface ServerFrame {
     readonly bytes: number
   } | null
   /** The members as it knows them: what counts for it now (§6). */
-  readonly members: MembersFrame
+  readonly members: MembershipFrame
   /** Client sessions (D 6.3), in the order of opening. */
   readonly sessions: readonly SessionFrame[]
   /** When it last heard from a leader; it refuses to help to depose one for an election timeout (D 4.2.3, 9.6). */
@@ -212,9 +216,9 @@ export interface ServerFrame {
   /** Its disk's own latency; `null` for the cluster's. */
   readonly diskLatency: Micros | null
   /** What it has in memory and not on its disk; `null` if everything is there (D 10.2.1). */
-  readonly writing: WritingFrame | null
+  readonly writing: DiskWriteFrame | null
   /** Only of a leader. */
-  readonly office: OfficeFrame | null
+  readonly leaderState: LeaderStateFrame | null
 }
 
 export interface SnapshotFrame {
@@ -227,7 +231,7 @@ export interface SnapshotFrame {
 }
 
 /** A configuration (§6): in joint mode `next` has the new voters, and decisions need a majority of both sets. */
-export interface MembersFrame {
+export interface MembershipFrame {
   /** The entry that it came with; 0 for what the cluster was set up as. */
   readonly index: LogIndex
   readonly voters: readonly ServerId[]
@@ -243,7 +247,7 @@ export interface SessionFrame {
   readonly answers: readonly number[]
 }
 
-export interface WritingFrame {
+export interface DiskWriteFrame {
   /** When the write under way is done; Infinity on a server that is down or paused. */
   readonly until: Micros
   /** Entries up to here are on the disk. */
@@ -254,7 +258,7 @@ export interface WritingFrame {
 }
 
 /** What a leader does beside replication. */
-export interface OfficeFrame {
+export interface LeaderStateFrame {
   /** The handing over of its office (D 3.10). `told`: TimeoutNow is out. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
   /** New members that are being brought up to date (D 4.2.1). */
@@ -308,7 +312,7 @@ export interface ClientFrame {
 }
 
 /** What comes next, in order; what can be made to happen now names how. */
-export type Upcoming = {
+export type UpcomingEvent = {
   readonly at: Micros
   readonly cause: number
   /** Set on a timer whose messages may be held until the sender's disk has finished writing. */
@@ -339,7 +343,7 @@ export type Upcoming = {
  * What is on record and the page does not have yet. The record of a long run is that of its latest part, or of what is
  * around an earlier moment that was asked for.
  */
-export interface News {
+export interface RecordDelta {
   /** Tell it with the next question: the news go on from there. */
   readonly number: number
   /** What the page has of this event and of later ones is void. */

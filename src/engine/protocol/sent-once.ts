@@ -1,38 +1,38 @@
 /** A number that is sent in place of an object, such as a log entry. The object must never change. */
-export type Ticket<T> = number & { readonly standsFor: T }
+export type InternedId<T> = number & { readonly standsFor: T }
 
 /** What the page gets with a frame, and what it may forget. */
-export interface Delivery {
+export interface InternTableUpdate {
   readonly added: readonly (readonly [number, object])[]
   readonly dropped: readonly number[]
 }
 
 /** The worker's end: an object is sent once for as long as each frame names it. */
-export class Tickets {
-  private readonly given = new Map<object, { readonly ticket: number; isNamed: boolean }>()
+export class ObjectInterner {
+  private readonly interned = new Map<object, { readonly ticket: number; isNamed: boolean }>()
   private added: [number, object][] = []
   private last = 0
 
-  readonly of = <T extends object>(thing: T): Ticket<T> => {
-    const known = this.given.get(thing)
+  readonly intern = <T extends object>(value: T): InternedId<T> => {
+    const known = this.interned.get(value)
     if (known !== undefined) {
       known.isNamed = true
-      return known.ticket as Ticket<T>
+      return known.ticket as InternedId<T>
     }
     const ticket = ++this.last
-    this.given.set(thing, { ticket, isNamed: true })
-    this.added.push([ticket, thing])
-    return ticket as Ticket<T>
+    this.interned.set(value, { ticket, isNamed: true })
+    this.added.push([ticket, value])
+    return ticket as InternedId<T>
   }
 
   /** Ends a frame. */
-  deliver(): Delivery {
+  flush(): InternTableUpdate {
     const { added } = this
     const dropped: number[] = []
-    this.given.forEach((known, thing) => {
+    this.interned.forEach((known, value) => {
       if (!known.isNamed) {
         dropped.push(known.ticket)
-        this.given.delete(thing)
+        this.interned.delete(value)
       }
       known.isNamed = false
     })
@@ -42,17 +42,17 @@ export class Tickets {
 }
 
 /** The page's end. */
-export class Delivered {
-  private readonly things = new Map<number, object>()
+export class InternTable {
+  private readonly objects = new Map<number, object>()
 
-  take({ added, dropped }: Delivery): void {
-    for (const [ticket, thing] of added) this.things.set(ticket, thing)
-    for (const ticket of dropped) this.things.delete(ticket)
+  update({ added, dropped }: InternTableUpdate): void {
+    for (const [ticket, value] of added) this.objects.set(ticket, value)
+    for (const ticket of dropped) this.objects.delete(ticket)
   }
 
-  readonly get = <T>(ticket: Ticket<T>): T => {
-    const thing = this.things.get(ticket)
-    if (thing === undefined) throw new Error('a part of the frame is not known here')
-    return thing as T
+  readonly get = <T>(ticket: InternedId<T>): T => {
+    const value = this.objects.get(ticket)
+    if (value === undefined) throw new Error('a part of the frame is not known here')
+    return value as T
   }
 }

@@ -1,74 +1,87 @@
 import { dequal } from 'dequal'
 import { klona } from 'klona'
-import type { Answers, ClientFrame, Frame, Reply, ServerFrame, Upcoming } from './protocol.ts'
-import { Delivered, type Delivery, type Ticket, Tickets } from './sent-once.ts'
+import type {
+  ClientFrame,
+  Frame,
+  ResponseEnvelope,
+  ServerFrame,
+  UpcomingEvent,
+  WorkerResponseMap,
+} from './protocol.ts'
+import { type InternedId, InternTable, type InternTableUpdate, ObjectInterner } from './sent-once.ts'
 
 /** With tickets in place of some of its parts, or of the items in them. */
-type Ticketed<T, Keys> = {
-  readonly [Key in keyof T]: Key extends Keys ? TicketsFor<T[Key]> : T[Key]
+type WithInternedIds<T, Keys> = {
+  readonly [Key in keyof T]: Key extends Keys ? InternedIdsFor<T[Key]> : T[Key]
 }
-type TicketsFor<Part> = Part extends readonly (infer Item)[] ? readonly Ticket<Item>[] : Ticket<Part>
+type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
+  ? readonly InternedId<Item>[]
+  : InternedId<Part>
 
-type SentServer = Partial<Ticketed<ServerFrame, 'entries' | 'waiting'>>
-type SentUpcoming = Ticketed<Upcoming, 'flight' | 'operation'>
+type EncodedServer = Partial<WithInternedIds<ServerFrame, 'entries' | 'waiting'>>
+type EncodedUpcomingEvent = WithInternedIds<UpcomingEvent, 'flight' | 'operation'>
 /** The parts of a frame that most events leave as they are. */
-interface Lasting extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
-  readonly clients: readonly Ticketed<ClientFrame, 'open' | 'done'>[]
+interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
+  readonly clients: readonly WithInternedIds<ClientFrame, 'open' | 'done'>[]
 }
-type SentFrame = Omit<Ticketed<Frame, 'flights'>, 'servers' | 'upcoming' | keyof Lasting> &
-  Partial<Lasting> & {
-    readonly servers: readonly SentServer[]
-    readonly upcoming: readonly SentUpcoming[]
-    readonly delivery: Delivery
+type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcoming' | keyof StableFields> &
+  Partial<StableFields> & {
+    readonly servers: readonly EncodedServer[]
+    readonly upcoming: readonly EncodedUpcomingEvent[]
+    readonly delivery: InternTableUpdate
   }
 
-type SentAnswer = Exclude<Answers[keyof Answers], Frame> | SentFrame
+type EncodedResult = Exclude<WorkerResponseMap[keyof WorkerResponseMap], Frame> | EncodedFrame
 
 /** A reply as it crosses from the worker to the page. */
-export type SentReply =
-  | Exclude<Reply, { kind: 'answer' }>
-  | { readonly id: number; readonly kind: 'answer'; readonly answer: SentAnswer }
+export type EncodedResponse =
+  | Exclude<ResponseEnvelope, { kind: 'answer' }>
+  | { readonly id: number; readonly kind: 'answer'; readonly answer: EncodedResult }
 
-export const isFrame = (answer: Answers[keyof Answers]): answer is Frame => 'flights' in answer
-const isSentFrame = (answer: SentAnswer): answer is SentFrame => 'flights' in answer
+export const isFrame = (answer: WorkerResponseMap[keyof WorkerResponseMap]): answer is Frame =>
+  'flights' in answer
+const isEncodedFrame = (answer: EncodedResult): answer is EncodedFrame => 'flights' in answer
 
 /**
  * The worker's end. It sends only what the page does not have: each message, entry and command once, and of servers what
  * has changed. The page has less to read then, and what has not changed stays the same object there.
  */
-export class Sender {
-  private readonly tickets = new Tickets()
-  private servers: SentServer[] = []
-  private readonly lasting: Partial<Lasting> = {}
+export class ResponseEncoder {
+  private readonly interner = new ObjectInterner()
+  private servers: EncodedServer[] = []
+  private readonly stableFields: Partial<StableFields> = {}
 
-  pack(reply: Reply): SentReply {
+  encode(reply: ResponseEnvelope): EncodedResponse {
     if (reply.kind !== 'answer') return reply
     const { answer } = reply
-    return { ...reply, answer: isFrame(answer) ? this.packFrame(answer) : answer }
+    return { ...reply, answer: isFrame(answer) ? this.encodeFrame(answer) : answer }
   }
 
-  private packFrame({ settings, clients, cuts, links, ...frame }: Frame): SentFrame {
-    const { of } = this.tickets
-    const sentClients = clients.map((it) => ({ ...it, open: it.open.map(of), done: it.done.map(of) }))
+  private encodeFrame({ settings, clients, cuts, links, ...frame }: Frame): EncodedFrame {
+    const { intern } = this.interner
+    const sentClients = clients.map((it) => ({ ...it, open: it.open.map(intern), done: it.done.map(intern) }))
     this.servers = frame.servers.map((_, i) => this.servers[i] ?? {})
     return {
       ...frame,
-      ...changesOf({ settings, clients: sentClients, cuts, links }, this.lasting),
-      flights: frame.flights.map(of),
+      ...diffAndUpdate({ settings, clients: sentClients, cuts, links }, this.stableFields),
+      flights: frame.flights.map(intern),
       servers: frame.servers.map((it, i) =>
-        changesOf({ ...it, entries: it.entries.map(of), waiting: it.waiting.map(of) }, this.servers[i] ?? {}),
+        diffAndUpdate(
+          { ...it, entries: it.entries.map(intern), waiting: it.waiting.map(intern) },
+          this.servers[i] ?? {},
+        ),
       ),
       upcoming: frame.upcoming.map((it) => {
-        if ('flight' in it) return { ...it, flight: of(it.flight) }
-        return 'operation' in it ? { ...it, operation: of(it.operation) } : it
+        if ('flight' in it) return { ...it, flight: intern(it.flight) }
+        return 'operation' in it ? { ...it, operation: intern(it.operation) } : it
       }),
-      delivery: this.tickets.deliver(),
+      delivery: this.interner.flush(),
     }
   }
 }
 
 /** What differs from `known`, which is brought up to date. It keeps copies: the simulation changes its own in place. */
-function changesOf<T extends object>(now: T, known: Partial<T>): Partial<T> {
+function diffAndUpdate<T extends object>(now: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
   for (const key in now) {
     const value = now[key]
@@ -81,20 +94,20 @@ function changesOf<T extends object>(now: T, known: Partial<T>): Partial<T> {
 }
 
 /** The page's end. */
-export class Receiver {
-  private readonly delivered = new Delivered()
+export class ResponseDecoder {
+  private readonly internTable = new InternTable()
   private last: Frame | null = null
 
-  unpack(reply: SentReply): Reply {
+  decode(reply: EncodedResponse): ResponseEnvelope {
     if (reply.kind !== 'answer') return reply
     const { answer } = reply
-    return { ...reply, answer: isSentFrame(answer) ? this.unpackFrame(answer) : answer }
+    return { ...reply, answer: isEncodedFrame(answer) ? this.decodeFrame(answer) : answer }
   }
 
-  private unpackFrame({ delivery, clients, ...frame }: SentFrame): Frame {
-    const { last, delivered } = this
-    const { get } = delivered
-    delivered.take(delivery)
+  private decodeFrame({ delivery, clients, ...frame }: EncodedFrame): Frame {
+    const { last, internTable } = this
+    const { get } = internTable
+    internTable.update(delivery)
     // The first frame is sent whole, and so is each new server.
     this.last = {
       ...last,
@@ -102,7 +115,7 @@ export class Receiver {
       clients:
         clients?.map((it) => ({ ...it, open: it.open.map(get), done: it.done.map(get) })) ?? last?.clients,
       flights: frame.flights.map(get),
-      servers: frame.servers.map((changes, i) => this.changed(last?.servers[i], changes)),
+      servers: frame.servers.map((changes, i) => this.decodeServer(last?.servers[i], changes)),
       upcoming: frame.upcoming.map((it) => {
         if ('flight' in it) return { ...it, flight: get(it.flight) }
         return 'operation' in it ? { ...it, operation: get(it.operation) } : it
@@ -111,9 +124,9 @@ export class Receiver {
     return this.last
   }
 
-  private changed(before: ServerFrame | undefined, changes: SentServer) {
+  private decodeServer(before: ServerFrame | undefined, changes: EncodedServer) {
     if (Object.keys(changes).length === 0) return before
-    const { get } = this.delivered
+    const { get } = this.internTable
     const entries = changes.entries?.map(get) ?? before?.entries
     return { ...before, ...changes, entries, waiting: changes.waiting?.map(get) ?? before?.waiting }
   }

@@ -1,16 +1,16 @@
 import { captionCounterexample, type EventCaption } from '../../content/counterexample/captions.ts'
 import { captionsToTourSteps } from '../../content/counterexample/counterexample-scenario.ts'
-import type { Answers } from '../protocol/protocol.ts'
-import { type Judged, violationIn } from './safety-frame.ts'
+import type { WorkerResponseMap } from '../protocol/protocol.ts'
+import { type CheckedHistory, findViolationAtEvent } from './safety-frame.ts'
 
 /** How what was broken in an event came about, as a chain and as stops; nothing if nothing was. */
-export function causesOf(history: Judged, event: number): Answers['causes'] {
-  const links = linksTo(history, event)
+export function findViolationCauses(history: CheckedHistory, event: number): WorkerResponseMap['causes'] {
+  const links = buildCausalChain(history, event)
   return { links, stops: captionsToTourSteps(links) }
 }
 
-function linksTo(history: Judged, event: number): readonly EventCaption[] {
-  const violation = violationIn(history, event)
+function buildCausalChain(history: CheckedHistory, event: number): readonly EventCaption[] {
+  const violation = findViolationAtEvent(history, event)
   if (violation !== null) return captionCounterexample(history, { ...violation, violation })
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []

@@ -5,9 +5,9 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { Mirror } from '../client/run/records.ts'
+import { RecordCache } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
-import { Session } from './session.ts'
+import { SimulationSession } from './session.ts'
 
 /** Nine servers that stand for election every millisecond, with messages that take up to a minute. */
 const storm: Scenario = {
@@ -25,25 +25,25 @@ const storm: Scenario = {
 const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
 
 /** A worker whose time is up at every look at the clock, so that each answer is as short as can be. */
-function hurried(scenario: Scenario) {
+function createTimeStarvedSession(scenario: Scenario) {
   let now = 0
-  const session = new Session(() => {
+  const session = new SimulationSession(() => {
     now += 1000
     return now
   })
-  const mirror = new Mirror()
+  const mirror = new RecordCache()
   session.load({ scenario, epoch: 1 })
   const frame = (): Frame => {
     const window = { first: 'head', columns: 10 } as const
-    const answer = session.frame({ position: FAR, window, have: mirror.have() })
-    mirror.take(answer.more)
+    const answer = session.frame({ position: FAR, window, have: mirror.lastDeltaNumber() })
+    mirror.applyDelta(answer.recordDelta)
     return answer
   }
   return { mirror, session, frame }
 }
 
 test('a crowd is not told whole, but counted', () => {
-  const { frame } = hurried(storm)
+  const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let answers = 1; ; answers++) {
     const { flights, flightCount, events, end } = frame()
@@ -63,17 +63,21 @@ test('a crowd is not told whole, but counted', () => {
 test('records, and what changes of them, come in parts', () => {
   const at = millis(100)
   const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
-  const { frame, mirror } = hurried({ ...storm, script } as unknown as Scenario)
-  let most = 0
-  for (let answer = frame(); answer.end === null || answer.more.unfinished; answer = frame())
-    most = Math.max(most, answer.more.messages.length, answer.more.changed.length)
-  expect(most).toBe(2000)
+  const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)
+  let maxBatchSize = 0
+  for (let answer = frame(); answer.end === null || answer.recordDelta.unfinished; answer = frame())
+    maxBatchSize = Math.max(
+      maxBatchSize,
+      answer.recordDelta.messages.length,
+      answer.recordDelta.changed.length,
+    )
+  expect(maxBatchSize).toBe(2000)
   const stopped = mirror.messages.filter(({ sentAt, lost }) => sentAt < at && lost)
   expect(stopped.length).toBeGreaterThan(2000)
 })
 
 test('a hash is worked out over as many answers as it takes, whatever is asked meanwhile', () => {
-  const { session, frame } = hurried(storm)
+  const { session, frame } = createTimeStarvedSession(storm)
   const world = new World(storm)
   while (world.advance());
   let answers = 1

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import type { FrameSource, Question } from '../protocol/protocol.ts'
-import type { SentReply } from '../protocol/wire.ts'
+import type { FrameSource, WorkerRequest } from '../protocol/protocol.ts'
+import type { EncodedResponse } from '../protocol/wire.ts'
 import { createRequestDispatcher } from './dispatcher.ts'
-import { Session } from './session.ts'
+import { SimulationSession } from './session.ts'
 
-async function repliesTo(source: FrameSource, ...questions: Question[]): Promise<SentReply[]> {
-  const replies: SentReply[] = []
+async function repliesTo(source: FrameSource, ...questions: WorkerRequest[]): Promise<EncodedResponse[]> {
+  const replies: EncodedResponse[] = []
   const dispatch = createRequestDispatcher(source, (reply) => replies.push(reply))
   await Promise.all(questions.map((question, id) => dispatch({ data: { id, question } })))
   return replies
@@ -16,7 +16,7 @@ const load = { kind: 'load', scenario: DEFAULT_SCENARIO, epoch: 7 } as const
 const lines = { kind: 'lines', events: 1, around: 0 } as const
 
 test('every request gets one reply, even if its method throws or is missing', async () => {
-  expect(await repliesTo(new Session(), { kind: 'causes', event: 0 }, lines, load)).toEqual([
+  expect(await repliesTo(new SimulationSession(), { kind: 'causes', event: 0 }, lines, load)).toEqual([
     { id: 0, kind: 'failure', message: 'no scenario has been loaded' },
     { id: 1, kind: 'unsupported' },
     { id: 2, kind: 'answer', answer: { epoch: 7 } },
@@ -24,7 +24,7 @@ test('every request gets one reply, even if its method throws or is missing', as
 })
 
 test('an asynchronous method does not delay later requests', async () => {
-  const source = Object.assign(new Session(), { lines: () => Promise.resolve({ lines: [] }) })
+  const source = Object.assign(new SimulationSession(), { lines: () => Promise.resolve({ lines: [] }) })
   expect(await repliesTo(source, lines, load)).toEqual([
     { id: 1, kind: 'answer', answer: { epoch: 7 } },
     { id: 0, kind: 'answer', answer: { lines: [] } },

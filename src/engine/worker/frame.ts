@@ -1,26 +1,26 @@
 import { listCutLinks, listLinkOverrides } from '../../analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros } from '../../core/base/ids.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { ClientFrame, Frame, LogWindow, News } from '../protocol/protocol.ts'
-import { type Judged, safetyOf, violationIn } from './safety-frame.ts'
-import { serverFrame } from './server-frame.ts'
-import { upcomingOf } from './upcoming.ts'
+import type { ClientFrame, Frame, LogWindow, RecordDelta } from '../protocol/protocol.ts'
+import { buildSafetyFrame, type CheckedHistory, findViolationAtEvent } from './safety-frame.ts'
+import { buildServerFrame } from './server-frame.ts'
+import { listUpcomingEvents } from './upcoming.ts'
 
 /** How many messages on their way are told one by one. */
-const MOST_FLIGHTS = 600
+const MAX_MESSAGES_PER_FRAME = 600
 
 /** Everything that is drawn of the moment at which the history's cursor stands. */
-export function frameOf(
-  history: Judged,
+export function buildFrame(
+  history: CheckedHistory,
   epoch: number,
   time: Micros,
   reached: boolean,
   window: LogWindow,
-  more: News,
+  recordDelta: RecordDelta,
 ): Frame {
   const { world } = history
-  const flights = world.network.flights.first(MOST_FLIGHTS)
-  const first = firstIndexOf(window, world)
+  const flights = world.network.flights.first(MAX_MESSAGES_PER_FRAME)
+  const first = firstVisibleIndex(window, world)
   const isEnd = history.end !== null && world.events === history.end.event + 1
   return {
     epoch,
@@ -32,7 +32,9 @@ export function frameOf(
     committed: world.committed,
     at: world.now,
     scriptDone: world.scriptDone,
-    servers: world.hosts.map((host) => serverFrame(host, world, flights, { first, columns: window.columns })),
+    servers: world.hosts.map((host) =>
+      buildServerFrame(host, world, flights, { first, columns: window.columns }),
+    ),
     flights,
     flightCount: world.network.flights.size,
     cuts: listCutLinks(world),
@@ -41,15 +43,15 @@ export function frameOf(
     settings: world.settings,
     firstLogIndex: first,
     happened: history.happened,
-    upcoming: isEnd ? [] : upcomingOf(world, flights),
+    upcoming: isEnd ? [] : listUpcomingEvents(world, flights),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
-    violation: violationIn(history, world.events - 1),
-    safety: safetyOf(history),
-    more,
+    violation: findViolationAtEvent(history, world.events - 1),
+    safety: buildSafetyFrame(history),
+    recordDelta,
   }
 }
 
-function firstIndexOf({ first, columns }: LogWindow, world: World): LogIndex {
+function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogIndex {
   if (first !== 'head') return first
   const longest = Math.max(...world.hosts.map((host) => host.server.log.length))
   // One free column at the end, for nextIndex to stand in.

@@ -4,7 +4,7 @@ import { RunChecker } from '../../core/check/judges.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { originOf } from './origin.ts'
+import { findEntryOriginEvent } from './origin.ts'
 
 const S2 = serverId(2)
 const script: readonly ScriptItem[] = [
@@ -37,7 +37,7 @@ describe('the event in which a server got', () => {
     [3, 300],
   ])('S%i’s entry %i is the first behind which it has it', (id, at) => {
     const [server, index] = [serverId(id), logIndex(at)]
-    const event = originOf(history, EVENTS, server, index)
+    const event = findEntryOriginEvent(history, EVENTS, server, index)
     expect(event).toBeGreaterThan(0)
     history.seek(event)
     expect(log(server)?.length).toBeLessThan(index)
@@ -50,7 +50,7 @@ describe('the event in which a server got', () => {
     const snapshot = () => compacting.world.hostOf(S2)?.server.snapshot?.lastIncludedIndex
     const index = snapshot()
     if (index === undefined) throw new Error('S2 has no snapshot')
-    const event = originOf(compacting, EVENTS, S2, index)
+    const event = findEntryOriginEvent(compacting, EVENTS, S2, index)
     compacting.seek(event)
     expect(snapshot()).not.toBe(index)
     compacting.seek(event + 1)
@@ -63,6 +63,6 @@ describe('the event in which a server got', () => {
     const setup = { ...DEFAULT_SCENARIO, servers: 1, initial: [disk] }
     const started = new SimulationHistory(setup, (world) => new RunChecker(world))
     started.seek(10)
-    expect(originOf(started, 10, serverId(1), logIndex(1))).toBe(-1)
+    expect(findEntryOriginEvent(started, 10, serverId(1), logIndex(1))).toBe(-1)
   })
 })

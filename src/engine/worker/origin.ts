@@ -1,12 +1,17 @@
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import { type Log, termAt } from '../../core/raft/log.ts'
-import type { Judged } from './safety-frame.ts'
+import type { CheckedHistory } from './safety-frame.ts'
 
 /**
  * The event in which a server got the entry that it has at an index behind `events` events, or the snapshot that ends
  * there; −1 if its disk had it at the start.
  */
-export function originOf(history: Judged, events: number, server: ServerId, index: LogIndex): number {
+export function findEntryOriginEvent(
+  history: CheckedHistory,
+  events: number,
+  server: ServerId,
+  index: LogIndex,
+): number {
   history.seek(events)
   const { log, snapshot } = history.world.hostOf(server)?.server ?? {}
   if (log === undefined || index > log.length || index < log.base) return -1

@@ -8,25 +8,25 @@ import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { SafetyFrame } from '../protocol/protocol.ts'
 
 /** A history that is judged as it is made. */
-export type Judged = SimulationHistory<SafetyViolation, CheckerNote>
+export type CheckedHistory = SimulationHistory<SafetyViolation, CheckerNote>
 
 /** What was broken up to the moment at which the cursor stands. */
-export function safetyOf({ notes, end, world }: Judged): SafetyFrame {
+export function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
   const all: readonly CheckerNote[] = last === null ? past : [...past, last]
-  const promised = all.filter(
+  const violations = all.filter(
     (note): note is SafetyViolation => note.kind !== 'Untold' && violatesGuarantee(note),
   )
-  const broken = promised.map(({ kind }) => kind)
-  const stops = promised.map(({ event }) => event)
+  const broken = violations.map(({ kind }) => kind)
+  const stops = violations.map(({ event }) => event)
   const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
   const faulty = world.hosts.filter(({ losses }) => losses > 0).map(({ id }) => id)
   return { held, notes: all, broken, stops, faulty }
 }
 
 /** What an event broke, the gravest first. */
-export function violationIn({ notes, end }: Judged, event: number): SafetyViolation | null {
+export function findViolationAtEvent({ notes, end }: CheckedHistory, event: number): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
   const here = notes.flatMap((note) => (note.event === event && note.kind !== 'Untold' ? [note] : []))
   return here.find(violatesGuarantee) ?? here[0] ?? null

@@ -11,25 +11,25 @@ import type { Host } from '../../core/simulation/host.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type {
-  MembersFrame,
-  OfficeFrame,
+  DiskWriteFrame,
+  LeaderStateFrame,
+  MembershipFrame,
   PeerFrame,
   ServerFrame,
   SessionFrame,
   SnapshotFrame,
-  WritingFrame,
 } from '../protocol/protocol.ts'
 
 /** How many entries the small log under a server shows. */
-const TAIL = 12
+const LOG_TAIL_LENGTH = 12
 
 /** How many of the messages that wait at a server are told one by one. */
-const MOST_WAITING = 60
+const MAX_INBOX_MESSAGES = 60
 
 const NONE: readonly never[] = []
 
 /** One server, with the entries of its log from `first` on. */
-export function serverFrame(
+export function buildServerFrame(
   host: Host,
   { settings, now }: World,
   flights: readonly InFlightMessage[],
@@ -54,9 +54,9 @@ export function serverFrame(
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
     store: [...server.store],
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: tailOf(log),
-    doomedFrom: up ? doomedFrom(server, flights) : null,
-    waiting: host.inbox.slice(0, MOST_WAITING),
+    tail: getLogTailTerms(log),
+    pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
+    waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
     snapshot: snapshotFrame(server.snapshot),
     incoming: incomingFrame(server),
@@ -64,8 +64,8 @@ export function serverFrame(
     sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(sessionFrame),
     heardAt: toGlobalTime(clock, server.heardAt),
     diskLatency: host.writing.latency,
-    writing: writingFrame(host),
-    office: server.role === 'leader' ? officeFrame(host, settings, now) : null,
+    writing: diskWriteFrame(host),
+    leaderState: server.role === 'leader' ? leaderStateFrame(host, settings, now) : null,
   }
 }
 
@@ -104,7 +104,7 @@ function incomingFrame({ incoming }: Server): ServerFrame['incoming'] {
   return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
 }
 
-function membersFrame({ configurations, commitIndex }: Server): MembersFrame {
+function membersFrame({ configurations, commitIndex }: Server): MembershipFrame {
   const { index, configuration } = configurations[configurations.length - 1] as IndexedConfiguration
   return { index, ...configuration, committed: index <= commitIndex }
 }
@@ -114,14 +114,14 @@ const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
   ClientSession,
 ]): SessionFrame => ({ session, client, usedAt, answers: [...answers.keys()] })
 
-function writingFrame({ writing, server, up, paused }: Host): WritingFrame | null {
+function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteFrame | null {
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
   return { until, durableIndex, durableTerm, held: writing.held.length }
 }
 
-function officeFrame({ server, clock }: Host, settings: Settings, now: Micros): OfficeFrame {
+function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderStateFrame {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
   const leaseUntil = () => toGlobalTime(clock, leaseExpiryTime(server, settings, toLocalTime(clock, now)))
   return {
@@ -140,15 +140,15 @@ function changeFrame({ target, learners, round, upTo, due }: PendingMembershipCh
 }
 
 /** The terms of the last entries. */
-export function tailOf(log: Log): Term[] {
+export function getLogTailTerms(log: Log): Term[] {
   const tail: Term[] = []
-  for (let i = Math.max(log.base, log.length - TAIL) + 1; i <= log.length; i++)
+  for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)
     tail.push(termAt(log, logIndex(i)))
   return tail
 }
 
 /** §5.3: where an AppendEntries that is on its way, and not out of date, conflicts with this log. */
-function doomedFrom(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
+function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
   for (const { message, lost } of flights) {
     if (message.to !== server.id || message.kind !== 'AppendEntries' || lost !== null) continue

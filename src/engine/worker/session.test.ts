@@ -13,10 +13,10 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { Mirror } from '../client/run/records.ts'
+import { RecordCache } from '../client/run/records.ts'
 import type { Frame, Position } from '../protocol/protocol.ts'
-import { Session } from './session.ts'
-import { anyAct, Dice } from './testing/test-kit.ts'
+import { SimulationSession } from './session.ts'
+import { pickRandomIntervention, SeededTestRandom } from './testing/test-kit.ts'
 
 const STEPS = 12
 
@@ -27,9 +27,9 @@ interface Edit {
 }
 
 /** The page in small: it shows moments, mirrors the records, edits the script and takes edits back. */
-class Page {
-  readonly session: Session
-  readonly mirror = new Mirror()
+class FakeUi {
+  readonly session: SimulationSession
+  readonly mirror = new RecordCache()
   scenario: Scenario
   frame: Frame
   private readonly isWhole: boolean
@@ -39,7 +39,7 @@ class Page {
 
   /** With a budget, only what is around the present is sure to be on record. */
   constructor(scenario: Scenario, budget?: HistoryBudget) {
-    this.session = new Session(undefined, budget)
+    this.session = new SimulationSession(undefined, budget)
     this.isWhole = budget === undefined
     this.scenario = scenario
     this.load(scenario)
@@ -51,17 +51,17 @@ class Page {
     for (;;) {
       const frame = this.pull(position)
       this.frame = frame
-      if (frame.reached && !frame.more.unfinished) return frame
+      if (frame.reached && !frame.recordDelta.unfinished) return frame
     }
   }
 
   /** Asks for a moment that is no longer wanted when the answer comes: only the records are taken. */
   pull(position: Position): Frame {
-    const have = this.mirror.have()
+    const have = this.mirror.lastDeltaNumber()
     const frame = structuredClone(
       this.session.frame({ position, window: { first: 'head', columns: 10 }, have }),
     )
-    this.mirror.take(frame.more)
+    this.mirror.applyDelta(frame.recordDelta)
     return frame
   }
 
@@ -122,26 +122,26 @@ class Page {
     const { frame, mirror, scenario } = this
     const known: SimulationHistory<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
-    const straight = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
-    expect(straight.seek(frame.events)).toBe(frame.events)
-    expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(straight.world))
-    expect(frame.happened).toEqual(straight.happened)
-    expect(frame.until).toBe(straight.until())
-    straight.seek(known.count)
+    const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
+    expect(reference.seek(frame.events)).toBe(frame.events)
+    expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(reference.world))
+    expect(frame.happened).toEqual(reference.happened)
+    expect(frame.until).toBe(reference.until())
+    reference.seek(known.count)
     if (this.isWhole) {
       for (const column of ['messages', 'conditions', 'facts'] as const)
-        expect([column, firstDifference(mirror[column], straight.recording[column])]).toEqual([column, null])
+        expect([column, firstDifference(mirror[column], reference.recording[column])]).toEqual([column, null])
     } else {
       const isNear = ({ event }: { readonly event: number }) => Math.abs(event - frame.events) < 10
-      expect(mirror.facts.filter(isNear)).toEqual(straight.recording.facts.filter(isNear))
+      expect(mirror.facts.filter(isNear)).toEqual(reference.recording.facts.filter(isNear))
       const sent = ({ serial }: MessageRecord) => serial
       expect(mirror.messages.filter(isNear).map(sent)).toEqual(
-        straight.recording.messages.filter(isNear).map(sent),
+        reference.recording.messages.filter(isNear).map(sent),
       )
     }
-    expect(known.knownTo).toBe(straight.knownTo)
-    expect(known.acts).toEqual(straight.acts)
-    expect(known.end).toEqual(straight.end)
+    expect(known.knownTo).toBe(reference.knownTo)
+    expect(known.acts).toEqual(reference.acts)
+    expect(known.end).toEqual(reference.end)
     if (frame.end === null) this.checkPosition()
   }
 
@@ -154,42 +154,42 @@ class Page {
   }
 }
 
-function firstDifference(mine: readonly unknown[], straight: readonly unknown[]): object | null {
-  for (let i = 0; i < Math.max(mine.length, straight.length); i++)
-    if (!isDeepStrictEqual(mine[i], straight[i])) return { at: i, mine: mine[i], straight: straight[i] }
+function firstDifference(mine: readonly unknown[], reference: readonly unknown[]): object | null {
+  for (let i = 0; i < Math.max(mine.length, reference.length); i++)
+    if (!isDeepStrictEqual(mine[i], reference[i])) return { at: i, mine: mine[i], straight: reference[i] }
   return null
 }
 
 /** Does anything that the page allows, at random, and checks everything after each step. */
-function meddle(seed: number, budget?: HistoryBudget): void {
-  const dice = new Dice(seed)
-  const chance = () => dice.below(2) * 50_000
+function runRandomActions(seed: number, budget?: HistoryBudget): void {
+  const random = new SeededTestRandom(seed)
+  const chance = () => random.below(2) * 50_000
   const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20, loss: chance(), duplicate: chance() }
-  const servers = 2 + dice.below(4)
-  const page = new Page(
+  const servers = 2 + random.below(4)
+  const page = new FakeUi(
     { ...DEFAULT_SCENARIO, seed, servers, settings: { ...settings, reorder: chance() } },
     budget,
   )
   for (let step = 0; step < STEPS; step++) {
-    dice.pick(DEEDS)(page, dice)
+    random.pick(ACTIONS)(page, random)
     page.check()
   }
 }
 
-const someTime = (page: Page, dice: Dice): Position => {
+const randomPosition = (page: FakeUi, random: SeededTestRandom): Position => {
   const { time } = page.frame
-  const when = dice.below(2) === 0 ? dice.below(3_000_000) : time + dice.below(200_000)
-  return { kind: 'time', at: when as Micros, skip: dice.pick([null, null, dice.below(3)]) }
+  const when = random.below(2) === 0 ? random.below(3_000_000) : time + random.below(200_000)
+  return { kind: 'time', at: when as Micros, skip: random.pick([null, null, random.below(3)]) }
 }
 
-const act = (page: Page, dice: Dice): void => {
+const act = (page: FakeUi, random: SeededTestRandom): void => {
   // Where the run has ended there is nothing to do but look.
   if (page.frame.end !== null) page.show(page.here())
-  else page.act(anyAct(dice, page.frame))
+  else page.act(pickRandomIntervention(random, page.frame))
 }
 
 /** The likely things more than once. */
-const EDITS: readonly ((page: Page, dice: Dice) => void)[] = [
+const EDITS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
   act,
   act,
   act,
@@ -199,33 +199,34 @@ const EDITS: readonly ((page: Page, dice: Dice) => void)[] = [
   (page) => page.rename(),
 ]
 
-const DEEDS: readonly ((page: Page, dice: Dice) => void)[] = [
-  (page, dice) => page.show(someTime(page, dice)),
-  (page, dice) => page.show(someTime(page, dice)),
-  (page, dice) => page.show({ kind: 'events', events: Math.max(0, page.frame.events + dice.below(5) - 2) }),
-  (page, dice) => {
-    const direction = dice.pick([1, -1] as const)
-    const what = direction === 1 ? 'beat' : dice.pick(['beat', 'election', 'commit', 'act'] as const)
+const ACTIONS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
+  (page, random) => page.show(randomPosition(page, random)),
+  (page, random) => page.show(randomPosition(page, random)),
+  (page, random) =>
+    page.show({ kind: 'events', events: Math.max(0, page.frame.events + random.below(5) - 2) }),
+  (page, random) => {
+    const direction = random.pick([1, -1] as const)
+    const what = direction === 1 ? 'beat' : random.pick(['beat', 'election', 'commit', 'act'] as const)
     const { events } = page.session.find({ what, from: page.frame.events, direction })
     // What was found may be looked at, or else the next deed comes first; the records are brought up to date.
-    if (events !== null && dice.below(2) === 0) page.show({ kind: 'events', events })
+    if (events !== null && random.below(2) === 0) page.show({ kind: 'events', events })
     else page.show(page.here())
   },
-  (page, dice) => {
+  (page, random) => {
     // An edit while somebody has looked ahead: the history is known further than the page has been told.
-    page.hash(someTime(page, dice))
-    if (dice.below(2) === 0) page.pull(someTime(page, dice))
-    dice.pick(EDITS)(page, dice)
+    page.hash(randomPosition(page, random))
+    if (random.below(2) === 0) page.pull(randomPosition(page, random))
+    random.pick(EDITS)(page, random)
     page.show(page.here())
   },
   ...EDITS,
 ]
 
 describe('whatever is looked at and edited in whatever order, the page has what a straight run tells', () => {
-  test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => meddle(seed))
+  test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => runRandomActions(seed))
   // As if each of these histories were a very long one.
   test.each([61, 62, 63, 64, 65, 66, 67, 68])('seed %i, with a small memory', (seed) =>
-    meddle(seed, { keyframes: 100_000, records: 200 }),
+    runRandomActions(seed, { keyframes: 100_000, records: 200 }),
   )
 })
 
@@ -234,8 +235,8 @@ describe('what such walks have found', () => {
   const steady = { ...DEFAULT_SCENARIO, settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 } }
 
   /** A page at a moment when a message that would arrive is on its way to S2. */
-  function withMessageToS2(): { page: Page; message: InFlightMessage } {
-    const page = new Page(steady)
+  function withMessageToS2(): { page: FakeUi; message: InFlightMessage } {
+    const page = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
       const { flights } = page.show({ kind: 'time', at: millis(ms), skip: null })
       const message = flights.find(({ name, lost }) => name.to === S2 && lost === null)
@@ -269,7 +270,7 @@ describe('what such walks have found', () => {
 test('on a long way the page is told less often, but soon for the first time', () => {
   let now = 0
   // Each look at the clock takes a millisecond.
-  const session = new Session(() => now++)
+  const session = new SimulationSession(() => now++)
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {

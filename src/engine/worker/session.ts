@@ -6,30 +6,30 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type HistoryBudget, SimulationHistory } from '../../core/simulation/history.ts'
 import type { RunPosition } from '../../core/simulation/position.ts'
 import { hashWorldStateIncrementally } from '../../core/simulation/state-hash.ts'
-import type { Answers, Frame, RequestParams, SimulationSource } from '../protocol/protocol.ts'
-import { causesOf } from './causes.ts'
-import { frameOf } from './frame.ts'
-import { originOf } from './origin.ts'
-import type { Judged } from './safety-frame.ts'
-import { Telling } from './telling.ts'
+import type { Frame, SimulationSource, WorkerRequestParams, WorkerResponseMap } from '../protocol/protocol.ts'
+import { findViolationCauses } from './causes.ts'
+import { buildFrame } from './frame.ts'
+import { findEntryOriginEvent } from './origin.ts'
+import type { CheckedHistory } from './safety-frame.ts'
+import { RecordSync } from './telling.ts'
 
 /** How long an answer is worked on, in real milliseconds, so that each comes soon: what an event costs varies. */
-const LONGEST = 15
+const TIME_SLICE_MS = 15
 /** The same on a long way, where the viewer waits for its end: each answer has the page drawn anew. */
-const LONGEST_ON_WAY = 60
+const SEEK_TIME_SLICE_MS = 60
 /** Two moments less than so many events apart are taken for one place. */
-const STAYS = 100
+const MAX_NEARBY_EVENTS = 100
 /** How long the next landmark is searched for. */
-const LONGEST_SEARCH = 50
+const SEARCH_TIME_SLICE_MS = 50
 
 /** What the worker knows: one scenario's history, and what the page has been told of it. */
-export class Session implements SimulationSource {
+export class SimulationSession implements SimulationSource {
   private scenario: Scenario | null = null
-  private history: Judged | null = null
+  private history: CheckedHistory | null = null
   private epoch = 0
-  private readonly telling = new Telling()
+  private readonly recordSync = new RecordSync()
   /** Whether the last frame was on the way to a moment that is not reached yet. */
-  private isOnWay = false
+  private isSeeking = false
   /** Where the last frame was. */
   private lastEvents = 0
   /** Hashes that are being worked out, by the moment. */
@@ -43,10 +43,10 @@ export class Session implements SimulationSource {
     this.clock = clock
   }
 
-  load({ scenario, epoch }: RequestParams['load']): Answers['load'] {
+  load({ scenario, epoch }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
       this.history.rebase(scenario)
-      this.telling.takeBack(this.history.count)
+      this.recordSync.invalidateFrom(this.history.count)
     } else {
       this.history = new SimulationHistory(scenario, (world) => new RunChecker(world), this.budget)
     }
@@ -56,28 +56,28 @@ export class Session implements SimulationSource {
     return { epoch }
   }
 
-  private present(): Judged {
+  private requireHistory(): CheckedHistory {
     if (this.history === null) throw new Error('no scenario has been loaded')
     return this.history
   }
 
-  frame({ position, window, have }: RequestParams['frame']): Frame {
-    const history = this.present()
-    const isLate = this.timer(this.isOnWay ? LONGEST_ON_WAY : LONGEST)
+  frame({ position, window, have }: WorkerRequestParams['frame']): Frame {
+    const history = this.requireHistory()
+    const isLate = this.timer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
     const reached = history.goTo(position, isLate)
     const events = history.world.events
-    this.isOnWay = !reached
+    this.isSeeking = !reached
     // Each moment is shown at once. What is around it is simulated once the viewer stays there, or plays on.
-    const stays = Math.abs(events - this.lastEvents) < STAYS
-    const isRecorded = !reached || history.hasOnRecord(events) || (stays && history.record(events, isLate))
+    const isNearby = Math.abs(events - this.lastEvents) < MAX_NEARBY_EVENTS
+    const isRecorded = !reached || history.hasOnRecord(events) || (isNearby && history.record(events, isLate))
     this.lastEvents = events
     if (history.world.events !== events) history.seek(events)
-    const told = this.telling.next(history.recording, have)
+    const batch = this.recordSync.next(history.recording, have)
     const { end, changed } = history.recording
-    const unfinished = !isRecorded || told.upTo < end || changed.size > 0
-    const more = { ...told, knownTo: history.knownTo, unfinished }
+    const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
+    const more = { ...batch, knownTo: history.knownTo, unfinished }
     const time = reached && position.kind === 'time' && !history.isOver() ? position.at : history.world.now
-    return frameOf(history, this.epoch, time, reached, window, more)
+    return buildFrame(history, this.epoch, time, reached, window, more)
   }
 
   /** Tells when so much time is over. */
@@ -86,35 +86,35 @@ export class Session implements SimulationSource {
     return () => this.clock() >= deadline
   }
 
-  hash({ position }: RequestParams['hash']): Answers['hash'] {
-    const moment = JSON.stringify(position)
-    const steps = this.hashes.get(moment) ?? this.beginHash(position)
+  hash({ position }: WorkerRequestParams['hash']): WorkerResponseMap['hash'] {
+    const key = JSON.stringify(position)
+    const steps = this.hashes.get(key) ?? this.beginHash(position)
     if (steps === null) return { hash: 'later' }
-    this.hashes.set(moment, steps)
-    const isLate = this.timer(LONGEST)
+    this.hashes.set(key, steps)
+    const isLate = this.timer(TIME_SLICE_MS)
     do {
       const step = steps.next()
       if (!step.done) continue
-      this.hashes.delete(moment)
+      this.hashes.delete(key)
       return { hash: step.value }
     } while (!isLate())
     return { hash: 'later' }
   }
 
-  origin({ events, server, index }: RequestParams['origin']): Answers['origin'] {
-    return { event: originOf(this.present(), events, server, index) }
+  origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
+    return { event: findEntryOriginEvent(this.requireHistory(), events, server, index) }
   }
 
-  causes({ event }: RequestParams['causes']): Answers['causes'] {
-    return causesOf(this.present(), event)
+  causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    return findViolationCauses(this.requireHistory(), event)
   }
 
-  winners({ position }: RequestParams['winners']): Answers['winners'] {
+  winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {
     const { setup, state } = this.snapshotAt(position)
     return { candidacies: forecastElections(setup, state) }
   }
 
-  futures({ position, asked }: RequestParams['futures']): Answers['futures'] {
+  futures({ position, asked }: WorkerRequestParams['futures']): WorkerResponseMap['futures'] {
     const { setup, state } = this.snapshotAt(position)
     return answerClusterQuestion(
       new Moment(setup, state, position.kind === 'time' ? position.at : state.now),
@@ -122,27 +122,29 @@ export class Session implements SimulationSource {
     )
   }
 
-  differences({ from, until }: RequestParams['differences']): Answers['differences'] {
-    return compareRunsUntil(from, this.present().world.setup, until)
+  differences({ from, until }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
+    return compareRunsUntil(from, this.requireHistory().world.setup, until)
   }
 
   private snapshotAt(position: RunPosition) {
-    const history = this.present()
+    const history = this.requireHistory()
     history.goTo(position)
     return { setup: history.world.setup, state: history.world.snapshot() }
   }
 
   private beginHash(position: RunPosition): Generator<void, number> | null {
-    const history = this.present()
-    return history.goTo(position, this.timer(LONGEST))
+    const history = this.requireHistory()
+    return history.goTo(position, this.timer(TIME_SLICE_MS))
       ? hashWorldStateIncrementally(history.world.snapshot())
       : null
   }
 
-  find({ what, from, direction }: RequestParams['find']): Answers['find'] {
-    const history = this.present()
+  find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
+    const history = this.requireHistory()
     const event =
-      direction === -1 ? history.lastBefore(what, from) : history.next(what, from, this.timer(LONGEST_SEARCH))
+      direction === -1
+        ? history.lastBefore(what, from)
+        : history.next(what, from, this.timer(SEARCH_TIME_SLICE_MS))
     return { events: event === -1 ? null : event + 1, searchedTo: history.knownTo }
   }
 }

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { Mirror } from '../client/run/records.ts'
+import { RecordCache } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
-import { Session } from './session.ts'
+import { SimulationSession } from './session.ts'
 
 /** A page in front of a history that is long for its budget. */
 function longRun() {
-  const session = new Session(() => 0, { keyframes: 400_000, records: 300 })
-  const records = new Mirror()
+  const session = new SimulationSession(() => 0, { keyframes: 400_000, records: 300 })
+  const records = new RecordCache()
   session.load({
     scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
     epoch: 1,
   })
-  const show = (events: number, have = records.have()): Frame => {
+  const show = (events: number, have = records.lastDeltaNumber()): Frame => {
     const position = { kind: 'events', events } as const
     const frame = session.frame({
       position,
       window: { first: 'head', columns: 10 },
       have,
     })
-    records.take(frame.more)
+    records.applyDelta(frame.recordDelta)
     return frame
   }
   for (let events = 0; events <= 6000; events += 50) show(events)
@@ -29,9 +29,9 @@ function longRun() {
 test('a leap is answered with the moment alone; what is around it follows for whoever stays', () => {
   const { show } = longRun()
   const leap = show(1000)
-  expect([leap.events, leap.reached, leap.more.unfinished]).toEqual([1000, true, true])
-  expect([leap.more.messages, leap.more.facts]).toEqual([[], []])
-  const { facts, unfinished } = show(1000).more
+  expect([leap.events, leap.reached, leap.recordDelta.unfinished]).toEqual([1000, true, true])
+  expect([leap.recordDelta.messages, leap.recordDelta.facts]).toEqual([[], []])
+  const { facts, unfinished } = show(1000).recordDelta
   expect(unfinished).toBe(false)
   expect(facts.filter(({ event }) => Math.abs(event - 1000) < 10).length).toBeGreaterThan(0)
 })

@@ -3,8 +3,8 @@ import { millis } from '../../core/base/ids.ts'
 import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
 import type { EventTrigger } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
-import type { Upcoming } from '../protocol/protocol.ts'
-import { upcomingOf } from './upcoming.ts'
+import type { UpcomingEvent } from '../protocol/protocol.ts'
+import { listUpcomingEvents } from './upcoming.ts'
 
 /** S1 leads; it and S2 are paused with messages under way, and both resume long after their timers ran out. */
 function resumed(): World {
@@ -20,13 +20,13 @@ function resumed(): World {
   return world
 }
 
-function upcoming(world: World): Upcoming[] {
+function upcoming(world: World): UpcomingEvent[] {
   const flights = [...world.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
-  return upcomingOf(world, flights)
+  return listUpcomingEvents(world, flights)
 }
 
 /** Which server, for an event of one. */
-const whose = (next: Upcoming | undefined): number | null =>
+const whose = (next: UpcomingEvent | undefined): number | null =>
   next === undefined ? null : 'server' in next ? next.server : 'flight' in next ? next.flight.name.to : null
 
 /** Executes one event, and tells which it was. */

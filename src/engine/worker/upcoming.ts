@@ -4,21 +4,21 @@ import { toGlobalTime } from '../../core/simulation/clock.ts'
 import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { Upcoming } from '../protocol/protocol.ts'
+import type { UpcomingEvent } from '../protocol/protocol.ts'
 
 /** How many of the pending events are told. */
-const MOST = 24
+const MAX_UPCOMING_EVENTS = 24
 
 /** What happens next without an intervention, in order: timers, messages, clients, and the rest of the script. */
-export function upcomingOf(world: World, flights: readonly InFlightMessage[]): Upcoming[] {
-  const pending: Upcoming[] = []
-  for (const flight of flights.slice(0, MOST)) {
+export function listUpcomingEvents(world: World, flights: readonly InFlightMessage[]): UpcomingEvent[] {
+  const pending: UpcomingEvent[] = []
+  for (const flight of flights.slice(0, MAX_UPCOMING_EVENTS)) {
     const { at, cause } = flight
     pending.push({ kind: flight.lost === null ? 'Arrival' : 'Loss', at, cause, flight })
   }
   for (const host of world.hosts) {
     if (!host.up || host.paused) continue
-    for (const timer of timersOf(host, world.now))
+    for (const timer of serverTimers(host, world.now))
       pending.push(mayWaitForDisk(timer, host, world) ? { ...timer, mayWaitForDisk: true } : timer)
   }
   for (const client of world.clients) {
@@ -32,11 +32,11 @@ export function upcomingOf(world: World, flights: readonly InFlightMessage[]): U
   }
   const item = world.setup.script[world.scriptDone]
   if (item !== undefined) pending.push({ kind: 'Act', at: item.at, cause: -1, index: world.scriptDone })
-  return pending.sort((a, b) => a.at - b.at).slice(0, MOST)
+  return pending.sort((a, b) => a.at - b.at).slice(0, MAX_UPCOMING_EVENTS)
 }
 
 /** Predicts `holdForDisk` from the writes requested so far. What a message carries is only decided when its timer fires. */
-function mayWaitForDisk(timer: Upcoming, { server, writing }: Host, { settings }: World): boolean {
+function mayWaitForDisk(timer: UpcomingEvent, { server, writing }: Host, { settings }: World): boolean {
   if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
   const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0
   if (writing.content === null || writing.doneAt + queuedWrite <= timer.at) return false
@@ -47,45 +47,48 @@ function mayWaitForDisk(timer: Upcoming, { server, writing }: Host, { settings }
   return server.peers.some(({ id, matchIndex }) => recipients.includes(id) && matchIndex < server.log.length)
 }
 
-function timersOf(host: Host, now: Micros): Upcoming[] {
+function serverTimers(host: Host, now: Micros): UpcomingEvent[] {
   const { server, clock } = host
   // What ran out while the server was paused is due at once.
   const dueAt = (local: Micros) => Math.max(now, toGlobalTime(clock, local)) as Micros
-  const timers = [...diskOf(host), ...snapshotOf(server, dueAt)]
+  const timers = [...diskTimers(host), ...snapshotTimers(server, dueAt)]
   if (server.electionDue < NEVER) {
     const at = dueAt(server.electionDue)
     timers.push({ kind: 'Election', at, cause: host.electionCause, server: server.id })
   }
   if (server.role === 'follower') return timers
-  if (server.role === 'leader') timers.push(...officeOf(server, dueAt))
-  const beats = new Map<Micros, ServerId[]>()
+  if (server.role === 'leader') timers.push(...leaderTimers(server, dueAt))
+  const heartbeats = new Map<Micros, ServerId[]>()
   for (const { id, heartbeatDue, retryDue } of server.peers) {
     const cause = host.sendCauses[id] ?? -1
     if (retryDue < heartbeatDue) {
       timers.push({ kind: 'Retry', at: dueAt(retryDue), cause, server: server.id, peer: id })
     }
-    if (heartbeatDue < NEVER) beats.set(heartbeatDue, [...(beats.get(heartbeatDue) ?? []), id])
+    if (heartbeatDue < NEVER) heartbeats.set(heartbeatDue, [...(heartbeats.get(heartbeatDue) ?? []), id])
   }
-  for (const [due, to] of beats) {
+  for (const [due, to] of heartbeats) {
     const cause = host.sendCauses[to[0] ?? 0] ?? -1
     timers.push({ kind: 'Heartbeat', at: dueAt(due), cause, server: server.id, to })
   }
   return timers
 }
 
-function diskOf({ id: server, writing: { doneAt: at, cause } }: Host): Upcoming[] {
+function diskTimers({ id: server, writing: { doneAt: at, cause } }: Host): UpcomingEvent[] {
   return at < NEVER ? [{ kind: 'Written', at, cause, server }] : []
 }
 
 type DueAt = (local: Micros) => Micros
 
-function snapshotOf({ id: server, compactDue }: Server, dueAt: DueAt): Upcoming[] {
+function snapshotTimers({ id: server, compactDue }: Server, dueAt: DueAt): UpcomingEvent[] {
   return compactDue < NEVER ? [{ kind: 'Snapshot', at: dueAt(compactDue), cause: -1, server }] : []
 }
 
 /** A leader's other deadlines, in the order in which it looks at them. */
-function officeOf({ id: server, quorumDue, batchDue, transfer, change }: Server, dueAt: DueAt): Upcoming[] {
-  const due: Upcoming[] = []
+function leaderTimers(
+  { id: server, quorumDue, batchDue, transfer, change }: Server,
+  dueAt: DueAt,
+): UpcomingEvent[] {
+  const due: UpcomingEvent[] = []
   const cause = -1
   if (quorumDue < NEVER) due.push({ kind: 'QuorumCheck', at: dueAt(quorumDue), cause, server })
   if (batchDue < NEVER) due.push({ kind: 'Batch', at: dueAt(batchDue), cause, server })

@@ -2,16 +2,16 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { atMillis } from '../../core/simulation/testing/test-kit.ts'
-import type { Frame, Reply } from '../protocol/protocol.ts'
-import type { Delivery } from '../protocol/sent-once.ts'
-import { Receiver, Sender } from '../protocol/wire.ts'
-import { Session } from './session.ts'
+import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'
+import type { InternTableUpdate } from '../protocol/sent-once.ts'
+import { ResponseDecoder, ResponseEncoder } from '../protocol/wire.ts'
+import { SimulationSession } from './session.ts'
 import { cloneAndFreezeInterned } from './testing/test-port.ts'
 
 describe('frames that cross to the page', () => {
-  const session = new Session()
+  const session = new SimulationSession()
   beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
-  const frameAt = (ms: number): Reply => {
+  const frameAt = (ms: number): ResponseEnvelope => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
     const answer = session.frame({
       position,
@@ -22,12 +22,12 @@ describe('frames that cross to the page', () => {
   }
 
   test('arrive as they were, forwards and backwards', () => {
-    const sender = new Sender()
-    const receiver = new Receiver()
+    const encoder = new ResponseEncoder()
+    const decoder = new ResponseDecoder()
     let flights = 0
     for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
       const reply = frameAt(ms)
-      expect(receiver.unpack(cloneAndFreezeInterned(sender.pack(reply)))).toEqual(reply)
+      expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
       flights += ((reply as { answer: Frame }).answer.flights ?? []).length
     }
     expect(flights).toBeGreaterThan(8)
@@ -36,13 +36,13 @@ describe('frames that cross to the page', () => {
   test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
-    const [sender, receiver] = [new Sender(), new Receiver()]
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     let kept = 0
     const crossed = (ms: number) => {
-      const sent = cloneAndFreezeInterned(sender.pack(frameAt(ms)))
-      const { added, dropped } = (sent as { answer: { delivery: Delivery } }).answer.delivery
+      const sent = cloneAndFreezeInterned(encoder.encode(frameAt(ms)))
+      const { added, dropped } = (sent as { answer: { delivery: InternTableUpdate } }).answer.delivery
       kept += added.length - dropped.length
-      const { flights, servers, clients } = (receiver.unpack(sent) as { answer: Frame }).answer
+      const { flights, servers, clients } = (decoder.decode(sent) as { answer: Frame }).answer
       const entries = servers.flatMap((server) => server.entries)
       const commands = clients.flatMap(({ open, done }) => [...open, ...done])
       return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
@@ -55,9 +55,10 @@ describe('frames that cross to the page', () => {
   })
 
   test('keep what has not changed as the same object', () => {
-    const [sender, receiver] = [new Sender(), new Receiver()]
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     const [before, after] = [1000, 2000].map(
-      (ms) => (receiver.unpack(cloneAndFreezeInterned(sender.pack(frameAt(ms)))) as { answer: Frame }).answer,
+      (ms) =>
+        (decoder.decode(cloneAndFreezeInterned(encoder.encode(frameAt(ms)))) as { answer: Frame }).answer,
     )
     expect(after?.servers[0]).not.toEqual(before?.servers[0])
     expect(after?.servers[0]?.entries).toHaveLength(1)
@@ -66,7 +67,7 @@ describe('frames that cross to the page', () => {
   })
 
   test('arrive as they were while clients act, servers pause, and the cluster is replaced by another', () => {
-    const [sender, receiver] = [new Sender(), new Receiver()]
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     const settings = {
       ...DEFAULT_SCENARIO.settings,
       clientRate: 50,
@@ -78,23 +79,26 @@ describe('frames that cross to the page', () => {
       session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {
         const reply = frameAt(ms % 800)
-        expect(receiver.unpack(cloneAndFreezeInterned(sender.pack(reply)))).toEqual(reply)
+        expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
       }
     }
   })
 
   test('have their interned objects frozen on both sides in tests', () => {
     const reply = frameAt(1000)
-    for (const side of [reply, new Receiver().unpack(cloneAndFreezeInterned(new Sender().pack(reply)))]) {
+    for (const side of [
+      reply,
+      new ResponseDecoder().decode(cloneAndFreezeInterned(new ResponseEncoder().encode(reply))),
+    ]) {
       const entry = (side as { answer: Frame }).answer.servers[0]?.entries[0] ?? {}
       expect(() => Object.assign(entry, { term: 9 })).toThrow(TypeError)
     }
   })
 
   test('other replies cross untouched', () => {
-    const reply: Reply = { id: 1, kind: 'answer', answer: { epoch: 3 } }
-    expect(new Receiver().unpack(new Sender().pack(reply))).toEqual(reply)
-    const failure: Reply = { id: 2, kind: 'failure', message: 'no' }
-    expect(new Receiver().unpack(new Sender().pack(failure))).toEqual(failure)
+    const reply: ResponseEnvelope = { id: 1, kind: 'answer', answer: { epoch: 3 } }
+    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(reply))).toEqual(reply)
+    const failure: ResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }
+    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(failure))).toEqual(failure)
   })
 })

@@ -1,6 +1,6 @@
 // Workers must not use import(): a lazy chunk imports the entry file, and WebKit then evaluates that file again.
 
 import { createRequestDispatcher } from './dispatcher.ts'
-import { Session } from './session.ts'
+import { SimulationSession } from './session.ts'
 
-self.onmessage = createRequestDispatcher(new Session(), (reply) => self.postMessage(reply))
+self.onmessage = createRequestDispatcher(new SimulationSession(), (reply) => self.postMessage(reply))

@@ -1,10 +1,10 @@
-import { isPresenting, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { AskPanel } from './AskPanel.tsx'
 
 /** The Ask panel in a dialog, with larger text in present mode. */
 export function AskDialog() {
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   return (
     <DialogFrame title="Ask about this moment" shape="wide">
       <div className={presenting ? 'asking-hall' : undefined}>

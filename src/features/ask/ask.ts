@@ -4,11 +4,11 @@ import type { LogEntryRef } from '../../analysis/queries/entry.ts'
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { createState } from '../../engine/client/run/create-state.ts'
-import { viewNow } from '../../engine/client/run/current-view.ts'
-import { perRun, positionOf, type Run } from '../../engine/client/run/run.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { activeComparison, isPresenting, page, startComparison } from '../../services/ui-state/page.ts'
+import { createSafeStore } from '../../engine/client/run/create-state.ts'
+import { getViewStateToSave } from '../../engine/client/run/current-view.ts'
+import { memoizePerRun, type Run, toSeekPosition } from '../../engine/client/run/run.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/page.ts'
 
 /**
  * The questions in the Ask panel. `winners` and `progress` concern the cluster; `loss` and `commit` concern
@@ -35,11 +35,11 @@ export interface Asking {
 const NOTHING: Asking = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
 
 /** Returns the Ask panel's store for a run. */
-export const askingOf = perRun(() => createState<Asking>(NOTHING))
+export const askingOf = memoizePerRun(() => createSafeStore<Asking>(NOTHING))
 
 /** Whether the Ask panel is visible, in which case clicking a log entry selects it. */
 export const isAsking = (): boolean => {
-  return page.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
+  return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
 /** Selects the log entry to ask about. If a question about an entry is open, answers it again for this one. */
@@ -58,7 +58,7 @@ export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: n
  * asked meanwhile.
  */
 export async function ask(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<void> {
-  pause(run)
+  pausePlayback(run)
   const asking = askingOf(run)
   asking.setState({ topic, answer: null, scenario: null })
   await run.player.settled()
@@ -72,9 +72,9 @@ export async function ask(run: Run, topic: Topic, entry: LogEntryRef | null): Pr
 }
 
 async function answerOf(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<Answer | null> {
-  const position = positionOf(viewNow(run))
+  const position = toSeekPosition(getViewStateToSave(run))
   if (topic === 'winners') {
-    const found = await run.ask({ kind: 'winners', position })
+    const found = await run.request({ kind: 'winners', position })
     return found && { kind: 'winners', ...found }
   }
   if (topic === 'progress') return futures(run, { kind: 'progress' })
@@ -82,7 +82,7 @@ async function answerOf(run: Run, topic: Topic, entry: LogEntryRef | null): Prom
 }
 
 const futures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
-  run.ask({ kind: 'futures', position: positionOf(viewNow(run)), asked })
+  run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
 
 /** Plays a simulated future side by side with the current run. */
 export function watch(run: Run, { script, until }: FutureScript, title: string): void {

@@ -1,4 +1,4 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { AskButton } from './AskButton.tsx'
 import { AskDialog } from './AskDialog.tsx'
@@ -7,7 +7,7 @@ import { chooseEntry, isAsking } from './ask.ts'
 
 /** Answers questions about the current state by simulating possible futures. */
 export const askFeature: Feature = {
-  commands: [dialogCommand('ask', 'Ask about this moment')],
+  commands: [createDialogCommand('ask', 'Ask about this moment')],
   dialogs: { ask: AskDialog },
   panels: [{ id: 'ask', label: 'Ask', Body: AskPanel }],
   slots: { tourToolbar: AskButton },

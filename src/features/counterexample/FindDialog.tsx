@@ -2,7 +2,7 @@ import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import type { SafetyPropertyId } from '../../core/check/properties.ts'
-import { brokenNow } from '../../services/actions/unsafe.ts'
+import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
@@ -23,7 +23,7 @@ const OTHERS = IDS.filter((id) => !PROMISES.includes(id))
 export function FindDialog() {
   const run = useRun()
   const [wanted, setWanted] = useState<Wanted>('best')
-  const brokenHere = useCalm(brokenNow)
+  const brokenHere = useCalm(describeActiveUnsafeVariants)
   // Results refer to the settings with which the search started, which may have changed since.
   const subject = useFinder((state) => state.subject)
   const broken = subject?.broken ?? brokenHere

@@ -4,7 +4,7 @@ import { micros, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
-import { openDialog, page } from '../../services/ui-state/page.ts'
+import { openDialog, uiStore } from '../../services/ui-state/page.ts'
 import { finderOf, leaveFinder, startFinding, stopFinding } from './find.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
@@ -153,7 +153,7 @@ describe('counterexample search', () => {
     expect(finderOf(run).getState().kind).toBe('shrinking')
     expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'enough' }])
     worker(0).respond({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
-    expect(page.getState().dialog).toBeNull()
+    expect(uiStore.getState().dialog).toBeNull()
     expect(opening()).toContain('Made simpler: 12 → 12 interventions.')
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
@@ -167,7 +167,7 @@ describe('counterexample search', () => {
     worker(0).respond({ kind: 'shrinking', size: 5 })
     worker(0).respond({ kind: 'shrunk', found, size: 5, link: '#w1.abc' })
     const { scenario, playing, selection, slowdown } = run.state.getState()
-    expect(page.getState().dialog).toBeNull()
+    expect(uiStore.getState().dialog).toBeNull()
     expect(scenario).toEqual({
       ...found.scenario,
       stops: [expect.objectContaining({ at: 0, skip: 0 }), ...found.scenario.stops],

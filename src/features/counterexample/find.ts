@@ -7,13 +7,13 @@ import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import { diffSettings } from '../../core/scenario/differences.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { perRun, type Run } from '../../engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { brokenNow } from '../../services/actions/unsafe.ts'
-import { openAnother } from '../../services/persistence/current.ts'
-import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
+import { openScenario } from '../../services/persistence/current.ts'
+import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import type { SearchJob, SearchReport } from './worker/search-messages.ts'
 
 /**
@@ -73,7 +73,7 @@ const IDLE: Finder = {
 const FIRST_SEED = 6
 
 /** Per-run search state: the store, the active coordinator and the next seed. */
-const searchOf = perRun(() => ({
+const searchOf = memoizePerRun(() => ({
   state: createStore<Finder>()(() => IDLE),
   hunt: null as Hunt | null,
   /** Incremented for each search, so the first is reproducible and later ones try new scenarios. */
@@ -123,7 +123,7 @@ class Hunt {
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/searcher.ts', import.meta.url), { type: 'module' }),
-          sayMissing,
+          notifyChunkLoadError,
         ),
       size,
       job: (first, stride) => ({ kind: 'search', settings, clocks, wanted, seed, first, stride }),
@@ -245,7 +245,7 @@ function subjectNow(run: Run, wanted: Wanted): Subject {
   const { frame, scenario } = state
   const clocks = frame?.servers.map(({ clockRate }) => clockRate) ?? []
   const settings = frame?.settings ?? scenario.settings
-  return { wanted, servers: scenario.servers, settings, clocks, broken: brokenNow(state) }
+  return { wanted, servers: scenario.servers, settings, clocks, broken: describeActiveUnsafeVariants(state) }
 }
 
 /** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */
@@ -278,8 +278,12 @@ function open(run: Run, { scenario }: CounterexampleScenario, link: string | nul
   const text = found === null ? '' : openingText(tried, found, differs)
   const stops = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.stops]
   closeDialog()
-  pause(run)
-  return openAnother(run, { ...scenario, stops, view: { ...scenario.view, ...start, selection: null } }, link)
+  pausePlayback(run)
+  return openScenario(
+    run,
+    { ...scenario, stops, view: { ...scenario.view, ...start, selection: null } },
+    link,
+  )
 }
 
 const openingText = ({ scenarios, seconds }: Tried, { from, to }: Found, differs: string): string =>

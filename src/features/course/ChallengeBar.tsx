@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { navigate } from '../../services/routing/navigation.ts'
-import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -34,7 +34,7 @@ export function ChallengeBar() {
       {isSolved ? (
         <>
           <Button onClick={() => openDialog('share')}>Share it</Button>
-          <Button look="primary" onClick={() => navigate(`${COURSE_ADDRESS}/challenges`)}>
+          <Button look="primary" onClick={() => navigate(`${COURSE_URL_FRAGMENT}/challenges`)}>
             Next challenge
           </Button>
         </>

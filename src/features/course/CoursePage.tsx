@@ -5,8 +5,8 @@ import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
 import { COURSE } from '../../content/lessons/course/course.ts'
 import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
-import { progress } from '../../services/persistence/progress.ts'
-import { handoutAddress, lessonAddress } from '../../services/routing/routes.ts'
+import { courseProgressStore } from '../../services/persistence/progress.ts'
+import { handoutUrlFragment, lessonUrlFragment } from '../../services/routing/routes.ts'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
 import { Vignette } from '../../ui/course/Vignette.tsx'
 
@@ -17,7 +17,7 @@ interface Props {
 
 /** The course overview: either the lessons by chapter with a question search, or the list of challenges. */
 export function CoursePage({ part, onTry }: Props) {
-  const done = useStore(progress, (state) => state.done)
+  const done = useStore(courseProgressStore, (state) => state.done)
   const isLessons = part === 'lessons'
   return (
     <CourseFrame part={isLessons ? 'Lessons' : 'Challenges'} title="Learn Raft by running it">
@@ -76,7 +76,7 @@ function Lessons({ done }: { done: readonly string[] }) {
       </label>
       {wanted.trim() !== '' && <Answers wanted={wanted} />}
       {first !== undefined && (
-        <a className="learn-first" href={lessonAddress(first.id)}>
+        <a className="learn-first" href={lessonUrlFragment(first.id)}>
           <Vignette picture={first.thumbnail} />
           <span>
             <b>{first.title}</b>
@@ -115,7 +115,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
       <div className="learn-cards">
         {lessons.map((lesson) => (
           <div key={lesson.id} className="learn-lesson">
-            <a className="learn-card" href={lessonAddress(lesson.id)}>
+            <a className="learn-card" href={lessonUrlFragment(lesson.id)}>
               <Vignette picture={lesson.thumbnail} />
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>
@@ -131,7 +131,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
             </a>
             <a
               className="learn-print"
-              href={handoutAddress(lessonAddress(lesson.id))}
+              href={handoutUrlFragment(lessonUrlFragment(lesson.id))}
               aria-label={`Hand-out: ${lesson.title}`}
               title="Print as a hand-out"
             >
@@ -156,7 +156,7 @@ function Answers({ wanted }: { wanted: string }) {
       {found.length === 0 && <li>No question has these words. Try fewer.</li>}
       {found.map(({ text, lesson, step }) => (
         <li key={text}>
-          <a href={lessonAddress(lesson, step)}>{text}</a>
+          <a href={lessonUrlFragment(lesson, step)}>{text}</a>
         </li>
       ))}
     </ul>

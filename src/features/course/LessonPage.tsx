@@ -1,10 +1,10 @@
 import { useCallback, useMemo } from 'react'
 import { COURSE } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
-import { findLesson, lessonAct } from '../../services/lectures/programme.ts'
-import { finish } from '../../services/persistence/progress.ts'
+import { findLesson, lessonToTourPart } from '../../services/lectures/programme.ts'
+import { markCourseItemDone } from '../../services/persistence/progress.ts'
 import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
-import { COURSE_ADDRESS, lessonAddress } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT, lessonUrlFragment } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
 
@@ -19,14 +19,14 @@ export function LessonPage({ id, stop }: Props) {
   return lesson === undefined ? <NoLesson /> : <Taught key={id} lesson={lesson} stop={stop} />
 }
 
-const TO_CHALLENGES = { label: 'Try a challenge', go: () => navigate(`${COURSE_ADDRESS}/challenges`) }
+const TO_CHALLENGES = { label: 'Try a challenge', go: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`) }
 
 function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
-  const acts = useMemo(() => [lessonAct(lesson)], [lesson])
+  const acts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
   const onStop = useCallback(
     (stop: number, isLast: boolean) => {
-      replaceFragment(lessonAddress(lesson.id, stop))
-      if (isLast) finish(lesson.id)
+      replaceFragment(lessonUrlFragment(lesson.id, stop))
+      if (isLast) markCourseItemDone(lesson.id)
     },
     [lesson],
   )
@@ -36,11 +36,11 @@ function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
       acts={acts}
       stop={stop}
       onStop={onStop}
-      home={{ label: 'All lessons', address: COURSE_ADDRESS }}
+      home={{ label: 'All lessons', address: COURSE_URL_FRAGMENT }}
       onward={
         next === undefined
           ? TO_CHALLENGES
-          : { label: 'Next lesson', go: () => navigate(lessonAddress(next.id)) }
+          : { label: 'Next lesson', go: () => navigate(lessonUrlFragment(next.id)) }
       }
     />
   )
@@ -51,7 +51,7 @@ function NoLesson() {
     <main className="lesson-missing">
       <h1>There is no such lesson</h1>
       <p>It may have been renamed. All lessons are in the course.</p>
-      <Button look="primary" onClick={() => navigate(COURSE_ADDRESS)}>
+      <Button look="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
         All lessons
       </Button>
     </main>

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { currentFragment } from '../../services/routing/navigation.ts'
-import { messageOf } from '../../services/ui-state/faults.ts'
-import { preferences } from '../../services/ui-state/preferences.ts'
+import { getErrorMessage } from '../../services/ui-state/faults.ts'
+import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { Failure } from '../../ui/errors/Failure.tsx'
 import { Guard } from '../../ui/errors/Guard.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
@@ -24,7 +24,7 @@ export function EmbedPage() {
   if (isSeen && !wasSeen) setWasSeen(true)
   useEffect(() => {
     // Applies to this iframe only and is not saved.
-    if (theme !== null) preferences.setState({ theme })
+    if (theme !== null) preferencesStore.setState({ theme })
   }, [theme])
   return wasSeen ? <Open options={options} isSeen={isSeen} /> : null
 }
@@ -65,7 +65,7 @@ function Open({ options, isSeen }: { options: EmbedOptions; isSeen: boolean }) {
     return <div className="embed" aria-busy="true" />
   return (
     <RunContext value={run}>
-      <Guard broken={(error) => <Failure message={messageOf(error)} />}>
+      <Guard broken={(error) => <Failure message={getErrorMessage(error)} />}>
         <Embedded told={shown.told} options={options} address={`./${fragment}`} />
       </Guard>
     </RunContext>

@@ -24,7 +24,7 @@ interface Props {
  * The compact player in the embed iframe: the stage and a caption, with optional logs and playback controls.
  */
 export function Embedded({ told, options, address }: Props) {
-  const hasStory = useTour((tour) => tour.legs.length > 0)
+  const hasStory = useTour((tour) => tour.entries.length > 0)
   if (told.other !== null && isSlotFilled('comparisonView'))
     return (
       <div className="embed-pair">

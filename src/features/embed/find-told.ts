@@ -1,19 +1,19 @@
 import { millis } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { parseRoute, scenarioLinkOf } from '../../services/routing/routes.ts'
-import { loadScenario } from '../../services/sharing/library-address.ts'
+import { getScenarioLink, parseRoute } from '../../services/routing/routes.ts'
+import { loadLinkedScenario } from '../../services/sharing/library-address.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import type { ActWithScenes } from '../../services/tour/tour.ts'
-import type { Comparison } from '../../services/ui-state/page.ts'
+import type { TourPartWithScenes } from '../../services/tour/tour.ts'
+import type { ComparisonOptions } from '../../services/ui-state/page.ts'
 import type { EmbedOptions } from './options.ts'
 
 /** The scenario, lesson or comparison shown in an embed iframe. */
 export interface Told {
   readonly scenario: Scenario
   /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
-  readonly lesson: { readonly acts: readonly ActWithScenes[]; readonly stop: number } | null
+  readonly lesson: { readonly acts: readonly TourPartWithScenes[]; readonly stop: number } | null
   /** A second scenario to show side by side, if any. */
-  readonly other: Comparison | null
+  readonly other: ComparisonOptions | null
 }
 
 const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Share dialog.'
@@ -21,16 +21,18 @@ const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Sh
 /** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
 export async function findTold(fragment: string, { from }: EmbedOptions): Promise<Told | string> {
   const route = parseRoute(fragment)
-  if (route.kind !== 'lesson' && scenarioLinkOf(route) === null) return NO_SCENARIO
+  if (route.kind !== 'lesson' && getScenarioLink(route) === null) return NO_SCENARIO
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind !== 'scenario') {
-    const { acts, stop } = content
-    const scenario = acts[0]?.scenes[0]
-    return scenario === undefined ? NO_SCENARIO : { scenario, lesson: { acts, stop: stop - 1 }, other: null }
+    const { parts, stop } = content
+    const scenario = parts[0]?.scenes[0]
+    return scenario === undefined
+      ? NO_SCENARIO
+      : { scenario, lesson: { acts: parts, stop: stop - 1 }, other: null }
   }
   const { scenario, link } = content
-  const other = link.comparison && (await loadScenario(link.comparison))
+  const other = link.comparison && (await loadLinkedScenario(link.comparison))
   const view = from === null ? scenario.view : { ...scenario.view, at: millis(from), skip: null }
   return {
     scenario: { ...scenario, view },

@@ -5,8 +5,8 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { pause, play, stepEvent } from '../../services/actions/navigate.ts'
-import { isAtStop, tourOf } from '../../services/tour/tour.ts'
+import { pausePlayback, startPlayback, stepByEvent } from '../../services/actions/navigate.ts'
+import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** Posts a message to the embedding page. docs/embed.md lists the message types. */
 type Tell = (what: string, about?: Readonly<Record<string, unknown>>) => void
@@ -19,13 +19,13 @@ const MOST_EVENTS = 200
  * function.
  */
 export function report(run: Run, tell: Tell): () => void {
-  const tour = tourOf(run)
+  const tour = getTourStore(run)
   let isReady = false
   let lastStop = -1
   const tellStop = () => {
     const now = tour.getState()
-    const stop = isAtStop(run, now) ? now.index : -1
-    if (stop !== lastStop && stop >= 0) tell('stop', { number: stop + 1, of: now.legs.length })
+    const stop = isAtTourStep(run, now) ? now.index : -1
+    if (stop !== lastStop && stop >= 0) tell('stop', { number: stop + 1, of: now.entries.length })
     lastStop = stop
   }
   const follow = ({ frame, scenario, playing }: RunState, before: Pick<RunState, 'frame' | 'playing'>) => {
@@ -65,20 +65,20 @@ function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: T
 export function obey(run: Run, order: Readonly<Record<string, unknown>>, tell: Tell): string | null {
   switch (order['whitewater']) {
     case 'play':
-      play(run)
+      startPlayback(run)
       return null
     case 'pause':
-      pause(run)
+      pausePlayback(run)
       return null
     case 'step':
       if (order['by'] !== 1 && order['by'] !== -1) return '“step” needs “by”: 1 or -1.'
-      stepEvent(run, order['by'])
+      stepByEvent(run, order['by'])
       return null
     case 'seek': {
       const { ms } = order
       if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) return '“seek” needs “ms”: a time from 0 on.'
-      pause(run)
-      void run.player.show({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
+      pausePlayback(run)
+      void run.player.seek({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
       return null
     }
     case 'state':

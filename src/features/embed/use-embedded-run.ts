@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../engine/client/run/run.ts'
-import { pause } from '../../services/actions/navigate.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
 import { startTour } from '../../services/tour/tour.ts'
 import { findTold, type Told } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
@@ -38,7 +38,7 @@ export function useEmbeddedRun(fragment: string, options: EmbedOptions): Shown |
 
 function begin({ scenario, lesson }: Told): Run {
   const run = new Run(scenario)
-  pause(run)
+  pausePlayback(run)
   run.player.start()
   run.start()
   if (lesson !== null) void startTour(run, lesson.acts, lesson.stop)

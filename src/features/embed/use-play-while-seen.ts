@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { pause, play } from '../../services/actions/navigate.ts'
+import { pausePlayback, startPlayback } from '../../services/actions/navigate.ts'
 import type { EmbedOptions } from './options.ts'
 
 /**
@@ -11,10 +11,10 @@ export function usePlayWhileSeen(run: Run | null, isSeen: boolean, { autoplay, t
   const goesOn = useRef(autoplay)
   useEffect(() => {
     if (run === null || !isSeen) return
-    if (goesOn.current) void run.player.settled().then(() => play(run))
+    if (goesOn.current) void run.player.settled().then(() => startPlayback(run))
     return () => {
       goesOn.current = run.state.getState().playing
-      pause(run)
+      pausePlayback(run)
     }
   }, [run, isSeen])
   useEffect(() => {
@@ -22,8 +22,8 @@ export function usePlayWhileSeen(run: Run | null, isSeen: boolean, { autoplay, t
     const end = (to * 1000) as Micros
     return run.player.onTick((now) => {
       if (now < end || !run.state.getState().playing) return
-      pause(run)
-      void run.player.show({ kind: 'time', at: end, skip: null })
+      pausePlayback(run)
+      void run.player.seek({ kind: 'time', at: end, skip: null })
     })
   }, [run, to])
 }

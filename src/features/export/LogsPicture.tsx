@@ -144,9 +144,14 @@ interface CellProps {
   readonly width: number
 }
 
-function Cell({ server: { commitIndex, doomedFrom, writing, lastIndex }, entry, x, width }: CellProps) {
+function Cell({
+  server: { commitIndex, pendingTruncationIndex, writing, lastIndex },
+  entry,
+  x,
+  width,
+}: CellProps) {
   const { index, term } = entry
-  const isDoomed = doomedFrom !== null && index >= doomedFrom
+  const isDoomed = pendingTruncationIndex !== null && index >= pendingTruncationIndex
   const isWritten = index <= (writing?.durableIndex ?? lastIndex)
   const look = !isWritten ? 'unwritten' : index <= commitIndex ? 'committed' : 'open'
   const words = wordsOf(entry)

@@ -1,10 +1,10 @@
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { download } from '../../services/persistence/files.ts'
-import { fileName, titleOf } from '../../services/persistence/names.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { downloadFile } from '../../services/persistence/files.ts'
+import { formatScenarioTitle, toScenarioFileName } from '../../services/persistence/names.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { msText } from '../../ui/components/format.ts'
@@ -50,7 +50,7 @@ export function PictureDialog() {
   }
   const picture = usePicture(run, moment, parts, ink)
   const { making, make } = useFilm(run, COLUMNS)
-  const name = fileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
+  const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
   const isFilm = form === 'video' || form === 'gif'
   const span = chosenSpan ?? usualSpan(run, moment?.now ?? 0)
   const save = () => {
@@ -141,11 +141,11 @@ function Unfinished({ canvas }: { canvas: HTMLCanvasElement }) {
 /** Downloads the image as a PNG at `scale`, or as SVG if `scale` is `null`. */
 async function savePicture(picture: Picture, name: string, scale: number | null): Promise<void> {
   try {
-    if (scale === null) download(name, picture.svg, 'image/svg+xml')
-    else download(name, await asPng(picture, scale), 'image/png')
-    say(`Saved as ${name}`)
+    if (scale === null) downloadFile(name, picture.svg, 'image/svg+xml')
+    else downloadFile(name, await asPng(picture, scale), 'image/png')
+    showToast(`Saved as ${name}`)
   } catch {
-    say('The picture could not be made. Try SVG instead.', 'bad')
+    showToast('The picture could not be made. Try SVG instead.', 'bad')
   }
 }
 
@@ -158,12 +158,12 @@ function useMoment(run: Run): Moment | null {
   useEffect(() => {
     let gone = false
     const look = async () => {
-      pause(run)
+      pausePlayback(run)
       await Promise.all([run.player.settled(), fontsAreHere()])
       const { frame } = run.state.getState()
       const { now } = run.player
       if (frame === null) return
-      const whole = await run.frameAt(run.player.here(frame), { first: 'head', columns: COLUMNS })
+      const whole = await run.frameAt(run.player.currentPosition(frame), { first: 'head', columns: COLUMNS })
       if (!gone) setMoment({ frame: whole ?? frame, now })
     }
     void look()
@@ -181,7 +181,7 @@ function usePicture(run: Run, moment: Moment | null, parts: readonly Part[], ink
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const easel = new Easel(run, ink)
-      const title = `${titleOf(run.state.getState().scenario.name)}, ${msText(moment.now)} ms`
+      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${msText(moment.now)} ms`
       setPicture(easel.draw(arrange(parts, moment.frame), moment, title))
       easel.remove()
     })

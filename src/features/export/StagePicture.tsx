@@ -34,8 +34,8 @@ export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlac
         isMonochrome={isBlack}
         onPick={nothing}
       >
-        {speaker?.office?.transfer != null && (
-          <LeadershipTransferArrow leader={speaker} transfer={speaker.office.transfer} layout={layout} />
+        {speaker?.leaderState?.transfer != null && (
+          <LeadershipTransferArrow leader={speaker} transfer={speaker.leaderState.transfer} layout={layout} />
         )}
         <ClientGlyphs layout={layout} clients={clients} />
       </ClusterDiagram>

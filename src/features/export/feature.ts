@@ -1,10 +1,10 @@
 import { lazy } from 'react'
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 
 /** Exports images and animations. Loaded on demand because it includes the font outlines. */
 export const exportFeature: Feature = {
-  commands: [dialogCommand('picture', 'Save a picture or film', { key: 's', order: 50 })],
+  commands: [createDialogCommand('picture', 'Save a picture or film', { key: 's', order: 50 })],
   dialogs: {
     picture: lazy(() => import('./PictureDialog.tsx').then((it) => ({ default: it.PictureDialog }))),
   },

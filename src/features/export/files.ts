@@ -1,4 +1,4 @@
-import { say } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import type { Picture } from './draw.tsx'
 
 /** Encodes SVG markup as a `data:` URL. The content security policy does not allow `blob:` images. */
@@ -21,9 +21,9 @@ export async function copyPicture(picture: Picture, scale: number): Promise<void
     // Safari allows clipboard writes only synchronously in the click handler, so pass the promise without
     // awaiting it.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': asPng(picture, scale) })])
-    say('Picture copied')
+    showToast('Picture copied')
   } catch {
-    say('This browser does not let the page copy pictures. Save it instead.', 'bad')
+    showToast('This browser does not let the page copy pictures. Save it instead.', 'bad')
   }
 }
 

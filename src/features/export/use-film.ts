@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { download } from '../../services/persistence/files.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { downloadFile } from '../../services/persistence/files.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { type Film, makeFilm } from './film.ts'
 
 export interface InTheMaking {
@@ -32,10 +32,10 @@ export function useFilm(run: Run, columns: number) {
       try {
         const made = await makeFilm(run, film, { columns, canvas, signal, onProgress })
         if (made === null) return
-        download(name + made.ending, made.blob, made.blob.type)
-        say(`Saved as ${name}${made.ending}`)
+        downloadFile(name + made.ending, made.blob, made.blob.type)
+        showToast(`Saved as ${name}${made.ending}`)
       } catch {
-        if (!signal.aborted) say('The film could not be made. Try a GIF, or less time.', 'bad')
+        if (!signal.aborted) showToast('The film could not be made. Try a GIF, or less time.', 'bad')
       } finally {
         setMaking(null)
       }

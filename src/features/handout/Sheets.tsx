@@ -1,5 +1,5 @@
-import { invitationAddress } from '../../services/sharing/join.ts'
-import { isForHalls, qrCode } from '../../services/sharing/qr.ts'
+import { buildJoinUrl } from '../../services/sharing/join.ts'
+import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
 import { Marked } from '../../ui/tour/Marked.tsx'
 import { QuestionOnPaper } from './Question.tsx'
 import { Solution } from './Solution.tsx'
@@ -79,8 +79,8 @@ function Stop({ number, stop, still, hasLogs }: Pictured & { number: number }) {
 
 /** A QR code for the interactive version. Omitted for local files and links too long to scan reliably. */
 function Code({ to }: { to: string }) {
-  const code = location.protocol === 'file:' ? null : qrCode(invitationAddress(to))
-  if (code === null || !isForHalls(code)) return null
+  const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
+  if (code === null || !isScannableWhenProjected(code)) return null
   return (
     <p className="handout-code">
       See it run

@@ -1,14 +1,14 @@
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { titleOf } from '../../services/persistence/names.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { parseRoute } from '../../services/routing/routes.ts'
-import { meetAt } from '../../services/sharing/join.ts'
+import { getJoinTargetForRun } from '../../services/sharing/join.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import type { ActWithScenes } from '../../services/tour/tour.ts'
+import type { TourPartWithScenes } from '../../services/tour/tour.ts'
 
 /** The tour from which a handout is built. */
 export interface Told {
-  readonly acts: readonly ActWithScenes[]
+  readonly acts: readonly TourPartWithScenes[]
   /** URL fragment of the interactive version. */
   readonly address: string
 }
@@ -22,7 +22,7 @@ export async function findTold(address: string, own: Run): Promise<Told | string
   if (route.kind === 'cluster' && route.link === null) return ofOwn(own)
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
-  const acts = content.kind === 'scenario' ? ofScenario(content.scenario) : content.acts
+  const acts = content.kind === 'scenario' ? ofScenario(content.scenario) : content.parts
   if (typeof acts === 'string') return acts
   return acts.length === 0 ? 'There is nothing in this lecture yet.' : { acts, address }
 }
@@ -30,13 +30,13 @@ export async function findTold(address: string, own: Run): Promise<Told | string
 async function ofOwn(own: Run): Promise<Told | string> {
   const { frame } = own.state.getState()
   // After a reload, the scenario may still be loading.
-  if (frame === null || !own.isPresent(frame))
+  if (frame === null || !own.isCurrentFrame(frame))
     await new Promise<void>((resolve) => own.afterLastEdit(resolve))
   const acts = ofScenario(own.state.getState().scenario)
-  return typeof acts === 'string' ? acts : { acts, address: (await meetAt(own)).to }
+  return typeof acts === 'string' ? acts : { acts, address: (await getJoinTargetForRun(own)).to }
 }
 
-const ofScenario = (scenario: Scenario): readonly ActWithScenes[] | string =>
+const ofScenario = (scenario: Scenario): readonly TourPartWithScenes[] | string =>
   scenario.stops.length === 0
     ? 'This scenario has no stops. Add stops to it, then print it.'
-    : [{ title: titleOf(scenario.name), notes: '', address: null, scenes: [scenario] }]
+    : [{ title: formatScenarioTitle(scenario.name), notes: '', fragment: null, scenes: [scenario] }]

@@ -3,8 +3,8 @@ import { logIndex } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { act } from '../../services/actions/edit.ts'
-import { positionOf } from '../../services/tour/tour.ts'
+import { addIntervention } from '../../services/actions/edit.ts'
+import { getTourStepPosition } from '../../services/tour/tour.ts'
 
 /** A tour step with the simulation results needed to print it. */
 export interface Pictured {
@@ -24,15 +24,16 @@ export async function takePictures(scenario: Scenario): Promise<readonly Picture
   // unnamed, always choose.
   const isSaid = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
   const run = new Run(scenario)
-  run.player.setWindow({ first: logIndex(1), columns: MOST_COLUMNS })
+  run.player.setLogWindow({ first: logIndex(1), columns: MOST_COLUMNS })
   run.start()
   try {
     const pictures: Pictured[] = []
     for (const stop of scenario.stops) {
-      await run.player.show(positionOf(stop))
+      await run.player.seek(getTourStepPosition(stop))
       const { question } = stop
-      const asked = question?.kind === 'winners' ? { kind: question.kind, position: positionOf(stop) } : null
-      const found = asked && (await run.ask(asked))
+      const asked =
+        question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(stop) } : null
+      const found = asked && (await run.request(asked))
       const still = stillOf(run, scenario, stop)
       const tried = question?.kind === 'what if' ? await tryOut(run, scenario, question) : null
       const hasLogs = !isSaid || stop.shows.includes('logs')
@@ -47,9 +48,9 @@ export async function takePictures(scenario: Scenario): Promise<readonly Picture
 const MOST_COLUMNS = 40
 
 async function tryOut(run: Run, scenario: Scenario, question: WhatIf): Promise<Run> {
-  run.keepsLater = true
-  act(run, question.act)
-  await run.player.show({ kind: 'time', at: question.until, skip: null })
+  run.keepsLaterInterventions = true
+  addIntervention(run, question.act)
+  await run.player.seek({ kind: 'time', at: question.until, skip: null })
   const still = stillOf(run, scenario, null)
   await run.open(scenario)
   return still

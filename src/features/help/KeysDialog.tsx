@@ -1,7 +1,7 @@
 import { Fragment, useId } from 'react'
 import { useStore } from 'zustand'
-import { keyCaps } from '../../services/commands/keys.ts'
-import { preferences, setSingleKeys } from '../../services/ui-state/preferences.ts'
+import { getKeyCapLabels } from '../../services/commands/keys.ts'
+import { preferencesStore, setSingleKeyShortcuts } from '../../services/ui-state/preferences.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { Switch } from '../../ui/components/Switch.tsx'
 import { commandTable } from '../../ui/extensions/command-table.ts'
@@ -19,7 +19,9 @@ function allRows(): readonly Row[] {
   return commandTable()
     .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
-      group === undefined ? [] : [{ group, does: label, ways: helpKeys.map((key) => keyCaps(key, mac)) }],
+      group === undefined
+        ? []
+        : [{ group, does: label, ways: helpKeys.map((key) => getKeyCapLabels(key, mac)) }],
     )
 }
 
@@ -55,14 +57,14 @@ export function KeysDialog() {
 
 function SingleKeys() {
   const id = useId()
-  const isOn = useStore(preferences, (state) => state.singleKeys)
+  const isOn = useStore(preferencesStore, (state) => state.singleKeys)
   return (
     <div className="keys-single">
       <div>
         <b id={id}>Single-key shortcuts</b>
         <p>Turn them off if you dictate, or if you press keys by accident. The other keys still work.</p>
       </div>
-      <Switch labelId={id} value={isOn} fixed={false} onCommit={setSingleKeys} />
+      <Switch labelId={id} value={isOn} fixed={false} onCommit={setSingleKeyShortcuts} />
     </div>
   )
 }

@@ -1,9 +1,9 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { KeysDialog } from './KeysDialog.tsx'
 
 /** Lists the keyboard shortcuts. */
 export const helpFeature: Feature = {
-  commands: [dialogCommand('keys', 'Show this list', { key: '?', order: 60 })],
+  commands: [createDialogCommand('keys', 'Show this list', { key: '?', order: 60 })],
   dialogs: { keys: KeysDialog },
 }

@@ -1,11 +1,11 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { pause } from '../../services/actions/navigate.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
 import { onNavigation } from '../../services/routing/navigation.ts'
-import { invitationAddress, type Meeting, meetHere } from '../../services/sharing/join.ts'
-import { isForHalls, type QrCode, qrCode } from '../../services/sharing/qr.ts'
-import { closeDialog, sayMissing } from '../../services/ui-state/page.ts'
+import { buildJoinUrl, getJoinTargetForRoute, type JoinTarget } from '../../services/sharing/join.ts'
+import { createQrCode, isScannableWhenProjected, type QrCode } from '../../services/sharing/qr.ts'
+import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { Invitation } from './invitation.ts'
@@ -29,9 +29,9 @@ export function JoinDialog() {
   const popup = useRef<HTMLDivElement>(null)
   const to = instead ?? meeting?.to ?? null
   const invitation = useInvitation(to)
-  const address = to === null ? '' : invitationAddress(to)
-  const code = to === null ? null : qrCode(address)
-  const isShown = code !== null && (isWanted || isForHalls(code))
+  const address = to === null ? '' : buildJoinUrl(to)
+  const code = to === null ? null : createQrCode(address)
+  const isShown = code !== null && (isWanted || isScannableWhenProjected(code))
   const onKeyDown = (event: KeyboardEvent) => {
     if (!CLOSING.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
@@ -74,17 +74,17 @@ export function JoinDialog() {
 }
 
 /** Pauses playback and returns the link to the current position, or `null` while it is being built. */
-function useMeeting(): Meeting | null {
+function useMeeting(): JoinTarget | null {
   const run = useRun()
-  const [meeting, setMeeting] = useState<Meeting | null>(null)
+  const [meeting, setMeeting] = useState<JoinTarget | null>(null)
   useEffect(() => {
-    pause(run)
+    pausePlayback(run)
     let gone = false
-    meetHere(run).then(
+    getJoinTargetForRoute(run).then(
       (found) => !gone && setMeeting(found),
       () => {
         close()
-        sayMissing()
+        notifyChunkLoadError()
       },
     )
     // The QR code would be stale on another page.

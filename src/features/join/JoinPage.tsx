@@ -1,12 +1,12 @@
 import { useEffect } from 'react'
-import { lessonAddress } from '../../services/routing/routes.ts'
+import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { Vignette } from '../../ui/course/Vignette.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
 import type { Invitation } from './invitation.ts'
 import { useInvitation } from './use-invitation.ts'
 import './join-page.css'
 
-const FIRST_LESSON = lessonAddress('raft-in-three-minutes')
+const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
 
 /** Landing page for a scanned QR code. Summarizes the content at the URL fragment `to` and links to it. */
 export function JoinPage({ to }: { to: string }) {

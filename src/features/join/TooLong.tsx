@@ -1,4 +1,4 @@
-import { saveToFile } from '../../services/persistence/files.ts'
+import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -27,7 +27,10 @@ export function TooLong({ length, onOriginal, onAnyway }: Props) {
             Show the code of the original scenario
           </Button>
         )}
-        <Button look={onOriginal === null ? 'primary' : 'plain'} onClick={() => void saveToFile(run)}>
+        <Button
+          look={onOriginal === null ? 'primary' : 'plain'}
+          onClick={() => void downloadCurrentScenario(run)}
+        >
           Save to a file, and send that
         </Button>
         {onAnyway !== null && <Button onClick={onAnyway}>Show the fine code anyway</Button>}

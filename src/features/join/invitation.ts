@@ -2,7 +2,7 @@ import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { lectureTitle } from '../../services/lectures/lectures.ts'
-import { parseRoute, type ScenarioSource, scenarioAddress } from '../../services/routing/routes.ts'
+import { parseRoute, type ScenarioSource, scenarioUrlFragment } from '../../services/routing/routes.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
 import { count } from '../../ui/components/format.ts'
 
@@ -31,10 +31,10 @@ export async function invitationTo(address: string): Promise<Invitation | string
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind === 'scenario') return toScenario(content.scenario, content.link.source)
-  const { stop, stopCount, start } = content
+  const { stop, stepCount, start } = content
   const summary =
     content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
-  return { ...summary, step: { at: Math.min(stop, stopCount), of: stopCount }, start }
+  return { ...summary, step: { at: Math.min(stop, stepCount), of: stepCount }, start }
 }
 
 const TO_BOARD: Invitation = {
@@ -72,7 +72,7 @@ function toScenario({ name, servers, stops, view }: Scenario, source: ScenarioSo
       first === undefined
         ? null
         : { at: Math.max(1, stops.findLastIndex(({ at }) => at <= view.at) + 1), of: stops.length },
-    start: source.kind === 'library' ? scenarioAddress(source.id) : null,
+    start: source.kind === 'library' ? scenarioUrlFragment(source.id) : null,
   }
 }
 

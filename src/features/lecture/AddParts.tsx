@@ -2,9 +2,9 @@ import { Plus } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { COURSE } from '../../content/lessons/course/course.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
-import { addPart } from '../../services/lectures/lectures.ts'
-import { actOf, stopsIn } from '../../services/lectures/programme.ts'
-import { libraryGroups } from '../../services/persistence/library.ts'
+import { addLecturePart } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
+import { LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { type OwnScenario, ownScenarios } from './state/own-scenarios.ts'
 
@@ -38,7 +38,7 @@ export function AddParts({ lecture, parts }: Props) {
               key={part.id}
               part={part}
               isIn={parts.some((one) => one.kind === part.kind && one.id === part.id)}
-              onAdd={() => addPart(lecture, part)}
+              onAdd={() => addLecturePart(lecture, part)}
             />
           ))}
         </ul>
@@ -48,7 +48,7 @@ export function AddParts({ lecture, parts }: Props) {
 }
 
 const LESSONS = COURSE.map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
-const SCENARIOS = libraryGroups.flatMap(({ entries }) =>
+const SCENARIOS = LIBRARY_GROUPS.flatMap(({ entries }) =>
   entries
     .filter(({ scenario }) => scenario.stops.length > 0)
     .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
@@ -64,7 +64,7 @@ function Own({ lecture }: { lecture: string }) {
       <ul>
         {own.map(({ id, scenario }) => {
           const part = { kind: 'own', scenario, notes: '' } as const
-          return <Choice key={id} part={part} isIn={false} onAdd={() => addPart(lecture, part)} />
+          return <Choice key={id} part={part} isIn={false} onAdd={() => addLecturePart(lecture, part)} />
         })}
       </ul>
       <p className="lecture-hint">
@@ -77,7 +77,7 @@ function Own({ lecture }: { lecture: string }) {
 }
 
 function Choice({ part, isIn, onAdd }: { part: LecturePart; isIn: boolean; onAdd: () => void }) {
-  const act = actOf(part)
+  const act = resolveLecturePart(part)
   if (act === null) return null
   return (
     <li>
@@ -86,7 +86,7 @@ function Choice({ part, isIn, onAdd }: { part: LecturePart; isIn: boolean; onAdd
         <span>
           <b>{act.title}</b>
           <span>
-            {stopsIn(act)} stops{isIn && ' · already in it'}
+            {countTourSteps(act)} stops{isIn && ' · already in it'}
           </span>
         </span>
       </button>

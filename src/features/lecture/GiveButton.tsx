@@ -1,17 +1,17 @@
 import { Presentation } from 'lucide-react'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
+import { countTourSteps, resolveLectureParts } from '../../services/lectures/programme.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { talkAddress } from '../../services/routing/routes.ts'
+import { lecturePlaybackUrlFragment } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** Starts a lecture in present mode at its first step. Disabled if the lecture is empty. */
 export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
-  const isEmpty = programmeOf(lecture).every((act) => stopsIn(act) === 0)
+  const isEmpty = resolveLectureParts(lecture).every((act) => countTourSteps(act) === 0)
   const give = () => {
     startPresenting()
-    navigate(talkAddress(id))
+    navigate(lecturePlaybackUrlFragment(id))
   }
   return (
     <Button look="primary" whyNot={isEmpty ? 'Add a lesson or a scenario first.' : null} onClick={give}>

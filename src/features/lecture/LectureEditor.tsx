@@ -3,13 +3,22 @@ import { useEffect, useId } from 'react'
 import { useStore } from 'zustand'
 import { type Lecture, MAX_LECTURE_DESCRIPTION_LENGTH } from '../../core/scenario/lecture.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
-import { changeLecture, lectures, stepHistory, watchLectures } from '../../services/lectures/lectures.ts'
-import { sizeOf } from '../../services/lectures/programme.ts'
-import { saveLecture } from '../../services/lectures/save-lecture.ts'
-import { typedLines } from '../../services/persistence/names.ts'
+import type { SavedLecture } from '../../services/lectures/kept-lectures.ts'
+import {
+  lectureStore,
+  undoOrRedoLecture,
+  updateLecture,
+  watchLectures,
+} from '../../services/lectures/lectures.ts'
+import { describeLectureSize } from '../../services/lectures/programme.ts'
+import { downloadLecture } from '../../services/lectures/save-lecture.ts'
+import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { handoutAddress, LECTURES_ADDRESS, talkAddress } from '../../services/routing/routes.ts'
+import {
+  handoutUrlFragment,
+  LECTURES_URL_FRAGMENT,
+  lecturePlaybackUrlFragment,
+} from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
 import { useCommands } from '../../ui/keyboard/use-commands.ts'
@@ -23,7 +32,7 @@ import './lectures.css'
 
 /** Page for editing the title, description and parts of the saved lecture `id`. */
 export function LectureEditor({ id }: { id: string }) {
-  const { all, isPartial, unreadable } = useStore(lectures)
+  const { all, isPartial, unreadable } = useStore(lectureStore)
   const kept = all?.find((one) => one.id === id)
   useEffect(watchLectures, [])
   if (all === null) return null
@@ -42,7 +51,7 @@ export function LectureEditor({ id }: { id: string }) {
           <StorageStatus />
         )}
         <div className="lectures-ways">
-          <Button look="primary" onClick={() => navigate(LECTURES_ADDRESS)}>
+          <Button look="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
             Your lectures
           </Button>
         </div>
@@ -56,13 +65,13 @@ export function LectureEditor({ id }: { id: string }) {
         <section aria-label="The lecture">
           <Names id={id} lecture={lecture} />
           <div className="lecture-bar">
-            <p>{sizeOf(lecture)}</p>
+            <p>{describeLectureSize(lecture)}</p>
             <HistoryButtons kept={kept} />
-            <Button onClick={() => saveLecture(lecture)}>
+            <Button onClick={() => downloadLecture(lecture)}>
               <Download aria-hidden="true" /> Save to file
             </Button>
             <ShareLecture lecture={lecture} />
-            <Button onClick={() => navigate(handoutAddress(talkAddress(id)))}>
+            <Button onClick={() => navigate(handoutUrlFragment(lecturePlaybackUrlFragment(id)))}>
               <Printer aria-hidden="true" /> Hand-out
             </Button>
             <GiveButton id={id} lecture={lecture} />
@@ -91,21 +100,31 @@ export function LectureEditor({ id }: { id: string }) {
 const never = () => false
 
 /** The shortcuts also apply in text fields, whose edits are part of the same history. */
-function HistoryButtons({ kept: { id, undo, redo } }: { kept: KeptLecture }) {
+function HistoryButtons({ kept: { id, undo, redo } }: { kept: SavedLecture }) {
   useCommands({
     only: [],
     bindings: [
-      { id: 'page.undo', run: () => stepHistory(id, 'undo') },
-      { id: 'page.redo', run: () => stepHistory(id, 'redo') },
+      { id: 'page.undo', run: () => undoOrRedoLecture(id, 'undo') },
+      { id: 'page.redo', run: () => undoOrRedoLecture(id, 'redo') },
     ],
     focusOwnsKey: never,
   })
   return (
     <>
-      <Button look="quiet" label="Undo" disabled={undo.length === 0} onClick={() => stepHistory(id, 'undo')}>
+      <Button
+        look="quiet"
+        label="Undo"
+        disabled={undo.length === 0}
+        onClick={() => undoOrRedoLecture(id, 'undo')}
+      >
         <Undo2 aria-hidden="true" />
       </Button>
-      <Button look="quiet" label="Redo" disabled={redo.length === 0} onClick={() => stepHistory(id, 'redo')}>
+      <Button
+        look="quiet"
+        label="Redo"
+        disabled={redo.length === 0}
+        onClick={() => undoOrRedoLecture(id, 'redo')}
+      >
         <Redo2 aria-hidden="true" />
       </Button>
     </>
@@ -125,7 +144,7 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
         autoComplete="off"
         placeholder="Distributed systems, week 5"
         value={name}
-        onChange={({ currentTarget }) => changeLecture(id, { name: currentTarget.value }, 'name')}
+        onChange={({ currentTarget }) => updateLecture(id, { name: currentTarget.value }, 'name')}
       />
       <label htmlFor={`${field} about`}>What is it about? Two sentences for those who open the link.</label>
       <textarea
@@ -135,9 +154,9 @@ function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture 
         maxLength={MAX_LECTURE_DESCRIPTION_LENGTH}
         value={about}
         onChange={({ currentTarget }) =>
-          changeLecture(
+          updateLecture(
             id,
-            { about: typedLines(currentTarget.value, MAX_LECTURE_DESCRIPTION_LENGTH) },
+            { about: sanitizeMultilineInput(currentTarget.value, MAX_LECTURE_DESCRIPTION_LENGTH) },
             'about',
           )
         }

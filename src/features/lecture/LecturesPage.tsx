@@ -1,18 +1,18 @@
 import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import type { KeptLecture } from '../../services/lectures/kept-lectures.ts'
+import type { SavedLecture } from '../../services/lectures/kept-lectures.ts'
 import {
   addLecture,
-  lectures,
+  lectureStore,
   lectureTitle,
   removeLecture,
   restoreLecture,
   watchLectures,
 } from '../../services/lectures/lectures.ts'
-import { sizeOf } from '../../services/lectures/programme.ts'
+import { describeLectureSize } from '../../services/lectures/programme.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { lectureAddress } from '../../services/routing/routes.ts'
+import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
@@ -24,11 +24,11 @@ import './lectures.css'
 /** Lists the lectures saved in this browser, with buttons to create or import one. */
 export function LecturesPage() {
   const pickFile = useFilePicker()
-  const { all, deleted } = useStore(lectures)
+  const { all, deleted } = useStore(lectureStore)
   useEffect(watchLectures, [])
   // A deleted lecture keeps its row, so that no other Delete button moves under the pointer.
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
-  const begin = (lecture = EMPTY) => navigate(lectureAddress(addLecture(lecture)))
+  const begin = (lecture = EMPTY) => navigate(lectureEditorUrlFragment(addLecture(lecture)))
   return (
     <CourseFrame part="Lectures" title="Give a lecture">
       <p className="learn-about">
@@ -61,7 +61,7 @@ export function LecturesPage() {
   )
 }
 
-function Row({ kept, isDeleted }: { kept: KeptLecture; isDeleted: boolean }) {
+function Row({ kept, isDeleted }: { kept: SavedLecture; isDeleted: boolean }) {
   const { id, lecture } = kept
   const title = lectureTitle(lecture)
   // Undo and Delete share a key, so that the keyboard focus stays on the button.
@@ -80,9 +80,9 @@ function Row({ kept, isDeleted }: { kept: KeptLecture; isDeleted: boolean }) {
   }
   return (
     <li>
-      <a href={lectureAddress(id)}>
+      <a href={lectureEditorUrlFragment(id)}>
         <b>{title}</b>
-        <span>{sizeOf(lecture)}</span>
+        <span>{describeLectureSize(lecture)}</span>
       </a>
       <GiveButton id={id} lecture={lecture} />
       <Button

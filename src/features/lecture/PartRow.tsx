@@ -1,9 +1,9 @@
 import { ChevronDown, ChevronUp, NotebookPen, X } from 'lucide-react'
 import { useId, useState } from 'react'
 import { type LecturePart, MAX_LECTURE_NOTES_LENGTH } from '../../core/scenario/lecture.ts'
-import { changePart, movePart } from '../../services/lectures/lectures.ts'
-import { actOf, stopsIn } from '../../services/lectures/programme.ts'
-import { typedLines } from '../../services/persistence/names.ts'
+import { moveLecturePart, updateLecturePart } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
+import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
 
@@ -19,7 +19,7 @@ interface Props {
 export function PartRow({ lecture, index, part, count: all }: Props) {
   const [isNoting, setNoting] = useState(false)
   const field = useId()
-  const act = actOf(part)
+  const act = resolveLecturePart(part)
   const title = act?.title ?? 'A part that this version does not have'
   return (
     <li className="lecture-part">
@@ -27,7 +27,9 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
       <span className="lecture-title">
         <b>{title}</b>
         <span>
-          {act === null ? 'It is left out.' : `${count(stopsIn(act), 'stop')}, about ${act.minutes} min`}
+          {act === null
+            ? 'It is left out.'
+            : `${count(countTourSteps(act), 'stop')}, about ${act.minutes} min`}
         </span>
       </span>
       <Button
@@ -43,7 +45,7 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
         look="quiet"
         label={`Move ‘${title}’ up`}
         disabled={index === 0}
-        onClick={() => movePart(lecture, index, -1)}
+        onClick={() => moveLecturePart(lecture, index, -1)}
       >
         <ChevronUp aria-hidden="true" />
       </Button>
@@ -51,7 +53,7 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
         look="quiet"
         label={`Move ‘${title}’ down`}
         disabled={index === all - 1}
-        onClick={() => movePart(lecture, index, 1)}
+        onClick={() => moveLecturePart(lecture, index, 1)}
       >
         <ChevronDown aria-hidden="true" />
       </Button>
@@ -59,7 +61,7 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
         look="quiet"
         singleClick
         label={`Take out ‘${title}’`}
-        onClick={() => changePart(lecture, index, null)}
+        onClick={() => updateLecturePart(lecture, index, null)}
       >
         <X aria-hidden="true" />
       </Button>
@@ -73,9 +75,9 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
           placeholder="Only you see this, in the speaker’s window."
           value={part.notes}
           onChange={({ currentTarget }) =>
-            changePart(lecture, index, {
+            updateLecturePart(lecture, index, {
               ...part,
-              notes: typedLines(currentTarget.value, MAX_LECTURE_NOTES_LENGTH),
+              notes: sanitizeMultilineInput(currentTarget.value, MAX_LECTURE_NOTES_LENGTH),
             })
           }
         />

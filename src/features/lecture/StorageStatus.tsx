@@ -1,12 +1,12 @@
 import { useStore } from 'zustand'
-import { lectures } from '../../services/lectures/lectures.ts'
-import { saveUnreadable } from '../../services/persistence/files.ts'
+import { lectureStore } from '../../services/lectures/lectures.ts'
+import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
 
 /** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
 export function StorageStatus() {
-  const { isPartial, unreadable } = useStore(lectures)
+  const { isPartial, unreadable } = useStore(lectureStore)
   if (isPartial)
     return (
       <p className="learn-about">
@@ -17,7 +17,7 @@ export function StorageStatus() {
   return (
     <div className="lectures-ways lectures-unreadable">
       <p>This browser has {count(unreadable.length, 'saved lecture')} that the page cannot read.</p>
-      <Button onClick={() => saveUnreadable(unreadable)}>Save to file</Button>
+      <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
     </div>
   )
 }

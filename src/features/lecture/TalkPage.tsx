@@ -1,10 +1,14 @@
 import { useCallback, useMemo } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { lectures } from '../../services/lectures/lectures.ts'
-import { programmeOf, stopsIn } from '../../services/lectures/programme.ts'
+import { lectureStore } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLectureParts } from '../../services/lectures/programme.ts'
 import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
-import { LECTURES_ADDRESS, lectureAddress, talkAddress } from '../../services/routing/routes.ts'
+import {
+  LECTURES_URL_FRAGMENT,
+  lectureEditorUrlFragment,
+  lecturePlaybackUrlFragment,
+} from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
 import { useLecture } from './use-lecture.ts'
@@ -24,13 +28,13 @@ export function TalkPage({ of, stop }: Props) {
 }
 
 function Given({ of, lecture, stop }: Props & { lecture: Lecture }) {
-  const acts = useMemo(() => programmeOf(lecture).filter((act) => stopsIn(act) > 0), [lecture])
-  const onStop = useCallback((stop: number) => replaceFragment(talkAddress(of, stop)), [of])
-  const isOwn = useStore(lectures, ({ all }) => all?.some(({ id }) => id === of) === true)
+  const acts = useMemo(() => resolveLectureParts(lecture).filter((act) => countTourSteps(act) > 0), [lecture])
+  const onStop = useCallback((stop: number) => replaceFragment(lecturePlaybackUrlFragment(of, stop)), [of])
+  const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === of) === true)
   if (acts.length === 0) return <NoLecture why="There is nothing in this lecture yet." />
   const home = isOwn
-    ? { label: 'To your lecture', address: lectureAddress(of) }
-    : { label: 'All lectures', address: LECTURES_ADDRESS }
+    ? { label: 'To your lecture', address: lectureEditorUrlFragment(of) }
+    : { label: 'All lectures', address: LECTURES_URL_FRAGMENT }
   return <TourPage acts={acts} stop={stop} onStop={onStop} home={home} onward={null} />
 }
 
@@ -38,7 +42,7 @@ const NoLecture = ({ why }: { why: string }) => (
   <main className="lesson-missing">
     <h1>This lecture cannot be shown</h1>
     <p>{why}</p>
-    <Button look="primary" onClick={() => navigate(LECTURES_ADDRESS)}>
+    <Button look="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
       All lectures
     </Button>
   </main>

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
 import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -85,7 +85,7 @@ function Plot() {
             title={`${msText(point.at)} ms: ${describePoint(point, outcome)}`}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
-            onClick={() => goToEvents(run, point.events)}
+            onClick={() => seekToEvent(run, point.events)}
           />
         ))}
       </fieldset>

@@ -1,5 +1,5 @@
 import { formatConfidenceInterval, formatProbability } from '../../content/narration/futures/probability.ts'
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'
@@ -25,7 +25,7 @@ export function EstimateTable() {
           {points.map((point) => (
             <tr key={point.events}>
               <th scope="row">
-                <button type="button" className="panel-link" onClick={() => goToEvents(run, point.events)}>
+                <button type="button" className="panel-link" onClick={() => seekToEvent(run, point.events)}>
                   {msText(point.at)} ms
                 </button>
               </th>

@@ -2,7 +2,7 @@ import { describeFact } from '../../content/narration/facts/describe-fact.ts'
 import { formatProbability } from '../../content/narration/futures/probability.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { msText } from '../../ui/components/format.ts'
 import { Telling } from '../../ui/components/Telling.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -27,7 +27,7 @@ export function TurningPointSummary() {
       <p>
         {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
         {isExact ? '' : `between ${msText(before.at)} ms and `}
-        <button type="button" className="panel-link" onClick={() => goToEvents(run, after.events)}>
+        <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
           {isExact ? 'at ' : ''}
           {msText(after.at)} ms
         </button>

@@ -79,7 +79,7 @@ test('a crew tries futures until each moment has enough of them', () => {
   session = undefined
   startLikelihoodEstimate(run)
   expect(ports).toHaveLength(2)
-  expect(run.state.getState().curve).toBe(true)
+  expect(run.state.getState().showsProbabilityCurve).toBe(true)
   expect(state().phase).toBe('running')
   runToCompletion()
   const { phase, points, tried, turn, horizon } = state()
@@ -115,7 +115,7 @@ test('one that is stopped leaves what it has found', () => {
   startLikelihoodEstimate(run)
   stopLikelihoodEstimate(run)
   expect(state().phase).toBe('none')
-  expect(run.state.getState().curve).toBe(false)
+  expect(run.state.getState().showsProbabilityCurve).toBe(false)
 })
 
 test('an edit of the scenario drops all that was found, and a new name does not', () => {
@@ -125,7 +125,7 @@ test('an edit of the scenario drops all that was found, and a new name does not'
   expect(state().phase).toBe('done')
   run.state.setState({ scenario: { ...scenario, script: scenario.script.slice(1) } })
   expect(state()).toMatchObject({ phase: 'outdated', points: [], tried: 0 })
-  expect(run.state.getState().curve).toBe(false)
+  expect(run.state.getState().showsProbabilityCurve).toBe(false)
   expect(ports.every(({ isTerminated }) => isTerminated)).toBe(true)
 })
 

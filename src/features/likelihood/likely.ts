@@ -7,10 +7,10 @@ import { findTurningPoint, type LikelihoodTurningPoint } from '../../analysis/se
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { perRun, type Run } from '../../engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
-import { sayMissing } from '../../services/ui-state/page.ts'
+import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/futures-session.ts'
 
 /** What is known of how likely an outcome is, moment by moment. */
@@ -55,7 +55,7 @@ class LikelihoodController {
   }
 }
 
-const controllerOf = perRun((run) => new LikelihoodController(run))
+const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
 
 export const getLikelihoodStore = (run: Run) => controllerOf(run).state
 
@@ -86,7 +86,7 @@ class Estimation {
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/futures-worker.ts', import.meta.url), { type: 'module' }),
-          sayMissing,
+          notifyChunkLoadError,
         ),
       size: workerPoolSize(),
       job: () => ({ kind: 'begin', setup: bare, outcome, until }),
@@ -180,7 +180,7 @@ export function startLikelihoodEstimate(run: Run): void {
   controller.estimation?.stop()
   controller.estimation = null
   getLikelihoodStore(run).setState({ ...NO_RESULTS, phase: 'running' })
-  run.state.setState({ curve: true })
+  run.state.setState({ showsProbabilityCurve: true })
   controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
 }
 
@@ -201,7 +201,7 @@ export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = '
   controller.estimation?.stop()
   controller.estimation = null
   getLikelihoodStore(run).setState({ ...NO_RESULTS, phase })
-  run.state.setState({ curve: false })
+  run.state.setState({ showsProbabilityCurve: false })
 }
 
 /** Asks of something else. What was found of the other is gone; while it is being looked for, this is instead. */

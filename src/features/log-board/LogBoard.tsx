@@ -3,16 +3,16 @@ import { useState } from 'react'
 import { encodeBoardForUrl } from '../../content/log-board/board-text.ts'
 import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
-import { fullAddress } from '../../services/routing/navigation.ts'
-import { BOARD_ADDRESS, type RouteOf } from '../../services/routing/routes.ts'
-import { copyText } from '../../services/sharing/share.ts'
+import { toAbsoluteUrl } from '../../services/routing/navigation.ts'
+import { BOARD_URL_FRAGMENT, type RouteOf } from '../../services/routing/routes.ts'
+import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import {
   isPresenting,
   openDialog,
-  say,
+  showToast,
   stopPresenting,
   togglePresenting,
-  usePage,
+  useUiState,
 } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
@@ -56,7 +56,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   const asked =
     selected ??
     (answered === null || answered.answer.kind === 'impossible' ? null : findMostInstructiveEntry(answered))
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   useCommands({
     only: ['presentation.toggle'],
     bindings: [{ id: 'page.cancel', run: stopPresenting }],
@@ -66,9 +66,9 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   usePasteLogs(change)
   useTitle('Log board')
   const share = async () => {
-    const url = fullAddress(BOARD_ADDRESS)
-    const isCopied = await copyText(Promise.resolve(`${url}/${encodeBoardForUrl(board)}`))
-    say(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
+    const url = toAbsoluteUrl(BOARD_URL_FRAGMENT)
+    const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeBoardForUrl(board)}`))
+    showToast(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
     <CourseFrame part="Log board" title={`Any ${spellOutNumber(board.length)} logs`}>
@@ -111,7 +111,10 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
               {presenting ? 'Leave' : 'Present'}
             </Button>
             <Button onClick={() => void share()}>Share link</Button>
-            <a className="button" href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${encodeBoardForUrl(board)}`}>
+            <a
+              className="button"
+              href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${encodeBoardForUrl(board)}`}
+            >
               Make it a puzzle
             </a>
             <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
@@ -140,7 +143,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
               <ul className="board-examples">
                 {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
                   <li key={name}>
-                    <a href={`${BOARD_ADDRESS}/${logs}`}>
+                    <a href={`${BOARD_URL_FRAGMENT}/${logs}`}>
                       <b>{name}</b> <span>{about}</span>
                     </a>
                   </li>

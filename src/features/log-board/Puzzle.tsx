@@ -4,9 +4,9 @@ import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board
 import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
-import { finish } from '../../services/persistence/progress.ts'
-import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { markCourseItemDone } from '../../services/persistence/progress.ts'
+import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useFocus } from '../../ui/components/focus.ts'
 import { useTitle } from '../../ui/components/use-title.ts'
@@ -36,7 +36,7 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
     <CourseFrame part="Log board" title={title}>
       {read.ok ? <Questions logs={logs} board={read.board} number={number} /> : <p>{read.sentence}</p>}
       <p className="board-hint">
-        <a href={BOARD_ADDRESS}>All puzzles and examples</a>
+        <a href={BOARD_URL_FRAGMENT}>All puzzles and examples</a>
       </p>
     </CourseFrame>
   )
@@ -54,10 +54,11 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
     if (answered === null) return
     const found = explainPuzzleMistakes(guess, answered, cell)
     setReasons(found)
-    if (found.length === 0) finish(puzzleProgressId(logs))
+    if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
   const next = LOG_PUZZLES[number]
-  const refuse = () => say('The logs of a puzzle stay as they are. Open them on the board to change them.')
+  const refuse = () =>
+    showToast('The logs of a puzzle stay as they are. Open them on the board to change them.')
   return (
     <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
       <section className="board-logs" aria-label="Logs">
@@ -107,11 +108,11 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             <div className="board-ways">
               {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
               {number > 0 && next !== undefined && (
-                <a className="button" href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${next}`}>
+                <a className="button" href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
                   Next puzzle
                 </a>
               )}
-              <a className="button quiet" href={`${BOARD_ADDRESS}/${logs}`}>
+              <a className="button quiet" href={`${BOARD_URL_FRAGMENT}/${logs}`}>
                 Open on the board
               </a>
             </div>

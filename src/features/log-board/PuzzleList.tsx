@@ -1,12 +1,12 @@
 import { Check } from 'lucide-react'
 import { useStore } from 'zustand'
-import { progress } from '../../services/persistence/progress.ts'
-import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
+import { courseProgressStore } from '../../services/persistence/progress.ts'
+import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 
 /** The puzzles, and how far the reader has come. */
 export function PuzzleList() {
-  const done = useStore(progress, (state) => state.done)
+  const done = useStore(courseProgressStore, (state) => state.done)
   const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
   return (
     <section aria-label="Puzzles">
@@ -24,7 +24,7 @@ export function PuzzleList() {
           return (
             <li key={logs}>
               <a
-                href={`${BOARD_ADDRESS}/${PUZZLE_ROUTE_PREFIX}${logs}`}
+                href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`}
                 aria-label={`Puzzle ${i + 1}${isSolved ? ', solved' : ''}`}
                 data-solved={isSolved || undefined}
               >

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { say, sayMissing } from '../../services/ui-state/page.ts'
+import { notifyChunkLoadError, showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { renderBoardImage } from './picture.ts'
 import { loadFontAsBase64, saveAsPng, saveAsSvg, svgDataUrl } from './save-picture.ts'
@@ -11,7 +11,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
   const [colored, setColored] = useState(true)
   const [solved, setSolved] = useState(false)
   useEffect(() => {
-    loadFontAsBase64().then(setFont, sayMissing)
+    loadFontAsBase64().then(setFont, notifyChunkLoadError)
   }, [])
   const image =
     font === null || analysis === null
@@ -19,7 +19,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
       : renderBoardImage(analysis.board, { colored, solution: solved ? analysis.answer : null, font })
   const save = async (saveAs: typeof saveAsPng) => {
     if (image === null) return
-    await saveAs(image).catch(() => say('The picture could not be made. Try SVG instead.', 'bad'))
+    await saveAs(image).catch(() => showToast('The picture could not be made. Try SVG instead.', 'bad'))
   }
   return (
     <section className="board-sheet" aria-label="Picture for a sheet">

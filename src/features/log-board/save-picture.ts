@@ -1,4 +1,4 @@
-import { download } from '../../services/persistence/files.ts'
+import { downloadFile } from '../../services/persistence/files.ts'
 import FONT from '../../ui/fonts/inter.woff2?url'
 import type { BoardImage } from './picture.ts'
 
@@ -8,7 +8,7 @@ export async function loadFontAsBase64(): Promise<string> {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-export const saveAsSvg = ({ svg }: BoardImage): void => download('logs.svg', svg, 'image/svg+xml')
+export const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
 
 /** Sharp enough to be printed. */
 const PNG_SCALE = 3
@@ -23,7 +23,7 @@ export async function saveAsPng({ svg, width, height }: BoardImage): Promise<voi
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'))
   if (blob === null) throw new Error('the browser made no picture')
-  download('logs.png', blob, 'image/png')
+  downloadFile('logs.png', blob, 'image/png')
 }
 
 export const svgDataUrl = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`

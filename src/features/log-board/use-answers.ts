@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { sayMissing } from '../../services/ui-state/page.ts'
+import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import { BoardWorkerClient } from './desk.ts'
 import type { BoardAnalysisResult } from './worker/board-messages.ts'
 
@@ -21,7 +21,7 @@ export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) =
     const opened = new BoardWorkerClient({
       onReport: (report, { board }) =>
         report.kind === 'lost' ? onLostRef.current(report.run) : setAnalysis({ ...report, board }),
-      onFail: sayMissing,
+      onFail: notifyChunkLoadError,
     })
     client.current = opened
     return () => opened.close()

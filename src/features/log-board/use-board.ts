@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl, parseBoard } from '../../content/log-board/board-text.ts'
 import { replaceFragment } from '../../services/routing/navigation.ts'
-import { BOARD_ADDRESS, type Route, type RouteOf } from '../../services/routing/routes.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { BOARD_URL_FRAGMENT, type Route, type RouteOf } from '../../services/routing/routes.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { DEFAULT_BOARD_LOGS } from './examples.ts'
 
 interface State {
@@ -22,11 +22,11 @@ export function useBoardEditor(route: RouteOf<'board'>) {
   if (state.route !== route) setState(initialState(route))
   const problem = findParseError(route.logs)
   useEffect(() => {
-    if (problem !== null) say(problem, 'bad')
+    if (problem !== null) showToast(problem, 'bad')
   }, [problem])
   const { board, selected, undoStack } = state
   const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
-    replaceFragment(`${BOARD_ADDRESS}/${encodeBoardForUrl(next.board)}`)
+    replaceFragment(`${BOARD_URL_FRAGMENT}/${encodeBoardForUrl(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
   const change: BoardChangeHandler = (next, cell = selected) => {
@@ -64,7 +64,7 @@ export function usePasteLogs(change: BoardChangeHandler): void {
       if (event.target instanceof Element && event.target.matches('input, textarea')) return
       const parsed = parseBoard(event.clipboardData?.getData('text') ?? '')
       if (parsed.ok) change(parsed.board, null)
-      else say(parsed.sentence, 'bad')
+      else showToast(parsed.sentence, 'bad')
     }
     addEventListener('paste', onPaste)
     return () => removeEventListener('paste', onPaste)

@@ -1,7 +1,7 @@
 import { NotebookText } from 'lucide-react'
-import { titleOf } from '../../services/persistence/names.ts'
-import { actIn } from '../../services/tour/tour.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import { getCurrentTourPart } from '../../services/tour/tour.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Slot } from '../../ui/extensions/registry.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
@@ -19,8 +19,8 @@ interface FooterProps {
 /** How far the run has come, and where in the lecture that is. The buttons are for the lecturer alone. */
 export function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
-  const title = useTour((tour) => actIn(tour).title) || titleOf(name)
-  const count = useTour((tour) => tour.legs.length)
+  const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
+  const count = useTour((tour) => tour.entries.length)
   const stepIndex = usePlace()
   const wayOn = useWayOn()
   return (
@@ -51,5 +51,5 @@ export function PresentationFooter({ typedStep }: FooterProps) {
 
 function openNotes(): void {
   if (!openSpeakerWindow())
-    say('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
+    showToast('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
 }

@@ -1,5 +1,5 @@
 import type { Tour } from '../../services/tour/tour.ts'
-import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
+import { isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
 import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
@@ -26,8 +26,8 @@ export function PresentationView({ onward }: { onward: Onward | null }) {
   const typed = usePresentationCommands(onward)
   const hasSpeaker = useSpeakerConnection()
   const isIdle = useIsIdle()
-  const isBlank = usePage(isScreenBlank)
-  const curve = useRunState((state) => state.curve)
+  const isBlank = useUiState(isScreenBlank)
+  const curve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
   // What is tried may be a command.
   const isAway = useIsAway()
@@ -74,9 +74,10 @@ export function PresentationView({ onward }: { onward: Onward | null }) {
  * What the present stop shows beside the ring; '' where the story does not say so, as those of the library: they have the
  * logs there. A lesson, whose scenes have no names, always says it.
  */
-function visiblePanels({ legs, scenes, index }: Tour): string {
-  const here = legs[index]
+function visiblePanels({ entries, scenes, index }: Tour): string {
+  const here = entries[index]
   const isLesson = here !== undefined && scenes[here.scene]?.name === ''
-  const isSpecified = isLesson || legs.some(({ act, stop }) => act === here?.act && stop.shows.length > 0)
-  return isSpecified ? here?.stop.shows.join(' ') || 'nothing' : ''
+  const isSpecified =
+    isLesson || entries.some(({ part, step }) => part === here?.part && step.shows.length > 0)
+  return isSpecified ? here?.step.shows.join(' ') || 'nothing' : ''
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react'
-import { forward } from '../../services/tour/questions.ts'
-import { beginning, comeBack } from '../../services/tour/tour.ts'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import { getTitleIfPartStarts, returnToTourStep } from '../../services/tour/tour.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/Ending.tsx'
 import { Part } from '../../ui/errors/Part.tsx'
@@ -14,7 +14,7 @@ import '../../ui/presentation/hall-words.css'
 /** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
 export function PresentationCaption({ onward }: { onward: Onward | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
-  const hasSteps = useTour(({ legs }) => legs.length > 0)
+  const hasSteps = useTour(({ entries }) => entries.length > 0)
   const isAtStop = useIsAtStop()
   const isAway = useIsAway()
   const isOver = useTour((tour) => tour.isOver)
@@ -45,18 +45,18 @@ export function PresentationCaption({ onward }: { onward: Onward | null }) {
 
 function StepCaption() {
   const run = useRun()
-  const title = useTour(beginning)
-  const question = useTour(({ legs, index }) => legs[index]?.stop.question ?? null)
+  const title = useTour(getTitleIfPartStarts)
+  const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
   const isAnswered = useTour((tour) => tour.isAnswered)
   return (
     <>
       {title !== '' && question === null && <h2>{title}</h2>}
       <StopWords />
       {question?.kind === 'do' && (
-        <CaptionButton onClick={() => forward(run)}>{question.button}</CaptionButton>
+        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
       )}
       {question?.kind === 'what if' && !isAnswered && (
-        <CaptionButton onClick={() => forward(run)}>Try it</CaptionButton>
+        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>Try it</CaptionButton>
       )}
     </>
   )
@@ -69,7 +69,7 @@ function DetourCaption() {
     <>
       <p className="hall-trying">You are trying something</p>
       <EventCaption />
-      <CaptionButton onClick={() => void comeBack(run)}>Back to the story</CaptionButton>
+      <CaptionButton onClick={() => void returnToTourStep(run)}>Back to the story</CaptionButton>
     </>
   )
 }

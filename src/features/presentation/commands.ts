@@ -1,11 +1,18 @@
 import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { jump } from '../../services/actions/navigate.ts'
-import { presenterBindings, type UiCommand } from '../../services/commands/command.ts'
+import { seekToLandmark } from '../../services/actions/navigate.ts'
+import { createPresenterBindings, type UiCommand } from '../../services/commands/command.ts'
 import { hasToolOrSelection, stepMainEvent } from '../../services/commands/core-commands.ts'
-import { forward } from '../../services/tour/questions.ts'
-import { comeBack, finish, isAtStop, isAway, jumpTo, tourOf } from '../../services/tour/tour.ts'
-import { say, togglePresenting } from '../../services/ui-state/page.ts'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import {
+  finishTour,
+  getTourStore,
+  isAtTourStep,
+  isTourSuspended,
+  jumpToTourStep,
+  returnToTourStep,
+} from '../../services/tour/tour.ts'
+import { showToast, togglePresenting } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useCommands } from '../../ui/keyboard/use-commands.ts'
 import type { Onward } from '../../ui/tour/Ways.tsx'
@@ -66,11 +73,11 @@ export function usePresentationCommands(onward: Onward | null): string {
   }, [typed, run])
   const next = () => advance(run, onward)
   const back = () => stepMainEvent(run, -1)
-  const hasSteps = () => tourOf(run).getState().legs.length > 0
-  const hasLeftTour = () => isAway(run, tourOf(run).getState())
+  const hasSteps = () => getTourStore(run).getState().entries.length > 0
+  const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
   useCommands({
     bindings: [
-      ...presenterBindings(next, back),
+      ...createPresenterBindings(next, back),
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
@@ -86,23 +93,23 @@ export function usePresentationCommands(onward: Onward | null): string {
         enabled: () => typed !== '',
         run: () => goToStepNumber(run, Number(typed)),
       },
-      { id: 'page.cancel', enabled: () => hasLeftTour() && !hasToolOrSelection(run), run: comeBack },
+      { id: 'page.cancel', enabled: () => hasLeftTour() && !hasToolOrSelection(run), run: returnToTourStep },
     ],
   })
   return typed
 }
 
 function goToStepNumber(run: Run, stepNumber: number): void {
-  const { length } = tourOf(run).getState().legs
-  if (stepNumber > length) say(`There are ${length} stops.`)
-  else void jumpTo(run, stepNumber - 1)
+  const { length } = getTourStore(run).getState().entries
+  if (stepNumber > length) showToast(`There are ${length} stops.`)
+  else void jumpToTourStep(run, stepNumber - 1)
 }
 
 /** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `onward`. */
 function advance(run: Run, onward: Onward | null): void {
-  const tour = tourOf(run).getState()
-  if (forward(run)) return
-  if (!tour.isOver && isAtStop(run, tour)) finish(run)
+  const tour = getTourStore(run).getState()
+  if (revealAnswerOrAdvanceTour(run)) return
+  if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
   else if (tour.isOver && onward !== null) onward.go()
-  else void jump(run, 'beat', 1)
+  else void seekToLandmark(run, 'beat', 1)
 }

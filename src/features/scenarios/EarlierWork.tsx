@@ -1,36 +1,41 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { earlierWorks, forgetWork, openEarlier, putBack } from '../../services/persistence/current.ts'
-import { saveUnreadable } from '../../services/persistence/files.ts'
-import { titleOf } from '../../services/persistence/names.ts'
-import type { Contents, Unreadable } from '../../services/persistence/repository.ts'
-import type { Work } from '../../services/persistence/shelf.ts'
+import {
+  deleteSavedScenario,
+  listOtherSavedScenarios,
+  openSavedScenarioById,
+  restoreDeletedScenario,
+} from '../../services/persistence/current.ts'
+import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import type { RepositoryContents, UnreadableRecord } from '../../services/persistence/repository.ts'
+import type { SavedScenario } from '../../services/persistence/shelf.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { count } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-const NOTHING: Contents<Work> = { works: [], unreadable: [], isPartial: false }
+const NOTHING: RepositoryContents<SavedScenario> = { records: [], unreadable: [], isPartial: false }
 const LATEST = 5
 
 /** Lists the user's saved scenarios other than the open one, with buttons to open or delete them. */
 export function EarlierWork() {
   const run = useRun()
-  const [{ works, unreadable, isPartial }, setContents] = useState(NOTHING)
+  const [{ records, unreadable, isPartial }, setContents] = useState(NOTHING)
   const [all, setAll] = useState(false)
-  useEffect(() => void earlierWorks(run, setContents).then(setContents), [run])
-  if (works.length + unreadable.length === 0 && !isPartial) return null
+  useEffect(() => void listOtherSavedScenarios(run, setContents).then(setContents), [run])
+  if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
     <section className="own-part earlier-work" aria-label="Your earlier work">
       <h3>Your earlier work</h3>
       <ul className="earlier">
-        {works.slice(0, all ? Infinity : LATEST).map((work) => (
+        {records.slice(0, all ? Infinity : LATEST).map((work) => (
           <EarlierRow key={work.id} work={work} />
         ))}
       </ul>
-      {!all && works.length > LATEST && (
+      {!all && records.length > LATEST && (
         <Button small onClick={() => setAll(true)}>
-          Show all {works.length}
+          Show all {records.length}
         </Button>
       )}
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
@@ -43,21 +48,21 @@ export function EarlierWork() {
   )
 }
 
-function EarlierRow({ work }: { work: Work }) {
+function EarlierRow({ work }: { work: SavedScenario }) {
   const run = useRun()
   const [gone, setGone] = useState(false)
-  const title = titleOf(work.name)
+  const title = formatScenarioTitle(work.name)
   const open = async () => {
-    if (await openEarlier(run, work.id)) closeDialog()
+    if (await openSavedScenarioById(run, work.id)) closeDialog()
   }
   const remove = () => {
-    void forgetWork(work.id).then((isDeleted) => {
+    void deleteSavedScenario(work.id).then((isDeleted) => {
       if (!isDeleted) setGone(false)
     })
     setGone(true)
   }
   const keep = () => {
-    putBack(work)
+    restoreDeletedScenario(work)
     setGone(false)
   }
   if (gone) {
@@ -86,11 +91,11 @@ function EarlierRow({ work }: { work: Work }) {
 }
 
 /** Offers a download of records that are corrupt or from a newer version. They are never deleted. */
-function UnreadableRow({ unreadable }: { unreadable: readonly Unreadable[] }) {
+function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
   return (
     <div className="earlier-unreadable">
       <p>This browser also keeps {count(unreadable.length, 'work')} that the page cannot read.</p>
-      <Button small onClick={() => saveUnreadable(unreadable)}>
+      <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
         Save to file
       </Button>
     </div>

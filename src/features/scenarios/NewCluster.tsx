@@ -3,7 +3,7 @@ import { type FormEvent, useId, useState } from 'react'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { randomSeed } from '../../services/persistence/chance.ts'
-import { newCluster, seedFrom } from '../../services/persistence/library.ts'
+import { createBlankScenario, parseSeedInput } from '../../services/persistence/library.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { Ring } from './Ring.tsx'
@@ -16,10 +16,10 @@ export function NewCluster({ onStart }: { onStart: (scenario: Scenario) => void 
   const id = useId()
   const [servers, setServers] = useState(() => run.state.getState().scenario.servers)
   const [text, setText] = useState(() => `${randomSeed()}`)
-  const seed = seedFrom(text)
+  const seed = parseSeedInput(text)
   const start = (event: FormEvent) => {
     event.preventDefault()
-    if (seed !== null) onStart(newCluster(servers, seed))
+    if (seed !== null) onStart(createBlankScenario(servers, seed))
   }
   return (
     <form className="own-part" onSubmit={start} aria-label="New cluster">

@@ -3,10 +3,10 @@ import type { LibraryEntry } from '../../content/library/library.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { setPlaying } from '../../services/actions/navigate.ts'
-import { openAnother } from '../../services/persistence/current.ts'
-import { libraryEntry, libraryGroups } from '../../services/persistence/library.ts'
+import { openScenario } from '../../services/persistence/current.ts'
+import { findLibraryEntry, LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { BOARD_ADDRESS } from '../../services/routing/routes.ts'
+import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { closeDialog, startComparison } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -22,7 +22,7 @@ import './scenarios-dialog.css'
 /** Opens a scenario and plays it, unless it has a tour, which starts paused. */
 function open(run: Run, scenario: Scenario): void {
   closeDialog()
-  void openAnother(run, scenario)
+  void openScenario(run, scenario)
   setPlaying(run, scenario.stops.length === 0)
 }
 
@@ -33,7 +33,7 @@ export function ScenariosDialog() {
     <DialogFrame title="Scenarios" shape="wide">
       <div className="scenarios">
         <div className="scenarios-library">
-          {libraryGroups.map(({ name, entries }) => (
+          {LIBRARY_GROUPS.map(({ name, entries }) => (
             <section key={name} aria-label={name}>
               <h3>{name}</h3>
               <div className="scenarios-cards">
@@ -59,7 +59,7 @@ export function ScenariosDialog() {
 function AnyLogs() {
   const draw = () => {
     closeDialog()
-    navigate(BOARD_ADDRESS)
+    navigate(BOARD_URL_FRAGMENT)
   }
   return (
     <section className="own-part" aria-label="Any logs">
@@ -76,11 +76,11 @@ function Card({ entry }: { entry: LibraryEntry }) {
   const first =
     entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
       ? undefined
-      : libraryEntry(entry.variantGroup.baselineId)
+      : findLibraryEntry(entry.variantGroup.baselineId)
   if (first === undefined || !isSlotFilled('comparisonView')) return <Open entry={entry} />
   const compare = () => {
     closeDialog()
-    void openAnother(run, first.scenario)
+    void openScenario(run, first.scenario)
     setPlaying(run, true)
     startComparison({ scenario: entry.scenario })
   }

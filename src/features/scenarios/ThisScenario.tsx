@@ -1,9 +1,9 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import { rename } from '../../services/actions/edit.ts'
-import { saveToFile } from '../../services/persistence/files.ts'
-import { typedName } from '../../services/persistence/names.ts'
+import { renameScenario } from '../../services/actions/edit.ts'
+import { downloadCurrentScenario } from '../../services/persistence/files.ts'
+import { sanitizeNameInput } from '../../services/persistence/names.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -18,7 +18,7 @@ export function ThisScenario() {
   /** The uncommitted name, or `null` if it is not being edited. */
   const [text, setText] = useState<string | null>(null)
   const commit = () => {
-    if (text !== null) rename(run, typedName(text))
+    if (text !== null) renameScenario(run, sanitizeNameInput(text))
     setText(null)
   }
   return (
@@ -37,7 +37,7 @@ export function ThisScenario() {
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
       <div className="own-row">
-        <Button onClick={() => void saveToFile(run)}>
+        <Button onClick={() => void downloadCurrentScenario(run)}>
           <Download aria-hidden="true" /> Save to file
         </Button>
         <Button onClick={pickFile}>

@@ -1,6 +1,6 @@
 import { formatInterventionLabel } from '../../content/narration/interventions.ts'
-import { type Edit, undoneVersions } from '../../engine/client/run/edits.ts'
-import { bringBack } from '../../services/actions/edit.ts'
+import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edits.ts'
+import { restoreAbandonedVersion } from '../../services/actions/edit.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { count } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -12,11 +12,11 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 export function UndoneVersions() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
-  const undone = useRunState((state) => state.undone)
-  const versions = undoneVersions({ scenario, undone })
+  const abandoned = useRunState((state) => state.abandoned)
+  const versions = listAbandonedVersions({ scenario, abandoned })
   if (versions.length === 0) return null
-  const open = (version: Edit) => {
-    bringBack(run, version)
+  const open = (version: UndoEntry) => {
+    restoreAbandonedVersion(run, version)
     closeDialog()
   }
   return (

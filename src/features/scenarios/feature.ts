@@ -1,9 +1,9 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { ScenariosDialog } from './ScenariosDialog.tsx'
 
 /** Opens library scenarios, files and saved work. */
 export const scenariosFeature: Feature = {
-  commands: [dialogCommand('scenarios', 'Open a scenario')],
+  commands: [createDialogCommand('scenarios', 'Open a scenario')],
   dialogs: { scenarios: ScenariosDialog },
 }

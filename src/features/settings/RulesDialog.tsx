@@ -1,9 +1,13 @@
-import { rules } from '../../services/actions/settings.ts'
+import { RAFT_RULE_SECTIONS } from '../../services/actions/settings.ts'
 import { SettingsSheet } from './SettingsSheet.tsx'
 
 /** Which rules of the paper and the dissertation hold, beyond §5. */
 export function RulesDialog() {
   return (
-    <SettingsSheet which="rules" groups={rules} noWarningsText="No setting here breaks Raft’s promises." />
+    <SettingsSheet
+      which="rules"
+      groups={RAFT_RULE_SECTIONS}
+      noWarningsText="No setting here breaks Raft’s promises."
+    />
   )
 }

@@ -3,11 +3,11 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import type { SettingsWarning } from '../../core/scenario/rule-warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
-  changeSettings,
-  type Group,
-  rules,
-  surroundings,
-  usualSettings,
+  changeRunSettings,
+  DEFAULT_SCENARIO_SETTINGS,
+  ENVIRONMENT_SETTING_SECTIONS,
+  RAFT_RULE_SECTIONS,
+  type SettingsSection,
   warningsAbout,
 } from '../../services/actions/settings.ts'
 import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
@@ -22,7 +22,7 @@ import './settings-dialog.css'
 
 interface Props {
   readonly which: Sheet
-  readonly groups: readonly Group[]
+  readonly groups: readonly SettingsSection[]
   /** Said where there is no warning. */
   readonly noWarningsText: string
 }
@@ -49,8 +49,8 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
     [wanted, rates, keys],
   )
   const unsafe = unsafeIn(wanted, rates)
-  const reset = () => commit(Object.fromEntries(keys.map((key) => [key, usualSettings[key]])))
-  const differing = keys.filter((key) => wanted[key] !== usualSettings[key]).length
+  const reset = () => commit(Object.fromEntries(keys.map((key) => [key, DEFAULT_SCENARIO_SETTINGS[key]])))
+  const differing = keys.filter((key) => wanted[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
   return (
     <DialogFrame
       title={SHEETS.find((sheet) => sheet.which === which)?.title ?? ''}
@@ -82,7 +82,7 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
               key={row.key}
               row={row}
               value={wanted[row.key]}
-              defaultValue={usualSettings[row.key]}
+              defaultValue={DEFAULT_SCENARIO_SETTINGS[row.key]}
               disabled={fixed}
               unsafe={unsafe.includes(row.key)}
               warned={warnings.some((warning) => warning.keys.includes(row.key))}
@@ -157,14 +157,16 @@ function useDraftSettings() {
   const commit = useCallback(
     (changes: Partial<Settings>) => {
       draft(changes)
-      changeSettings(run, changes)
+      changeRunSettings(run, changes)
     },
     [draft, run],
   )
   return { wanted, draft, commit, fixed }
 }
 
-const SETTING_ORDER = [...surroundings, ...rules].flatMap(({ rows }) => rows.map(({ key }) => key))
+const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].flatMap(({ rows }) =>
+  rows.map(({ key }) => key),
+)
 
 /**
  * The setting that a warning stands under: the last of those that it is about, so that it pushes away no slider that is

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import type { UnsafeRaftVariant } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { isWayBroken, waysAmongOthers } from '../../services/actions/unsafe-ways.ts'
+import { isWayBroken, UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
 import { Switch } from '../../ui/components/Switch.tsx'
 import { SettingDescription } from './SettingField.tsx'
 
@@ -22,7 +22,7 @@ export function UnsafeOptionFields({
   disabled,
   onCommit,
 }: UnsafeOptionFieldsProps) {
-  return waysAmongOthers.map((option) => {
+  return UNSAFE_VALUES_OF_REGULAR_SETTINGS.map((option) => {
     const isBroken = isWayBroken(option, settings, clocks)
     return (
       <UnsafeOptionField

@@ -1,4 +1,4 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { RulesDialog } from './RulesDialog.tsx'
 import { SettingsDialog } from './SettingsDialog.tsx'
@@ -6,8 +6,8 @@ import { SettingsDialog } from './SettingsDialog.tsx'
 /** Edits the simulation settings and the Raft rules. */
 export const settingsFeature: Feature = {
   commands: [
-    dialogCommand('settings', 'Open the settings'),
-    dialogCommand('rules', 'Open the rules', { key: 'r', order: 10 }),
+    createDialogCommand('settings', 'Open the settings'),
+    createDialogCommand('rules', 'Open the rules', { key: 'r', order: 10 }),
   ],
   dialogs: { settings: SettingsDialog, rules: RulesDialog },
 }

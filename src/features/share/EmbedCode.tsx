@@ -1,7 +1,7 @@
 import { Check, ChevronDown, Copy } from 'lucide-react'
 import { useState } from 'react'
-import { copyText } from '../../services/sharing/share.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { copyTextToClipboard } from '../../services/sharing/share.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** A collapsible section with the HTML snippet that embeds the scenario, and a live preview. */
@@ -21,9 +21,10 @@ function Preview({ address }: { address: string }) {
   const [copied, setCopied] = useState(false)
   const code = codeFor(address)
   const copy = async () => {
-    const isDone = await copyText(Promise.resolve(code))
+    const isDone = await copyTextToClipboard(Promise.resolve(code))
     setCopied(isDone)
-    if (!isDone) say('This browser does not let the page copy: select the code and copy it yourself.', 'bad')
+    if (!isDone)
+      showToast('This browser does not let the page copy: select the code and copy it yourself.', 'bad')
   }
   return (
     <>

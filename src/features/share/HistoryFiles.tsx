@@ -1,5 +1,5 @@
 import { ChevronDown, Download } from 'lucide-react'
-import { saveHistory } from '../../services/sharing/save-history.ts'
+import { downloadRunHistory } from '../../services/sharing/save-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
@@ -12,13 +12,13 @@ export function HistoryFiles() {
         Save what happened as a file <ChevronDown size={15} aria-hidden="true" />
       </summary>
       <div className="share-ways">
-        <Button onClick={() => saveHistory(run, 'text')}>
+        <Button onClick={() => downloadRunHistory(run, 'text')}>
           <Download aria-hidden="true" /> Text
         </Button>
-        <Button onClick={() => saveHistory(run, 'mermaid')}>
+        <Button onClick={() => downloadRunHistory(run, 'mermaid')}>
           <Download aria-hidden="true" /> Mermaid diagram
         </Button>
-        <Button onClick={() => saveHistory(run, 'json')}>
+        <Button onClick={() => downloadRunHistory(run, 'json')}>
           <Download aria-hidden="true" /> JSON
         </Button>
       </div>

@@ -2,12 +2,12 @@ import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lu
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { saveToFile } from '../../services/persistence/files.ts'
-import { titleOf } from '../../services/persistence/names.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { downloadCurrentScenario } from '../../services/persistence/files.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { handoutAddress } from '../../services/routing/routes.ts'
-import { copyAddress, type Link, makeLink } from '../../services/sharing/share.ts'
+import { handoutUrlFragment } from '../../services/routing/routes.ts'
+import { copyLinkToClipboard, createShareLink, type ShareLink } from '../../services/sharing/share.ts'
 import { closeDialog, openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -20,12 +20,12 @@ import './share-dialog.css'
 /** Dialog with a link to the scenario at the current position, and other ways to share or export it. */
 export function ShareDialog() {
   const run = useRun()
-  const [link, setLink] = useState<Link | null>(null)
+  const [link, setLink] = useState<ShareLink | null>(null)
   useEffect(() => {
     // Pause, so that the position stays the one in the link.
-    pause(run)
+    pausePlayback(run)
     let gone = false
-    void makeLink(run).then((made) => {
+    void createShareLink(run).then((made) => {
       if (!gone) setLink(made)
     })
     return () => {
@@ -39,12 +39,12 @@ export function ShareDialog() {
       <Contents />
       <HistoryFiles />
       {/* Other sites cannot embed a local file. */}
-      {link !== null && location.protocol !== 'file:' && <EmbedCode address={link.address} />}
+      {link !== null && location.protocol !== 'file:' && <EmbedCode address={link.url} />}
     </DialogFrame>
   )
 }
 
-function LinkField({ link }: { link: Link | null }) {
+function LinkField({ link }: { link: ShareLink | null }) {
   const run = useRun()
   const id = useId()
   return (
@@ -52,19 +52,22 @@ function LinkField({ link }: { link: Link | null }) {
       <div className="share-label">
         <label htmlFor={id}>Link</label>
         <span className={link?.fits === false ? 'share-length long' : 'share-length'}>
-          {link === null ? '' : `${grouped(link.address.length)} of ${grouped(link.budget)} characters`}
+          {link === null ? '' : `${grouped(link.url.length)} of ${grouped(link.maxLength)} characters`}
         </span>
       </div>
       <input
         id={id}
         className="field mono"
         readOnly
-        value={link?.address ?? 'Making the link…'}
+        value={link?.url ?? 'Making the link…'}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
       <div className="share-ways">
         <CopyButton link={link} />
-        <Button look={link?.fits === false ? 'primary' : 'plain'} onClick={() => void saveToFile(run)}>
+        <Button
+          look={link?.fits === false ? 'primary' : 'plain'}
+          onClick={() => void downloadCurrentScenario(run)}
+        >
           <Download aria-hidden="true" /> Save to file
         </Button>
         <Button onClick={() => openDialog('join')}>
@@ -85,14 +88,14 @@ function LinkField({ link }: { link: Link | null }) {
 
 function printHandout(): void {
   closeDialog()
-  navigate(handoutAddress('#/'))
+  navigate(handoutUrlFragment('#/'))
 }
 
-function CopyButton({ link }: { link: Link | null }) {
+function CopyButton({ link }: { link: ShareLink | null }) {
   const [copied, setCopied] = useState(false)
   const fits = link?.fits !== false
   const copy = async () => {
-    if (link !== null) setCopied(await copyAddress(Promise.resolve(link.address)))
+    if (link !== null) setCopied(await copyLinkToClipboard(Promise.resolve(link.url)))
   }
   return (
     <Button look={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
@@ -102,14 +105,13 @@ function CopyButton({ link }: { link: Link | null }) {
   )
 }
 
-function TooLong({ link }: { link: Link }) {
+function TooLong({ link }: { link: ShareLink }) {
   return (
     <p className="share-long" role="status">
       <TriangleAlert aria-hidden="true" />
       <span>
-        <b>This link is too long to send.</b> It has {grouped(link.address.length)} characters, and chat
-        programs cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto
-        this page.
+        <b>This link is too long to send.</b> It has {grouped(link.url.length)} characters, and chat programs
+        cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto this page.
       </span>
     </p>
   )
@@ -124,7 +126,8 @@ function Contents() {
     <dl className="share-contents">
       <dt>Scenario</dt>
       <dd>
-        <b>{titleOf(scenario.name)}</b>, {count(servers, 'server')}, {count(script.length, 'intervention')}
+        <b>{formatScenarioTitle(scenario.name)}</b>, {count(servers, 'server')},{' '}
+        {count(script.length, 'intervention')}
       </dd>
       <dt>Moment</dt>
       <dd className="tabular">

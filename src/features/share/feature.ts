@@ -1,9 +1,9 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { ShareDialog } from './ShareDialog.tsx'
 
 /** Shares the scenario as a link, a file or embed code. */
 export const shareFeature: Feature = {
-  commands: [dialogCommand('share', 'Share a link')],
+  commands: [createDialogCommand('share', 'Share a link')],
   dialogs: { share: ShareDialog },
 }

@@ -1,5 +1,5 @@
 import { MessageSquarePlus } from 'lucide-react'
-import { addStop } from '../../services/tour/stops.ts'
+import { addTourStep } from '../../services/tour/stops.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -10,7 +10,7 @@ import { requestStepEditorFocus } from './focus.ts'
 export function AddTourStepButton() {
   const run = useRun()
   const add = () => {
-    addStop(run, initialStepContent(run))
+    addTourStep(run, initialStepContent(run))
     requestStepEditorFocus('write')
     openDialog('stops')
   }

@@ -1,8 +1,8 @@
 import { MousePointerClick, X } from 'lucide-react'
 import { serverId } from '../../core/base/ids.ts'
 import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
-import { takeTool } from '../../services/selection/tools.ts'
-import { pointAt } from '../../services/tour/stops.ts'
+import { toggleStageTool } from '../../services/selection/tools.ts'
+import { toggleStepHighlight } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { bring } from '../../ui/components/bring.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -18,7 +18,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
   )
   const click = () => {
     requestStepEditorFocus('point')
-    takeTool(run, 'point')
+    toggleStageTool(run, 'point')
     bring(document.querySelector('.stage'), 'nearest')
   }
   return (
@@ -32,7 +32,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
             small
             singleClick
             label={`Let go of ${formatTarget(target)}`}
-            onClick={() => pointAt(run, target)}
+            onClick={() => toggleStepHighlight(run, target)}
           >
             <X aria-hidden="true" />
           </Button>
@@ -48,7 +48,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
           value=""
           onChange={({ currentTarget }) => {
             const target = others[Number(currentTarget.value)]
-            if (target !== undefined) pointAt(run, target)
+            if (target !== undefined) toggleStepHighlight(run, target)
           }}
         >
           <option value="">or choose …</option>

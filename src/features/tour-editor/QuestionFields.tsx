@@ -6,7 +6,7 @@ import {
   type TourQuestion,
   type TourStep,
 } from '../../core/scenario/stops.ts'
-import { changeStop, FIRST_QUESTIONS } from '../../services/tour/stops.ts'
+import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { serverName } from '../../ui/components/format.ts'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
@@ -14,7 +14,7 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { AutosaveTextField } from './Typed.tsx'
 import { defaultWhatIfQuestion, WhatIfFields } from './WhatIfFields.tsx'
 
-type Kind = keyof typeof FIRST_QUESTIONS
+type Kind = keyof typeof TOUR_QUESTION_TEMPLATES
 
 const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
   { kind: 'choice', name: 'Choose an answer' },
@@ -31,7 +31,8 @@ type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => voi
 /** What the audience is asked at a stop, before it sees the answer. */
 export function StepQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
   const run = useRun()
-  const change: QuestionChangeHandler = (question, coalesce) => changeStop(run, index, { question }, coalesce)
+  const change: QuestionChangeHandler = (question, coalesce) =>
+    updateTourStep(run, index, { question }, coalesce)
   return (
     <fieldset className="stop-question">
       <legend>A question</legend>
@@ -41,8 +42,8 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
         value={question?.kind ?? ''}
         onChange={({ currentTarget: { value } }) => {
           const kind = KINDS.find((one) => one.kind === value)?.kind
-          const first = kind === undefined ? null : FIRST_QUESTIONS[kind]
-          changeStop(run, index, { question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : first })
+          const first = kind === undefined ? null : TOUR_QUESTION_TEMPLATES[kind]
+          updateTourStep(run, index, { question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : first })
         }}
       >
         <option value="">No question</option>

@@ -6,7 +6,12 @@ import {
   type TourPanelId,
   type TourStep,
 } from '../../core/scenario/stops.ts'
-import { changeStop, deleteStop, moveStopHere, reorderStop } from '../../services/tour/stops.ts'
+import {
+  deleteTourStep,
+  moveTourStepToPlayhead,
+  reorderTourStep,
+  updateTourStep,
+} from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useIsAtStop } from '../../ui/hooks/use-tour.ts'
@@ -26,7 +31,7 @@ interface Props {
 export function TourStepEditor({ index, step, count }: Props) {
   const run = useRun()
   const write = (field: 'text' | 'notes') => (text: string, coalesce: boolean) =>
-    changeStop(run, index, { [field]: text }, coalesce)
+    updateTourStep(run, index, { [field]: text }, coalesce)
   useEffect(applyPendingFocus)
   return (
     <div className="stop-editor">
@@ -71,7 +76,7 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
             type="checkbox"
             checked={shows.includes(what)}
             onChange={({ currentTarget: { checked } }) =>
-              changeStop(run, index, {
+              updateTourStep(run, index, {
                 shows: checked ? [...shows, what] : shows.filter((one) => one !== what),
               })
             }
@@ -92,24 +97,24 @@ function StepActions({ index, count }: { index: number; count: number }) {
       <Button
         label="Tell it earlier"
         whyNot={index === 0 ? 'It is the first stop already.' : null}
-        onClick={() => reorderStop(run, index, -1)}
+        onClick={() => reorderTourStep(run, index, -1)}
       >
         <ArrowUp aria-hidden="true" />
       </Button>
       <Button
         label="Tell it later"
         whyNot={index === count - 1 ? 'It is the last stop already.' : null}
-        onClick={() => reorderStop(run, index, 1)}
+        onClick={() => reorderTourStep(run, index, 1)}
       >
         <ArrowDown aria-hidden="true" />
       </Button>
       <Button
         whyNot={isAtStop ? 'It is at this moment already. Go to another one first.' : null}
-        onClick={() => moveStopHere(run, index)}
+        onClick={() => moveTourStepToPlayhead(run, index)}
       >
         Move it to this moment
       </Button>
-      <Button singleClick label="Delete the stop" onClick={() => deleteStop(run, index)}>
+      <Button singleClick label="Delete the stop" onClick={() => deleteTourStep(run, index)}>
         <Trash2 aria-hidden="true" />
       </Button>
     </div>

@@ -1,4 +1,4 @@
-import { openStory } from '../../services/tour/tour.ts'
+import { previewTourStep } from '../../services/tour/tour.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { msText } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -12,7 +12,7 @@ export function TourEditorDialog() {
   const run = useRun()
   const steps = useRunState(({ scenario }) => scenario.stops)
   const index = useTour((tour) => tour.index)
-  const shown = useTour((tour) => tour.legs[tour.index]?.stop)
+  const shown = useTour((tour) => tour.entries[tour.index]?.step)
   const isPointing = useRunState(({ tool }) => tool === 'point')
   const open = shown !== undefined && steps[index] === shown ? index : -1
   // What it points at is clicked on the stage and in the logs, which this covers.
@@ -29,7 +29,7 @@ export function TourEditorDialog() {
               type="button"
               className="stops-row"
               aria-expanded={i === open}
-              onClick={() => openStory(run, i)}
+              onClick={() => previewTourStep(run, i)}
             >
               <b>{i + 1}</b>
               <span>{formatTourStepLabel(step)}</span>

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { typedLines } from '../../services/persistence/names.ts'
+import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 
 interface Props {
   readonly label: string
@@ -23,7 +23,9 @@ const SAVE_DEBOUNCE_MS = 500
 export function AutosaveTextField({ label, value, maxLength, rows, help, placeholder, onSave }: Props) {
   const id = useId()
   const [draft, setDraft] = useState<string | null>(null)
-  const save = useAutosave(draft, (text, coalesce) => onSave(typedLines(text, maxLength), coalesce))
+  const save = useAutosave(draft, (text, coalesce) =>
+    onSave(sanitizeMultilineInput(text, maxLength), coalesce),
+  )
   const text = draft ?? value
   const left = maxLength - text.length
   const field = {

@@ -1,11 +1,11 @@
-import { dialogCommand } from '../../services/commands/command.ts'
+import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { AddTourStepButton } from './AddStop.tsx'
 import { TourEditorDialog } from './StopsDialog.tsx'
 
 /** Edits the stops and questions of a guided tour. */
 export const tourEditorFeature: Feature = {
-  commands: [dialogCommand('stops', 'Write the story')],
+  commands: [createDialogCommand('stops', 'Write the story')],
   dialogs: { stops: TourEditorDialog },
   slots: { playbackToolbar: AddTourStepButton },
 }

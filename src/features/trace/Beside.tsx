@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { openAnother } from '../../services/persistence/current.ts'
+import { openScenario } from '../../services/persistence/current.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Button } from '../../ui/components/Button.tsx'
@@ -19,9 +19,10 @@ export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }
   }, [correct])
   const open = () => {
     const { scenario, frame } = correct.state.getState()
-    const view = frame === null ? scenario.view : { ...scenario.view, at: correct.player.here(frame).at }
+    const view =
+      frame === null ? scenario.view : { ...scenario.view, at: correct.player.currentPosition(frame).at }
     stopReferenceRun()
-    void openAnother(own, { ...scenario, view })
+    void openScenario(own, { ...scenario, view })
     navigate('#/')
   }
   return (

@@ -1,6 +1,6 @@
 import { Copy } from 'lucide-react'
-import { copyText } from '../../services/sharing/share.ts'
-import { say } from '../../services/ui-state/page.ts'
+import { copyTextToClipboard } from '../../services/sharing/share.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** A part of a file in `docs`, under its heading. */
@@ -28,6 +28,6 @@ export const DocSectionBody = ({ section }: { section: MarkdownSection }) =>
   )
 
 async function copy(code: string): Promise<void> {
-  if (await copyText(Promise.resolve(code))) say('Copied')
-  else say('This browser does not let the page copy. Select the code and copy it yourself.', 'bad')
+  if (await copyTextToClipboard(Promise.resolve(code))) showToast('Copied')
+  else showToast('This browser does not let the page copy. Select the code and copy it yourself.', 'bad')
 }

@@ -1,4 +1,4 @@
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -28,7 +28,7 @@ export function TraceProblemBar() {
           {result.undecided === undefined ? 'No problem found' : 'Undecided: lines are missing'}
         </Button>
       ) : next === undefined ? null : (
-        <Button onClick={() => goToEvents(run, next.events)}>
+        <Button onClick={() => seekToEvent(run, next.events)}>
           {problem === null && problems.length === 1 ? 'To the problem' : 'Next problem'}
         </Button>
       )}

@@ -1,4 +1,4 @@
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { CausalChainList } from '../../ui/cluster/safety/Causes.tsx'
 import { grouped } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -49,7 +49,7 @@ export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
     <ol className="trace-found">
       {lines.map(({ line, sentence, events }) => (
         <li key={`${line} ${sentence}`}>
-          <button type="button" onClick={() => goToEvents(run, events)}>
+          <button type="button" onClick={() => seekToEvent(run, events)}>
             <b>Line {grouped(line)}:</b> {sentence}
           </button>
         </li>

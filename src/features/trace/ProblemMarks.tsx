@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { goToEvents } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -28,7 +28,7 @@ export function TraceProblemMarkers() {
           aria-label={`Problem in line ${line}: go there`}
           title={sentence}
           onPointerDown={(event) => event.stopPropagation()}
-          onClick={() => goToEvents(run, events)}
+          onClick={() => seekToEvent(run, events)}
         >
           <i style={{ top: serverLaneY(layout, server) }} />
         </button>

@@ -1,5 +1,5 @@
 import { formatNodeName } from '../../core/base/ids.ts'
-import { select } from '../../services/selection/selection.ts'
+import { selectServer } from '../../services/selection/selection.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 
 /** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */
@@ -24,7 +24,7 @@ export function ServerTable() {
           {servers.map(({ id, state, role, currentTerm, votedFor, commitIndex, lastIndex, lastTerm }) => (
             <tr key={id} data-selected={id === selected || undefined}>
               <th scope="row">
-                <button type="button" onClick={() => select(run, id)}>
+                <button type="button" onClick={() => selectServer(run, id)}>
                   {formatNodeName(id)}
                 </button>
               </th>

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { setServerNames } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { isPresenting, stopPresenting, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, stopPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { PlaybackBar } from '../../ui/cluster/playback/Transport.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
@@ -56,7 +56,7 @@ export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
 
 /** On the viewer's desk, or before an audience. */
 function ActiveView({ own }: { own: Run }) {
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   if (!presenting) return <WorkspaceLayout own={own} />
   return (
     <Part onMissing={stopPresenting}>

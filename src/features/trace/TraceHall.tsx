@@ -1,7 +1,7 @@
 import { useRef } from 'react'
-import { jump } from '../../services/actions/navigate.ts'
-import { presenterBindings } from '../../services/commands/command.ts'
-import { isScreenBlank, usePage } from '../../services/ui-state/page.ts'
+import { seekToLandmark } from '../../services/actions/navigate.ts'
+import { createPresenterBindings } from '../../services/commands/command.ts'
+import { isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
@@ -27,13 +27,13 @@ export function TracePresentationView() {
   const { name } = useTrace()
   const stops = useTraceProblems().map(({ events }) => events)
   const problem = useCurrentTraceProblem()
-  const isBlank = usePage(isScreenBlank)
+  const isBlank = useUiState(isScreenBlank)
   const isIdle = useIsIdle()
   const box = useRef<HTMLDivElement>(null)
   useFit(box)
-  const go = (direction: 1 | -1) => void jump(run, 'beat', direction, stops)
+  const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, stops)
   useCommands({
-    bindings: presenterBindings(
+    bindings: createPresenterBindings(
       () => go(1),
       () => go(-1),
     ),

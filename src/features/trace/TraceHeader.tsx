@@ -1,5 +1,5 @@
 import { navigate } from '../../services/routing/navigation.ts'
-import { COURSE_ADDRESS } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { count } from '../../ui/components/format.ts'
@@ -42,7 +42,7 @@ export function TraceHeader() {
       </span>
       <Notice />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" className="header-wide" onClick={() => navigate(COURSE_ADDRESS)}>
+        <Button look="quiet" className="header-wide" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
           Learn
         </Button>
         {input}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { TraceLine } from '../../engine/protocol/protocol.ts'
-import { goToEvents } from '../../services/actions/navigate.ts'
+import type { TraceSourceLine } from '../../engine/protocol/protocol.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
 import { grouped, serverName } from '../../ui/components/format.ts'
 import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
 import { ProblemDetails } from './ProblemHere.tsx'
@@ -42,7 +42,11 @@ export function TracePanel() {
               aria-current={isHere || undefined}
               data-broken={(isHere && problem !== null) || undefined}
             >
-              <button type="button" disabled={at === null} onClick={() => at !== null && goToEvents(run, at)}>
+              <button
+                type="button"
+                disabled={at === null}
+                onClick={() => at !== null && seekToEvent(run, at)}
+              >
                 <span className="trace-number">{grouped(line)}</span>
                 <code>
                   {before}
@@ -60,12 +64,12 @@ export function TracePanel() {
   )
 }
 
-function useLines(events: number): readonly TraceLine[] {
+function useLines(events: number): readonly TraceSourceLine[] {
   const run = useRun()
-  const [lines, setLines] = useState<readonly TraceLine[]>([])
+  const [lines, setLines] = useState<readonly TraceSourceLine[]>([])
   useEffect(() => {
     let isCanceled = false
-    void run.ask({ kind: 'lines', events, around: CONTEXT_LINES }).then((response) => {
+    void run.request({ kind: 'lines', events, around: CONTEXT_LINES }).then((response) => {
       if (!isCanceled && response !== null) setLines(response.lines)
     })
     return () => {

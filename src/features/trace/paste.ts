@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
-import { say } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { startTraceCheck } from './state/trace-check.ts'
 
 const PASTED_TRACE_NAME = 'Pasted trace'
 
 function checkText(text: string): void {
-  if (text.trim() === '') say('There is no text to paste. Copy the lines of a trace first.')
+  if (text.trim() === '') showToast('There is no text to paste. Copy the lines of a trace first.')
   else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
 }
 
@@ -13,7 +13,7 @@ function checkText(text: string): void {
 export async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
-    say('The browser does not allow this button to paste. Press Ctrl+V.')
+    showToast('The browser does not allow this button to paste. Press Ctrl+V.')
   else checkText(text)
 }
 

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
 import { useStore } from 'zustand'
-import { isPresenting, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Clock } from '../../ui/components/Clock.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -16,7 +16,7 @@ export function ComparisonFooter() {
   const pair = useRunComparison()
   const { original } = pair
   const playing = useRunState((state) => state.playing)
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const isOver = useStore(pair.variant.state, () => hasRunEnded(original) && hasRunEnded(pair.variant))
   return (
     <section className="what-if-foot transport" aria-label="Playback">

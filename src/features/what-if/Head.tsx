@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { usePage } from '../../services/ui-state/page.ts'
+import { useUiState } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { Notice } from '../../ui/components/Notice.tsx'
@@ -14,7 +14,7 @@ import '../../ui/workspace/header.css'
 export function ComparisonHeader() {
   const pair = useRunComparison()
   const { question } = useScenarioDiff()
-  const title = usePage(({ mode }) => mode.comparison?.title)
+  const title = useUiState(({ mode }) => mode.comparison?.title)
   return (
     <header className="header">
       <Button

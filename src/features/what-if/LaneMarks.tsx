@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { StatusDiffInterval } from '../../analysis/compare/lanes.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
-import { isPresenting, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { presentationMinFontSize } from '../../ui/cluster/stage/geometry.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
@@ -17,7 +17,7 @@ const SIGN_WIDTH_PX = 13
 export function TimelineDifferenceMarkers() {
   const pair = useRunComparison()
   const run = useRun()
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
   const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(pair)))
   const box = useRef<HTMLDivElement>(null)

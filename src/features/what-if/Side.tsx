@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { presentScenario } from '../../engine/client/run/current-view.ts'
+import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
 import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
@@ -57,7 +57,11 @@ export function ComparisonPane({
           </Button>
         ) : (
           isOther && (
-            <Button small className="what-if-keep" onClick={() => onExplore(presentScenario(pair.variant))}>
+            <Button
+              small
+              className="what-if-keep"
+              onClick={() => onExplore(getCurrentScenario(pair.variant))}
+            >
               Try it yourself
             </Button>
           )

@@ -1,4 +1,4 @@
-import { isPresenting, isScreenBlank, usePage } from '../../services/ui-state/page.ts'
+import { isPresenting, isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
 import { Slot, type SlotProps } from '../../ui/extensions/registry.ts'
 import { RunContext } from '../../ui/hooks/run-context.ts'
 import { useCommands } from '../../ui/keyboard/use-commands.ts'
@@ -30,8 +30,8 @@ export function WhatIfView({ whatIf, onExplore }: Props) {
 
 function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const pair = useRunComparison()
-  const presenting = usePage(isPresenting)
-  const isBlank = usePage(isScreenBlank)
+  const presenting = useUiState(isPresenting)
+  const isBlank = useUiState(isScreenBlank)
   useCommands({ target: pair.variant, bindings: comparisonBindings(pair) })
   return (
     <div className={presenting ? 'what-if presenting hall' : 'what-if'}>

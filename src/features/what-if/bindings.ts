@@ -1,7 +1,7 @@
-import { togglePlay } from '../../services/actions/navigate.ts'
-import { type CommandBinding, presenterBindings } from '../../services/commands/command.ts'
+import { togglePlayback } from '../../services/actions/navigate.ts'
+import { type CommandBinding, createPresenterBindings } from '../../services/commands/command.ts'
 import { CORE_COMMANDS, hasToolOrSelection } from '../../services/commands/core-commands.ts'
-import { page } from '../../services/ui-state/page.ts'
+import { uiStore } from '../../services/ui-state/page.ts'
 import { seekToDifference } from './state/differences.ts'
 import { cancelComparison } from './state/keep.ts'
 import type { RunComparison } from './state/pair.ts'
@@ -9,7 +9,7 @@ import { stepBothRuns } from './state/step.ts'
 
 /** Sends time commands to the main run, which owns the shared clock. All others act on the second run. */
 export const comparisonBindings = (pair: RunComparison): CommandBinding[] => [
-  ...presenterBindings(
+  ...createPresenterBindings(
     () => goToNextDifference(pair),
     () => cancelComparison(pair),
   ),
@@ -21,7 +21,7 @@ export const comparisonBindings = (pair: RunComparison): CommandBinding[] => [
   })),
   {
     id: 'page.cancel',
-    enabled: () => !hasToolOrSelection(pair.variant) && page.getState().dialog === null,
+    enabled: () => !hasToolOrSelection(pair.variant) && uiStore.getState().dialog === null,
     run: () => cancelComparison(pair),
   },
 ]
@@ -29,6 +29,6 @@ export const comparisonBindings = (pair: RunComparison): CommandBinding[] => [
 /** If no later difference is known, toggles playback, which finds more. */
 function goToNextDifference(pair: RunComparison): void {
   const next = pair.compared.getState().times.find((at) => at > pair.original.player.now)
-  if (next === undefined) togglePlay(pair.original)
+  if (next === undefined) togglePlayback(pair.original)
   else seekToDifference(pair, next)
 }

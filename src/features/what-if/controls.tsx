@@ -2,8 +2,8 @@ import { Split } from 'lucide-react'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { activeComparison, isPresenting, startComparison, usePage } from '../../services/ui-state/page.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { activeComparison, isPresenting, startComparison, useUiState } from '../../services/ui-state/page.ts'
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import type { ServerAction, SlotProps } from '../../ui/extensions/registry.ts'
@@ -13,7 +13,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 function tryWhatIf(run: Run, act?: Intervention): void {
   const plays = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
-  pause(run)
+  pausePlayback(run)
   startComparison(act === undefined ? {} : { act, plays })
 }
 
@@ -46,7 +46,7 @@ export function WhatIfPlaybackButton() {
 /** Starts a comparison in which `message` is dropped. Hidden during a comparison. */
 export function WhatIfMessageLostButton({ message, compact }: SlotProps['messageActions']) {
   const run = useRun()
-  if (usePage(activeComparison) !== null) return null
+  if (useUiState(activeComparison) !== null) return null
   const label = 'What if it is lost?'
   return (
     <Button

@@ -1,8 +1,8 @@
 import { createContext, useContext, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import { pacedOf } from '../../engine/client/run/paced.ts'
+import { getThrottledRunStores } from '../../engine/client/run/paced.ts'
 import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
-import type { Comparison } from '../../services/ui-state/page.ts'
+import type { ComparisonOptions } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { DifferenceState } from './state/compared.ts'
 import { type RunComparison, startRunComparison } from './state/pair.ts'
@@ -24,12 +24,12 @@ export function useRunDifferences<T>(selector: (compared: DifferenceState) => T)
 /** Something told of both runs, in words or as text: it is looked at anew when either has changed. */
 export function useBothRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
-  useStore(pacedOf(original).throttled, selector)
-  return useStore(pacedOf(variant).throttled, selector)
+  useStore(getThrottledRunStores(original).throttled, selector)
+  return useStore(getThrottledRunStores(variant).throttled, selector)
 }
 
 /** Starts another run beside the viewer's. It ends with the view. */
-export function useStartRunComparison(whatIf: Comparison): RunComparison | null {
+export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
   const own = useRun()
   const [pair, setPair] = useState<RunComparison | null>(null)
   useEffect(() => {

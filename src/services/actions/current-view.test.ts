@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { viewAt, viewNow } from '../../engine/client/run/current-view.ts'
+import { getViewStateAt, getViewStateToSave } from '../../engine/client/run/current-view.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { SlowPort } from '../../engine/worker/testing/test-port.ts'
-import { goToTime } from './navigate.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { seekToTime } from './navigate.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const
 
@@ -19,34 +19,44 @@ const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
 const frame = (at: number, eventsNow: number) => ({ at, eventsNow }) as Pick<Frame, 'at' | 'eventsNow'>
 
 test('between two events a moment is its time', () => {
-  expect(viewAt(1500.7, state(frame(1200, 2)))).toEqual({ at: 1500, skip: null, selection, slowdown: 50 })
+  expect(getViewStateAt(1500.7, state(frame(1200, 2)))).toEqual({
+    at: 1500,
+    skip: null,
+    selection,
+    slowdown: 50,
+  })
 })
 
 test('at an event’s very time a moment is also how many events of that time are over', () => {
-  expect(viewAt(1200.3, state(frame(1200, 2)))).toEqual({ at: 1200, skip: 2, selection, slowdown: 50 })
+  expect(getViewStateAt(1200.3, state(frame(1200, 2)))).toEqual({
+    at: 1200,
+    skip: 2,
+    selection,
+    slowdown: 50,
+  })
 })
 
 test('before anything is shown it is where the scenario opens', () => {
-  expect(viewAt(0, state(null))).toEqual({ ...DEFAULT_SCENARIO.view, selection, slowdown: 50 })
+  expect(getViewStateAt(0, state(null))).toEqual({ ...DEFAULT_SCENARIO.view, selection, slowdown: 50 })
 })
 
 test('a selected server that nothing adds any more is not kept', () => {
   const six = { kind: 'server', server: serverId(6) } as const
   const at = { ...state(frame(1200, 2)), selection: six }
-  expect(viewAt(1200, at).selection).toBeNull()
+  expect(getViewStateAt(1200, at).selection).toBeNull()
   const act = { kind: 'ChangeMembers', add: [serverId(6)], remove: [] } as const
   const scenario = { ...DEFAULT_SCENARIO, script: [{ at: millis(1), skip: 0, act }] }
-  expect(viewAt(1200, { ...at, scenario }).selection).toEqual(six)
+  expect(getViewStateAt(1200, { ...at, scenario }).selection).toEqual(six)
 })
 
 test('a scenario left while it is being opened opens at its moment again; a moment never reached is not kept', async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0)
   const view = { ...DEFAULT_SCENARIO.view, at: millis(60_000) }
-  const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new SlowPort()]
+  const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new ManualWorkerPort()]
   run.start(() => port)
-  while (run.state.getState().frame === null) await port.answer()
-  expect(run.player.goal).not.toBeNull()
-  expect(viewNow(run).at).toBe(view.at)
-  goToTime(run, millis(50_000))
-  expect(viewNow(run).at).toBeLessThan(millis(50_000))
+  while (run.state.getState().frame === null) await port.respond()
+  expect(run.player.seekTarget).not.toBeNull()
+  expect(getViewStateToSave(run).at).toBe(view.at)
+  seekToTime(run, millis(50_000))
+  expect(getViewStateToSave(run).at).toBeLessThan(millis(50_000))
 })

@@ -6,32 +6,32 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { holdFrames, tick } from '../../engine/client/run/testing/test-frames.ts'
+import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/test-frames.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { SlowPort } from '../../engine/worker/testing/test-port.ts'
-import { act, redo, rename, undo } from './edit.ts'
-import { goToEvents, goToTime, pause, play } from './navigate.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
+import { pausePlayback, seekToEvent, seekToTime, startPlayback } from './navigate.ts'
 
 let run: Run
 
-let port: SlowPort
-holdFrames()
+let port: ManualWorkerPort
+stubAnimationFrames()
 
 /** Lets the page play until it asks for a frame. */
 function playUntilAsked(): void {
-  play(run)
-  for (let i = 0; port.asked.length === 0 && i < 1000; i++) tick()
-  expect(port.asked.map(({ question }) => question.kind)).toEqual(['frame'])
+  startPlayback(run)
+  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
+  expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
 }
 
 async function show(ms: number): Promise<void> {
-  goToTime(run, millis(ms))
-  await port.answerAll()
+  seekToTime(run, millis(ms))
+  await port.respondToAll()
 }
 
 async function perform(intervention: Intervention): Promise<void> {
-  act(run, intervention)
-  await port.answerAll()
+  addIntervention(run, intervention)
+  await port.respondToAll()
 }
 
 const crash = (server: number): Intervention => ({ kind: 'Crash', server: serverId(server) })
@@ -67,12 +67,12 @@ beforeEach(async () => {
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => {
-    port = new SlowPort()
+    port = new ManualWorkerPort()
     return port
   })
   void run.open(DEFAULT_SCENARIO)
   run.state.setState({ slowdown: 1 })
-  await port.answerAll()
+  await port.respondToAll()
 })
 
 describe('an edit while a frame is on its way', () => {
@@ -81,12 +81,12 @@ describe('an edit while a frame is on its way', () => {
     await perform(crash(3))
     await show(5000)
     playUntilAsked()
-    undo(run)
+    undoEdit(run)
     // One question at a time: the moment to go back to waits for the answer to the first.
-    expect(port.asked.map(({ question }) => question.kind)).toEqual(['frame', 'load'])
-    await port.answer()
-    tick(8)
-    await port.answerAll()
+    expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame', 'load'])
+    await port.respond()
+    runAnimationFrames(8)
+    await port.respondToAll()
     expect(run.player.now).toBe(1_000_000)
     expect(frame()).toMatchObject({ time: 1_000_000, scriptDone: 0 })
     expect(script()).toEqual([])
@@ -97,9 +97,9 @@ describe('an edit while a frame is on its way', () => {
     await show(9000)
     playUntilAsked()
     void run.open(other)
-    await port.answer()
-    tick(8)
-    await port.answerAll()
+    await port.respond()
+    runAnimationFrames(8)
+    await port.respondToAll()
     expect(run.state.getState().scenario.name).toBe('Other')
     expect(run.player.now).toBe(250_000)
     expect(frame().time).toBe(250_000)
@@ -111,9 +111,9 @@ describe('an edit while a frame is on its way', () => {
     await perform(crash(2))
     const isDoomed = () => frame().flights.some(({ name, lost }) => name.to === 2 && lost === null)
     for (let ms = 1000; !isDoomed(); ms += 5) await show(ms)
-    goToTime(run, 9_000_000)
-    rename(run, 'Mine')
-    await port.answerAll()
+    seekToTime(run, 9_000_000)
+    renameScenario(run, 'Mine')
+    await port.respondToAll()
     expect(run.records.knownTo).toBeGreaterThan(8_000_000)
     expectTrueRecords()
   })
@@ -123,15 +123,15 @@ describe('an edit while a frame is on its way', () => {
     await perform(crash(3))
     await show(2000)
     playUntilAsked()
-    undo(run)
-    await port.answerAll()
+    undoEdit(run)
+    await port.respondToAll()
     for (let i = 0; i < 30; i++) {
-      tick()
-      await port.answerAll()
+      runAnimationFrames()
+      await port.respondToAll()
     }
     expect(run.player.now).toBeGreaterThan(1_400_000)
     expect(run.player.now).toBeLessThan(1_500_000)
-    pause(run)
+    pausePlayback(run)
     expectTrueRecords()
   })
 })
@@ -139,36 +139,36 @@ describe('an edit while a frame is on its way', () => {
 describe('acts asked for faster than they are shown', () => {
   test('each is made, in order, at the one moment', async () => {
     await show(1000)
-    for (const server of [1, 2, 3]) act(run, crash(server))
-    await port.answerAll()
+    for (const server of [1, 2, 3]) addIntervention(run, crash(server))
+    await port.respondToAll()
     expect(script()).toEqual([1, 2, 3].map((server, i) => ({ at: 1_000_000, skip: i, act: crash(server) })))
     expect(frame()).toMatchObject({ at: 1_000_000, eventsNow: 3, scriptDone: 3 })
     expectTrueRecords()
     for (const left of [2, 1, 0]) {
-      undo(run)
-      await port.answerAll()
+      undoEdit(run)
+      await port.respondToAll()
       expect(script()).toHaveLength(left)
     }
   })
 
   test('a new name between them is kept', async () => {
     await show(1000)
-    act(run, crash(1))
-    rename(run, 'Mine')
-    act(run, crash(2))
-    await port.answerAll()
+    addIntervention(run, crash(1))
+    renameScenario(run, 'Mine')
+    addIntervention(run, crash(2))
+    await port.respondToAll()
     expect(run.state.getState().scenario).toMatchObject({ name: 'Mine', script: [{ skip: 0 }, { skip: 1 }] })
   })
 
   test('a new name right after an act belongs to the moment behind it', async () => {
-    goToEvents(run, 10)
-    await port.answerAll()
-    act(run, crash(1))
-    rename(run, 'Mine')
-    await port.answerAll()
+    seekToEvent(run, 10)
+    await port.respondToAll()
+    addIntervention(run, crash(1))
+    renameScenario(run, 'Mine')
+    await port.respondToAll()
     expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
-    undo(run)
-    await port.answerAll()
+    undoEdit(run)
+    await port.respondToAll()
     expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
     expect(run.state.getState().scenario).toMatchObject({
       name: DEFAULT_SCENARIO.name,
@@ -178,12 +178,12 @@ describe('acts asked for faster than they are shown', () => {
 
   test('one still waiting when another scenario is opened is dropped', async () => {
     await show(1000)
-    act(run, crash(1))
-    act(run, crash(2))
+    addIntervention(run, crash(1))
+    addIntervention(run, crash(2))
     void run.open(other)
-    await port.answerAll()
-    tick(3)
-    await port.answerAll()
+    await port.respondToAll()
+    runAnimationFrames(3)
+    await port.respondToAll()
     expect(run.state.getState()).toMatchObject({
       scenario: other,
       edited: false,
@@ -218,15 +218,15 @@ describe('undo and redo', () => {
     const { scenario } = run.state.getState()
     for (let round = 0; round < 2; round++) {
       for (const seen of before.toReversed()) {
-        undo(run)
-        await port.answerAll()
+        undoEdit(run)
+        await port.respondToAll()
         expect(shown()).toEqual(seen)
       }
       expect(run.state.getState()).toMatchObject({ undoable: [], scenario: DEFAULT_SCENARIO })
       expect(run.state.getState().redoable).not.toEqual([])
       for (const seen of after) {
-        redo(run)
-        await port.answerAll()
+        redoEdit(run)
+        await port.respondToAll()
         expect(shown()).toEqual(seen)
       }
       expect(run.state.getState()).toMatchObject({ redoable: [], scenario })
@@ -236,11 +236,11 @@ describe('undo and redo', () => {
 
   test('all at once, with nothing answered in between, end at the same frames', async () => {
     const { before, after } = await fourActs()
-    for (const _ of before) undo(run)
-    await port.answerAll()
+    for (const _ of before) undoEdit(run)
+    await port.respondToAll()
     expect(shown()).toEqual(before[0])
-    for (const _ of after) redo(run)
-    await port.answerAll()
+    for (const _ of after) redoEdit(run)
+    await port.respondToAll()
     expect(shown()).toEqual(after.at(-1))
     expectTrueRecords()
   })
@@ -250,12 +250,12 @@ describe('undo and redo', () => {
     for (const server of [1, 2, 3]) await perform(crash(server))
     const had = run.records.messages.length
     // The first asks for a frame at once; those after it wait for its answer.
-    for (let i = 0; i < 3; i++) undo(run)
+    for (let i = 0; i < 3; i++) undoEdit(run)
     const resent: number[] = []
-    while (port.asked.length > 0) {
-      await port.answer()
-      const { more } = port.answered as Partial<Frame>
-      if (more !== undefined) resent.push(more.messages.length)
+    while (port.requests.length > 0) {
+      await port.respond()
+      const { recordDelta } = port.lastResponse as Partial<Frame>
+      if (recordDelta !== undefined) resent.push(recordDelta.messages.length)
     }
     expect(resent.length).toBeGreaterThan(0)
     // Those behind the last keyframe before the edit: without them all, it would be thousands.
@@ -273,8 +273,8 @@ describe('undo and redo', () => {
     await show(2000)
     expect(frame().servers.map(({ state }) => state)).toEqual(['down', 'down', 'down', 'up', 'up'])
     expectTrueRecords()
-    undo(run)
-    await port.answerAll()
+    undoEdit(run)
+    await port.respondToAll()
     expect(script()).toEqual(old)
     expect(frame()).toMatchObject({ time: 800_000, scriptDone: 2 })
     await show(2000)
@@ -286,8 +286,8 @@ describe('undo and redo', () => {
 test('a recorded run ignores edits', () => {
   const recorded = new Run(DEFAULT_SCENARIO, true)
   recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
-  expect(recorded.isPresent({ ...frame(), epoch: 0 })).toBe(true)
-  act(recorded, crash(1))
-  rename(recorded, 'Renamed')
+  expect(recorded.isCurrentFrame({ ...frame(), epoch: 0 })).toBe(true)
+  addIntervention(recorded, crash(1))
+  renameScenario(recorded, 'Renamed')
   expect(recorded.state.getState().scenario).toBe(DEFAULT_SCENARIO)
 })

@@ -3,53 +3,60 @@ import type { Micros } from '../../core/base/ids.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
-import { type Edit, type Moment, type Step, take } from '../../engine/client/run/edits.ts'
+import {
+  applyEditOperation,
+  type EditOperation,
+  type TimePosition,
+  type UndoEntry,
+} from '../../engine/client/run/edits.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
-import { isPresenting, say } from '../ui-state/page.ts'
+import { isPresenting, showToast } from '../ui-state/page.ts'
 
 /** Whether a run accepts edits. A recorded trace does not: every action in this module ignores it. */
-export const canEdit = (run: Run): boolean => !run.isRecorded
+export const canEditRun = (run: Run): boolean => !run.isRecorded
 
 /**
  * Makes an intervention at the moment on the screen. What the script held from there on is replaced; undo brings it
  * back.
  */
-export function act(run: Run, intervention: Intervention): void {
+export function addIntervention(run: Run, intervention: Intervention): void {
   const { frame, scenario } = run.state.getState()
-  if (frame === null || !canEdit(run)) return
-  if (!run.isPresent(frame)) return run.afterLastEdit(() => act(run, intervention))
+  if (frame === null || !canEditRun(run)) return
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addIntervention(run, intervention))
   if (frame.end !== null) return
   if (frame.scriptDone >= MAX_SCRIPT_LENGTH) {
-    return say(
+    return showToast(
       `A script holds at most ${MAX_SCRIPT_LENGTH} interventions: go on from an earlier moment.`,
       'bad',
     )
   }
   const at = Math.floor(run.player.now) as Micros
   const skip = frame.at === at ? frame.eventsNow : 0
-  change(run, { at, skip }, { at, skip: skip + 1 }, (draft) => {
+  editScenario(run, { at, skip }, { at, skip: skip + 1 }, (draft) => {
     const { script } = draft
-    const later = run.keepsLater ? behind(scenario.script.slice(frame.scriptDone), at) : []
+    const later = run.keepsLaterInterventions
+      ? shiftByOneEvent(scenario.script.slice(frame.scriptDone), at)
+      : []
     const items = [{ at, skip, act: intervention }, ...later]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
-    draft.stops = stopsUntil(scenario.stops, { at, skip }) as typeof draft.stops
+    draft.stops = truncateTourSteps(scenario.stops, { at, skip }) as typeof draft.stops
   })
-  if (run.keepsLater) return
+  if (run.keepsLaterInterventions) return
   const replaced = scenario.script.length - frame.scriptDone
   // Before an audience it is only tried, and the way back is always in view.
   if (scenario.stops.length > 0 && isPresenting()) return
-  if (replaced > 0) sayReplaced(run, replaced)
+  if (replaced > 0) notifyReplaced(run, replaced)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
-    sayUndoable(run, 'Your change ended the story here.')
+    showUndoToast(run, 'Your change ended the story here.')
 }
 
 /** Later lines of a script, behind one more event at a time. */
-const behind = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
+const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
 /** Later stops tell what would have happened without the intervention; one at this very moment still shows it before that. */
-function stopsUntil(
+function truncateTourSteps(
   stops: readonly TourStep[],
   { at, skip }: { at: Micros; skip: number },
 ): readonly TourStep[] {
@@ -58,67 +65,67 @@ function stopsUntil(
     .map((stop) => (stop.at === at && stop.skip === null ? { ...stop, skip } : stop))
 }
 
-function sayReplaced(run: Run, count: number): void {
+function notifyReplaced(run: Run, count: number): void {
   const what = count === 1 ? 'one later intervention' : `${count} later interventions`
-  sayUndoable(run, `Your change replaced ${what}.`)
+  showUndoToast(run, `Your change replaced ${what}.`)
 }
 
-const sayUndoable = (run: Run, text: string): void =>
-  say(text, 'plain', { label: 'Undo', run: () => undo(run) })
+const showUndoToast = (run: Run, text: string): void =>
+  showToast(text, 'plain', { label: 'Undo', run: () => undoEdit(run) })
 
 /** Renames the scenario; part of the document, and so of undo. */
-export function rename(run: Run, name: string): void {
+export function renameScenario(run: Run, name: string): void {
   const { frame, scenario } = run.state.getState()
   if (frame === null || name === scenario.name) return
-  if (!run.isPresent(frame)) return run.afterLastEdit(() => rename(run, name))
-  const here = run.player.here(frame)
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => renameScenario(run, name))
+  const here = run.player.currentPosition(frame)
   const recipe = (draft: Draft<Scenario>) => {
     draft.name = name
   }
   // If the viewer is on the way to another moment, the page still goes there.
-  change(run, here, here, recipe, run.player.goal ?? here)
+  editScenario(run, here, here, recipe, run.player.seekTarget ?? here)
 }
 
 /** Brings back a scenario from before changes were undone and others made. Undo returns to the present one. */
-export function bringBack(run: Run, version: Edit): void {
+export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
   const { frame } = run.state.getState()
   if (frame === null) return
-  if (!run.isPresent(frame)) return run.afterLastEdit(() => bringBack(run, version))
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => restoreAbandonedVersion(run, version))
   const { scenario, after } = version
   const { name, script, stops } = scenario
-  change(run, run.player.here(frame), after, (draft) => {
+  editScenario(run, run.player.currentPosition(frame), after, (draft) => {
     Object.assign(draft, { name, script, stops })
   })
 }
 
 /** Changes the scenario. The screen then shows `goal`, or else the moment `after`. */
-export function change(
+export function editScenario(
   run: Run,
-  before: Moment,
-  after: Moment,
+  before: TimePosition,
+  after: TimePosition,
   recipe: (draft: Draft<Scenario>) => void,
-  goal?: Position,
+  seekTarget?: Position,
   joins = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
-  const step = { patches, before: momentOf(before), after: momentOf(after) }
-  go(run, joins ? { ...step, joins } : step, goal)
+  const step = { patches, before: toTimePosition(before), after: toTimePosition(after) }
+  commitOperation(run, joins ? { ...step, joins } : step, seekTarget)
 }
 
-const momentOf = ({ at, skip }: Moment): Moment => ({ at, skip })
+const toTimePosition = ({ at, skip }: TimePosition): TimePosition => ({ at, skip })
 
-export const undo = (run: Run): void => go(run, 'undo')
-export const redo = (run: Run): void => go(run, 'redo')
+export const undoEdit = (run: Run): void => commitOperation(run, 'undo')
+export const redoEdit = (run: Run): void => commitOperation(run, 'redo')
 
 /** Takes a step that was taken elsewhere, in a run of the same scenario. */
-export const takeStep = (run: Run, step: Step): void => go(run, step)
+export const replayEditOperation = (run: Run, step: EditOperation): void => commitOperation(run, step)
 
-function go(run: Run, step: Step, goal?: Position): void {
-  if (!canEdit(run)) return
+function commitOperation(run: Run, step: EditOperation, seekTarget?: Position): void {
+  if (!canEditRun(run)) return
   const edits = run.state.getState()
-  const next = take(edits, step)
+  const next = applyEditOperation(edits, step)
   if (next === edits) return
   // The run goes on first. So listeners to the change know that the screen does not show it yet.
-  void run.load(next.scenario, goal ?? { kind: 'time', ...next.leadsTo })
+  void run.load(next.scenario, seekTarget ?? { kind: 'time', ...next.positionAfterEdit })
   run.state.setState({ ...next, edited: true, strayed: null })
 }

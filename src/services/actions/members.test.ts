@@ -3,14 +3,14 @@ import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { firstFrame } from '../../engine/worker/testing/first-frame.ts'
-import { changeTo, newcomer, whyNoChange } from './members.ts'
-import { heirsOf, whyNoTransfer } from './servers.ts'
+import { buildInitialFrame } from '../../engine/worker/testing/first-frame.ts'
+import { diffMembership, getNextServerId, whyCannotChangeMembers } from './members.ts'
+import { listTransferTargets, whyCannotTransferLeadership } from './servers.ts'
 
 const ids = (...all: number[]): ServerId[] => all.map(serverId)
 
 function frameOf(servers: number, membership: Settings['membership'] = 'single'): Frame {
-  const frame = firstFrame({ ...DEFAULT_SCENARIO, servers })
+  const frame = buildInitialFrame({ ...DEFAULT_SCENARIO, servers })
   return { ...frame, settings: { ...frame.settings, membership } }
 }
 
@@ -19,19 +19,23 @@ function first(changed: Partial<ServerFrame> = {}): ServerFrame {
   const [server] = frameOf(3).servers
   if (server === undefined) throw new Error('there is no S1')
   const none = { change: null, reads: [], leaseUntil: null, quorumDue: Infinity, batchDue: Infinity }
-  const office = { transfer: null, ...none } as unknown as ServerFrame['office']
-  return { ...server, role: 'leader', office, ...changed }
+  const leaderState = { transfer: null, ...none } as unknown as ServerFrame['leaderState']
+  return { ...server, role: 'leader', leaderState, ...changed }
 }
 
 describe('the next server', () => {
   it('has the next number, up to nine', () => {
-    expect([newcomer(frameOf(5)), newcomer(frameOf(8)), newcomer(frameOf(9))]).toEqual([6, 9, null])
+    expect([getNextServerId(frameOf(5)), getNextServerId(frameOf(8)), getNextServerId(frameOf(9))]).toEqual([
+      6,
+      9,
+      null,
+    ])
   })
 })
 
 describe('a change of members', () => {
   it('is who comes and who goes', () => {
-    expect(changeTo(ids(1, 3, 4), ids(1, 2, 3))).toEqual({ add: [4], remove: [2] })
+    expect(diffMembership(ids(1, 3, 4), ids(1, 2, 3))).toEqual({ add: [4], remove: [2] })
   })
 
   it.each<[readonly ServerId[], Settings['membership'], RegExp | null]>([
@@ -43,7 +47,7 @@ describe('a change of members', () => {
     [ids(1, 2, 4), 'joint', null],
     [ids(4, 5), 'jump', null],
   ])('to %j, %s', (wanted, membership, why) => {
-    const said = whyNoChange(wanted, ids(1, 2, 3), frameOf(5, membership))
+    const said = whyCannotChangeMembers(wanted, ids(1, 2, 3), frameOf(5, membership))
     if (why === null) expect(said).toBeNull()
     else expect(said).toMatch(why)
   })
@@ -51,32 +55,36 @@ describe('a change of members', () => {
   it('is under way already while the newcomers catch up, or as long as a client asks for it', () => {
     const frame = frameOf(5)
     const change = { target: ids(1, 2, 3, 4), learners: ids(4), round: 1, upTo: 0, due: 0 }
-    const { office } = first()
-    const teaching = { ...frame, servers: [first({ office: { ...office, change } as never })] }
-    expect(whyNoChange(ids(1, 2, 3, 4), ids(1, 2, 3), teaching)).toBe('S4 is already being added.')
-    expect(whyNoChange(ids(1, 2, 3, 5), ids(1, 2, 3), teaching)).toBeNull()
-    expect(whyNoChange(ids(1, 2), ids(1, 2, 3), teaching)).toBeNull()
+    const { leaderState } = first()
+    const teaching = { ...frame, servers: [first({ leaderState: { ...leaderState, change } as never })] }
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 4), ids(1, 2, 3), teaching)).toBe('S4 is already being added.')
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 5), ids(1, 2, 3), teaching)).toBeNull()
+    expect(whyCannotChangeMembers(ids(1, 2), ids(1, 2, 3), teaching)).toBeNull()
     const command = { kind: 'ChangeMembers', add: ids(4, 5), remove: [] }
     const asking = { ...frame, clients: [{ open: [{ command }] } as never] }
-    expect(whyNoChange(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe('S4, S5 are already being added.')
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe(
+      'S4, S5 are already being added.',
+    )
   })
 })
 
 describe('leadership', () => {
   it('goes to anyone else with a vote', () => {
     const members = { index: 0 as never, voters: ids(1, 2), next: ids(2, 4), committed: false }
-    expect(heirsOf(first())).toEqual([2, 3])
-    expect(heirsOf(first({ members }))).toEqual([2, 4])
+    expect(listTransferTargets(first())).toEqual([2, 3])
+    expect(listTransferTargets(first({ members }))).toEqual([2, 4])
   })
 
   it('can be handed over by a leader that runs, once at a time', () => {
     const transfer = { to: serverId(2), due: 0 as never, told: false }
-    const { office } = first()
-    expect(whyNoTransfer(first())).toBeNull()
-    expect(whyNoTransfer(first({ state: 'paused' }))).toBe('S1 is paused.')
-    expect(whyNoTransfer(first({ role: 'follower', office: null }))).toBe('S1 is not the leader.')
-    expect(whyNoTransfer(first({ office: office && { ...office, transfer } }))).toBe(
-      'S1 is already handing over to S2.',
+    const { leaderState } = first()
+    expect(whyCannotTransferLeadership(first())).toBeNull()
+    expect(whyCannotTransferLeadership(first({ state: 'paused' }))).toBe('S1 is paused.')
+    expect(whyCannotTransferLeadership(first({ role: 'follower', leaderState: null }))).toBe(
+      'S1 is not the leader.',
     )
+    expect(
+      whyCannotTransferLeadership(first({ leaderState: leaderState && { ...leaderState, transfer } })),
+    ).toBe('S1 is already handing over to S2.')
   })
 })

@@ -2,14 +2,15 @@ import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../..
 import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
-import { say } from '../ui-state/page.ts'
-import { inTurn, leap } from './steps.ts'
+import { showToast } from '../ui-state/page.ts'
+import { cancelQueuedSteps, enqueueStep } from './steps.ts'
 
-export function play(run: Run): void {
-  if (run.state.getState().frame?.end === null || run.player.outlasts()) run.state.setState({ playing: true })
+export function startPlayback(run: Run): void {
+  if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
+    run.state.setState({ playing: true })
 }
 
-export function pause(run: Run): void {
+export function pausePlayback(run: Run): void {
   run.state.setState({ playing: false })
 }
 
@@ -18,9 +19,9 @@ export function setPlaying(run: Run, playing: boolean): void {
   run.state.setState({ playing })
 }
 
-export function togglePlay(run: Run): void {
-  if (run.state.getState().playing) pause(run)
-  else play(run)
+export function togglePlayback(run: Run): void {
+  if (run.state.getState().playing) pausePlayback(run)
+  else startPlayback(run)
 }
 
 export function setSlowdown(run: Run, slowdown: number): void {
@@ -28,7 +29,7 @@ export function setSlowdown(run: Run, slowdown: number): void {
 }
 
 /** One step slower (+1) or faster (−1). */
-export function changeSpeed(run: Run, by: 1 | -1): void {
+export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   const { slowdown } = run.state.getState()
   const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
   const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
@@ -36,42 +37,45 @@ export function changeSpeed(run: Run, by: 1 | -1): void {
 }
 
 /** Gives up the way to a far moment, and rests where the simulation has come to. */
-export function stopSimulating(run: Run): void {
-  run.player.stay()
-  pause(run)
+export function cancelSeekAndPause(run: Run): void {
+  run.player.cancelSeek()
+  pausePlayback(run)
 }
 
 /** Shows the state at a time, in µs. */
-export function goToTime(run: Run, at: number): void {
-  leap(run)
+export function seekToTime(run: Run, at: number): void {
+  cancelQueuedSteps(run)
   showTime(run, at)
 }
 
 const showTime = (run: Run, at: number): void =>
-  void run.player.show({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
+  void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
 
 /** Shows the state behind so many events. */
-export function goToEvents(run: Run, events: number): void {
-  leap(run)
-  pause(run)
-  void run.player.show({ kind: 'events', events: Math.max(0, events) })
+export function seekToEvent(run: Run, events: number): void {
+  cancelQueuedSteps(run)
+  pausePlayback(run)
+  void run.player.seek({ kind: 'events', events: Math.max(0, events) })
 }
 
 /** One event on or back. */
-export function stepEvent(run: Run, by: 1 | -1): void {
-  pause(run)
-  void inTurn(run, (events) => void run.player.show({ kind: 'events', events: Math.max(0, events + by) }))
+export function stepByEvent(run: Run, by: 1 | -1): void {
+  pausePlayback(run)
+  void enqueueStep(
+    run,
+    (events) => void run.player.seek({ kind: 'events', events: Math.max(0, events + by) }),
+  )
 }
 
 /** So many µs on, or back where negative. */
-export function stepTime(run: Run, by: number): void {
-  void inTurn(run, async (_, isVoid) => {
+export function stepByTime(run: Run, by: number): void {
+  void enqueueStep(run, async (_, isCancelled) => {
     await run.player.settled()
-    if (!isVoid()) showTime(run, run.player.now + by)
+    if (!isCancelled()) showTime(run, run.player.now + by)
   })
 }
 
-const NAMES: Readonly<Record<Landmark, string>> = {
+const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
   beat: 'event worth a stop',
   election: 'election',
   commit: 'commit',
@@ -79,43 +83,43 @@ const NAMES: Readonly<Record<Landmark, string>> = {
 }
 
 /** To the next or previous election, commit, intervention, or event worth a stop; or to one of `others`, if it is nearer. */
-export function jump(
+export function seekToLandmark(
   run: Run,
   what: Landmark,
   direction: 1 | -1,
   others: readonly number[] = [],
 ): Promise<void> {
-  pause(run)
-  return inTurn(run, async (from, isVoid) => {
-    const answer = await run.ask({ kind: 'find', what, from, direction }).catch(() => null)
-    if (answer === undefined || answer === null || isVoid()) return
-    const { searchedTo } = answer
+  pausePlayback(run)
+  return enqueueStep(run, async (from, isCancelled) => {
+    const response = await run.request({ kind: 'find', what, from, direction }).catch(() => null)
+    if (response === undefined || response === null || isCancelled()) return
+    const { searchedTo } = response
     const ahead = others.filter((other) => (other - from) * direction > 0)
-    const found = answer.events === null ? ahead : [answer.events, ...ahead]
+    const found = response.events === null ? ahead : [response.events, ...ahead]
     const events = found.length === 0 ? null : direction * Math.min(...found.map((one) => one * direction))
-    if (events !== null) void run.player.show({ kind: 'events', events })
-    else if (direction === -1) say(`There is no earlier ${NAMES[what]}.`)
-    else say(`No further ${NAMES[what]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
+    if (events !== null) void run.player.seek({ kind: 'events', events })
+    else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[what]}.`)
+    else showToast(`No further ${LANDMARK_NAMES[what]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
   })
 }
 
 /** To the moment at which a server got what it now has at an index of its log. */
-export function goToOrigin(run: Run, server: ServerId, index: LogIndex, what: string): Promise<void> {
-  pause(run)
-  return inTurn(run, async (events, isVoid) => {
-    const answer = await run.ask({ kind: 'origin', events, server, index })
-    if (answer === null || isVoid()) return
-    void run.player.show({ kind: 'events', events: answer.event + 1 })
-    if (answer.event < 0) say(`${formatNodeName(server)} had ${what} on its disk from the start.`)
+export function seekToEntryOrigin(run: Run, server: ServerId, index: LogIndex, what: string): Promise<void> {
+  pausePlayback(run)
+  return enqueueStep(run, async (events, isCancelled) => {
+    const response = await run.request({ kind: 'origin', events, server, index })
+    if (response === null || isCancelled()) return
+    void run.player.seek({ kind: 'events', events: response.event + 1 })
+    if (response.event < 0) showToast(`${formatNodeName(server)} had ${what} on its disk from the start.`)
   })
 }
 
-export function goToStart(run: Run): void {
-  goToEvents(run, 0)
+export function seekToStart(run: Run): void {
+  seekToEvent(run, 0)
 }
 
 /** As far as the history is known. */
-export function goToEnd(run: Run, knownTo: number): void {
-  pause(run)
-  goToTime(run, knownTo)
+export function seekToEnd(run: Run, knownTo: number): void {
+  pausePlayback(run)
+  seekToTime(run, knownTo)
 }

@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { report } from '../../engine/client/run/report.ts'
+import { reportErrorOnce } from '../../engine/client/run/report.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { SlowPort } from '../../engine/worker/testing/test-port.ts'
-import { act } from './edit.ts'
-import { goToTime } from './navigate.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { addIntervention } from './edit.ts'
+import { seekToTime } from './navigate.ts'
 
-vi.mock(import('../../engine/client/run/report.ts'), () => ({ report: vi.fn() }))
+vi.mock(import('../../engine/client/run/report.ts'), () => ({ reportErrorOnce: vi.fn() }))
 
 let ticks: ((time: number) => void)[] = []
 vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))
@@ -19,22 +19,22 @@ function paint(time: number): void {
   for (const tick of due) tick(time)
 }
 
-async function started(): Promise<{ run: Run; port: SlowPort }> {
-  const [run, port] = [new Run(DEFAULT_SCENARIO), new SlowPort()]
+async function started(): Promise<{ run: Run; port: ManualWorkerPort }> {
+  const [run, port] = [new Run(DEFAULT_SCENARIO), new ManualWorkerPort()]
   run.state.setState({ playing: false })
   run.player.start()
   onTestFinished(() => run.close())
   run.start(() => port)
-  await port.answerAll()
+  await port.respondToAll()
   return { run, port }
 }
 
 test('two runs stand side by side: what is done to one leaves the other as it is', async () => {
   const [one, other] = [await started(), await started()]
-  goToTime(one.run, millis(250))
-  await one.port.answerAll()
-  act(one.run, { kind: 'Crash', server: serverId(2) })
-  await one.port.answerAll()
+  seekToTime(one.run, millis(250))
+  await one.port.respondToAll()
+  addIntervention(one.run, { kind: 'Crash', server: serverId(2) })
+  await one.port.respondToAll()
   const states = ({ run }: typeof one) => run.state.getState().frame?.servers.map(({ state }) => state)
   expect(states(one)).toEqual(['up', 'down', 'up', 'up', 'up'])
   expect(states(other)).toEqual(['up', 'up', 'up', 'up', 'up'])
@@ -52,7 +52,7 @@ test('a drawer that throws ends neither the loop nor the others, and is told of'
   run.player.onTick((now) => drawn.push(now))
   for (let i = 1; i <= 3; i++) paint(i * 16)
   expect(drawn).toHaveLength(4)
-  expect(report).toHaveBeenCalledTimes(4)
+  expect(reportErrorOnce).toHaveBeenCalledTimes(4)
 })
 
 test('a drawer that is done in its very first turn is not called again', async () => {
@@ -68,15 +68,15 @@ test('a drawer that is done in its very first turn is not called again', async (
 
 test('a moment that makes no sense is told as a failure, and the run starts again where it was', async () => {
   const { run, port } = await started()
-  goToTime(run, millis(250))
-  await port.answerAll()
-  goToTime(run, millis(260))
-  const { id } = port.asked.pop() ?? { id: 0 }
+  seekToTime(run, millis(250))
+  await port.respondToAll()
+  seekToTime(run, millis(260))
+  const { id } = port.requests.pop() ?? { id: 0 }
   port.onmessage?.({ data: { id, kind: 'answer', answer: { epoch: 1 } } })
   await new Promise((resolve) => setTimeout(resolve, 0))
   expect(run.state.getState().status.kind).toBe('failed')
   run.restart()
-  await port.answerAll()
+  await port.respondToAll()
   expect(run.state.getState()).toMatchObject({ status: { kind: 'ready' }, frame: { time: 250_000 } })
 })
 
@@ -84,8 +84,8 @@ test('a paused run requests one frame per change, and resumes without a jump', a
   const { run, port } = await started()
   paint(16)
   expect(ticks).toHaveLength(0)
-  goToTime(run, millis(1))
-  await port.answerAll()
+  seekToTime(run, millis(1))
+  await port.respondToAll()
   expect(ticks).toHaveLength(1)
   paint(32)
   expect(ticks).toHaveLength(0)
@@ -100,7 +100,7 @@ test('the watchdog detects a silent worker without any animation frames', () => 
   onTestFinished(() => void vi.useRealTimers())
   const run = new Run(DEFAULT_SCENARIO)
   run.player.start()
-  run.start(() => new SlowPort())
+  run.start(() => new ManualWorkerPort())
   vi.advanceTimersByTime(9000)
   expect(run.state.getState().status.kind).toBe('starting')
   vi.advanceTimersByTime(1000)

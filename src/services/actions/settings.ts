@@ -5,21 +5,21 @@ import { SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
 import { findSettingsWarnings } from '../../core/scenario/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { act } from './edit.ts'
+import { addIntervention } from './edit.ts'
 
-export interface Group {
+export interface SettingsSection {
   readonly name: SettingGroup
   readonly rows: readonly SettingDefinition[]
 }
 
-const groupsOf = (...names: readonly SettingGroup[]): readonly Group[] =>
+const buildSections = (...names: readonly SettingGroup[]): readonly SettingsSection[] =>
   names.map((name) => ({ name, rows: SETTING_DEFINITIONS.filter(({ group }) => group === name) }))
 
 /** Where and how fast the cluster runs. */
-export const surroundings = groupsOf('Timing', 'Network', 'Clients')
+export const ENVIRONMENT_SETTING_SECTIONS = buildSections('Timing', 'Network', 'Clients')
 
 /** Which of Raft's rules hold, by chapter. */
-export const rules = groupsOf(
+export const RAFT_RULE_SECTIONS = buildSections(
   'Elections',
   'Log compaction',
   'Membership',
@@ -31,21 +31,21 @@ export const rules = groupsOf(
 )
 
 /** What is usual. */
-export const usualSettings: Settings = DEFAULT_SCENARIO.settings
+export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
 
 export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly SettingsWarning[] =>
   findSettingsWarnings(settings, clocks)
 
 /** The settings in which `wanted` differs from `present`. */
-export function changesTo(present: Settings, wanted: Partial<Settings>): Partial<Settings> {
-  const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== present[key])
+export function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
+  const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== current[key])
   return Object.fromEntries(keys.map((key) => [key, wanted[key]]))
 }
 
 /** Changes settings from the moment on the screen on: an intervention like any other. */
-export function changeSettings(run: Run, wanted: Partial<Settings>): void {
+export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   const { frame } = run.state.getState()
   if (frame === null) return
-  const settings = changesTo(frame.settings, wanted)
-  if (Object.keys(settings).length > 0) act(run, { kind: 'Change', settings })
+  const settings = pickChangedSettings(frame.settings, wanted)
+  if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
 }

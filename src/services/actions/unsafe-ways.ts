@@ -5,18 +5,23 @@ import {
   type UnsafeRaftVariant,
 } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { rules } from './settings.ts'
+import { RAFT_RULE_SECTIONS } from './settings.ts'
 
-const ownRows = rules.flatMap(({ name, rows }) => (name === 'Rules you can break' ? rows : []))
+const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
+  name === 'Rules you can break' ? rows : [],
+)
 
 /** The unsafe ways that are values of settings with other uses. */
-export const waysAmongOthers: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
-  (way) => !ownRows.some(({ key }) => key === way.key),
+export const UNSAFE_VALUES_OF_REGULAR_SETTINGS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
+  (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
 )
 
 /** The settings that break what Raft promises. */
 export const unsafeIn = (settings: Settings, clocks: readonly number[]): readonly (keyof Settings)[] =>
   findUnsafeSettingKeys(settings, clocks)
 
-export const isWayBroken = (way: UnsafeRaftVariant, settings: Settings, clocks: readonly number[]): boolean =>
-  isUnsafeVariantActive(way, settings, clocks)
+export const isWayBroken = (
+  variant: UnsafeRaftVariant,
+  settings: Settings,
+  clocks: readonly number[],
+): boolean => isUnsafeVariantActive(variant, settings, clocks)

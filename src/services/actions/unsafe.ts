@@ -2,14 +2,14 @@ import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '../../core/scen
 import type { RunState } from '../../engine/client/run/state.ts'
 
 /** How many settings, at the moment on the screen, break what Raft promises. */
-export const unsafeCount = ({ frame, scenario }: RunState): number =>
+export const countUnsafeSettings = ({ frame, scenario }: RunState): number =>
   findUnsafeSettingKeys(
     frame?.settings ?? scenario.settings,
     frame?.servers.map(({ clockRate }) => clockRate),
   ).length
 
 /** What the broken rules at the moment on the screen are called, a line each. */
-export const brokenNow = ({ frame, scenario }: RunState): string =>
+export const describeActiveUnsafeVariants = ({ frame, scenario }: RunState): string =>
   listActiveUnsafeVariants(
     frame?.settings ?? scenario.settings,
     frame?.servers.map(({ clockRate }) => clockRate) ?? [],

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/client/run/run.ts'
-import { canEdit } from '../actions/edit.ts'
-import { type Dialog, isPresenting, openDialog, toggleBlank } from '../ui-state/page.ts'
+import { canEditRun } from '../actions/edit.ts'
+import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../ui-state/page.ts'
 import type { Shortcut } from './keys.ts'
 
 /** Identifies a row of the command table. Features supply the `dialog.` and `presentation.` rows. */
@@ -11,7 +11,7 @@ export type CommandId =
   | `cluster.${'selectServer' | 'isolate' | 'heal'}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
   | `tour.${'next' | 'back' | 'goToStop'}`
-  | `dialog.${NonNullable<Dialog>}`
+  | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStop' | 'blank'}`
 
 /** A user action that buttons, shortcuts, the key help and the speaker window share. */
@@ -59,24 +59,24 @@ export function resolveCommands(
 }
 
 /** Builds the command that opens a dialog. Dialogs work on a scenario, so it is disabled for a recorded run. */
-export const dialogCommand = (
-  dialog: NonNullable<Dialog>,
+export const createDialogCommand = (
+  dialog: NonNullable<DialogId>,
   label: string,
   shortcut?: { key: Shortcut; order: number },
 ): UiCommand => ({
   id: `dialog.${dialog}`,
   label,
   ...(shortcut && { keys: [shortcut.key], group: 'Page', order: shortcut.order }),
-  enabled: canEdit,
+  enabled: canEditRun,
   run: () => openDialog(dialog),
 })
 
 /** Connects a view to a presentation remote and to the speaker window while in present mode. */
-export function presenterBindings(next: () => void, back: () => void): CommandBinding[] {
+export function createPresenterBindings(next: () => void, back: () => void): CommandBinding[] {
   const enabled = () => isPresenting()
   return [
     { id: 'presentation.next', enabled, run: next },
     { id: 'presentation.back', enabled, run: back },
-    { id: 'presentation.blank', enabled, run: toggleBlank },
+    { id: 'presentation.blank', enabled, run: toggleBlankScreen },
   ]
 }

@@ -1,12 +1,19 @@
 import type { Run } from '../../engine/client/run/run.ts'
-import { canEdit, redo, undo } from '../actions/edit.ts'
-import { changeSpeed, goToEnd, goToStart, jump, stepEvent, togglePlay } from '../actions/navigate.ts'
-import { heal, isolateOrHeal } from '../actions/servers.ts'
-import { selectedServer, setSelection } from '../selection/selection.ts'
-import { openCommandBox, pickServer, putToolAway, takeTool } from '../selection/tools.ts'
-import { forward } from '../tour/questions.ts'
-import { go } from '../tour/tour.ts'
-import { say, stopPresenting } from '../ui-state/page.ts'
+import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
+import {
+  seekToEnd,
+  seekToLandmark,
+  seekToStart,
+  stepByEvent,
+  stepPlaybackSpeed,
+  togglePlayback,
+} from '../actions/navigate.ts'
+import { healNetwork, toggleServerIsolation } from '../actions/servers.ts'
+import { getSelectedServerId, setSelection } from '../selection/selection.ts'
+import { applyToolToServer, openCommandBox, resetStageTool, toggleStageTool } from '../selection/tools.ts'
+import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
+import { stepTour } from '../tour/tour.ts'
+import { showToast, stopPresenting } from '../ui-state/page.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
 import type { UiCommand } from './command.ts'
 
@@ -16,13 +23,13 @@ const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCo
 /** The rows of the command table that belong to no feature. */
 export const CORE_COMMANDS: readonly UiCommand[] = [
   ...inGroup('Time', [
-    { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlay },
-    { id: 'time.nextEvent', label: 'Next event', keys: ['ArrowRight'], run: (run) => stepEvent(run, 1) },
+    { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlayback },
+    { id: 'time.nextEvent', label: 'Next event', keys: ['ArrowRight'], run: (run) => stepByEvent(run, 1) },
     {
       id: 'time.previousEvent',
       label: 'Previous event',
       keys: ['ArrowLeft'],
-      run: (run) => stepEvent(run, -1),
+      run: (run) => stepByEvent(run, -1),
     },
     {
       id: 'time.nextMainEvent',
@@ -36,14 +43,14 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       keys: ['Shift+ArrowLeft', 'PageUp'],
       run: (run) => stepMainEvent(run, -1),
     },
-    { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => changeSpeed(run, 1) },
-    { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => changeSpeed(run, -1) },
-    { id: 'time.start', label: 'Go to the start', keys: ['Home'], run: goToStart },
+    { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
+    { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
+    { id: 'time.start', label: 'Go to the start', keys: ['Home'], run: seekToStart },
     {
       id: 'time.end',
       label: 'Go to the latest moment',
       keys: ['End'],
-      run: (run) => goToEnd(run, run.records.knownTo),
+      run: (run) => seekToEnd(run, run.records.knownTo),
     },
   ]),
   ...inGroup('Servers', [
@@ -52,48 +59,49 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       id: 'tool.crash',
       label: 'Crash or restart it',
       keys: ['x'],
-      enabled: canEdit,
-      run: (run) => takeTool(run, 'crash'),
+      enabled: canEditRun,
+      run: (run) => toggleStageTool(run, 'crash'),
     },
     {
       id: 'tool.timeout',
       label: 'Make it start an election',
       keys: ['t'],
-      enabled: canEdit,
-      run: (run) => takeTool(run, 'timeout'),
+      enabled: canEditRun,
+      run: (run) => toggleStageTool(run, 'timeout'),
     },
     {
       id: 'cluster.isolate',
       label: 'Isolate it, or heal all links',
       keys: ['i'],
-      enabled: canEdit,
+      enabled: canEditRun,
       run: isolateSelected,
     },
   ]),
   ...inGroup('Stage', [
-    { id: 'tool.select', label: 'Put the tool away', keys: ['v'], run: putToolAway },
+    { id: 'tool.select', label: 'Put the tool away', keys: ['v'], run: resetStageTool },
     {
       id: 'tool.partition',
       label: 'Draw a partition',
       keys: ['c'],
-      enabled: canEdit,
-      run: (run) => takeTool(run, 'partition'),
+      enabled: canEditRun,
+      run: (run) => toggleStageTool(run, 'partition'),
     },
     {
       id: 'tool.members',
       label: 'Change the members',
       keys: ['m'],
-      enabled: canEdit,
-      run: (run) => takeTool(run, 'members'),
+      enabled: canEditRun,
+      run: (run) => toggleStageTool(run, 'members'),
     },
-    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEdit, run: heal },
+    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEditRun, run: healNetwork },
     // The button toggles the input, but Enter never closes it.
     {
       id: 'tool.command',
       label: 'Send a client command',
       keys: ['Enter'],
-      enabled: canEdit,
-      run: (run, shortcut) => (shortcut === undefined ? takeTool(run, 'command') : openCommandBox(run)),
+      enabled: canEditRun,
+      run: (run, shortcut) =>
+        shortcut === undefined ? toggleStageTool(run, 'command') : openCommandBox(run),
     },
   ]),
   ...inGroup('Page', [
@@ -102,14 +110,14 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       label: 'Undo',
       keys: ['Control+z'],
       enabled: (run) => run.state.getState().undoable.length > 0,
-      run: undo,
+      run: undoEdit,
     },
     {
       id: 'page.redo',
       label: 'Redo',
       keys: ['Control+Shift+z', 'Control+y'],
       enabled: (run) => run.state.getState().redoable.length > 0,
-      run: redo,
+      run: redoEdit,
     },
     {
       id: 'page.cancel',
@@ -131,8 +139,8 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
 
 /** Moves to the next (1) or previous (−1) tour stop or, if there is none, main event. */
 export function stepMainEvent(run: Run, direction: 1 | -1): void {
-  const moved = direction === 1 ? forward(run) : go(run, -1)
-  if (!moved) void jump(run, 'beat', direction)
+  const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : stepTour(run, -1)
+  if (!moved) void seekToLandmark(run, 'beat', direction)
 }
 
 /** Whether Escape has a tool or a selection to close before it may leave the view. */
@@ -143,17 +151,18 @@ export function hasToolOrSelection(run: Run): boolean {
 
 function cancel(run: Run): void {
   const { tool, selection } = run.state.getState()
-  if (tool !== 'select') putToolAway(run)
+  if (tool !== 'select') resetStageTool(run)
   else if (selection !== null) setSelection(run, null)
   else stopPresenting()
 }
 
 function selectByDigit(run: Run, digit?: string): void {
-  if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0)) pickServer(run, Number(digit))
+  if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0))
+    applyToolToServer(run, Number(digit))
 }
 
 function isolateSelected(run: Run): void {
-  const server = selectedServer(run)
-  if (server === null) say('Select a server first.')
-  else isolateOrHeal(run, server)
+  const server = getSelectedServerId(run)
+  if (server === null) showToast('Select a server first.')
+  else toggleServerIsolation(run, server)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatShortcut, isSingleKey, keyCaps, shortcutOf } from './keys.ts'
+import { formatShortcut, getKeyCapLabels, isSingleKeyShortcut, shortcutFromKeyEvent } from './keys.ts'
 
 const none = { shiftKey: false, ctrlKey: false, metaKey: false, altKey: false }
 
@@ -14,18 +14,18 @@ test.for([
   ['a digit with Alt', { key: '1', altKey: true }, null],
   ['with Alt', { key: 'x', altKey: true }, null],
 ] as const)('%s', ([, event, shortcut]) => {
-  expect(shortcutOf({ ...none, ...event })).toBe(shortcut)
+  expect(shortcutFromKeyEvent({ ...none, ...event })).toBe(shortcut)
 })
 
 test('a key is written as it is on the keyboard', () => {
-  expect(keyCaps('Shift+ArrowRight', false)).toEqual(['Shift', '→'])
-  expect(keyCaps('Control+z', false)).toEqual(['Ctrl', 'Z'])
-  expect(keyCaps('Control+z', true)).toEqual(['⌘', 'Z'])
-  expect(keyCaps('Space', false)).toEqual(['Space'])
+  expect(getKeyCapLabels('Shift+ArrowRight', false)).toEqual(['Shift', '→'])
+  expect(getKeyCapLabels('Control+z', false)).toEqual(['Ctrl', 'Z'])
+  expect(getKeyCapLabels('Control+z', true)).toEqual(['⌘', 'Z'])
+  expect(getKeyCapLabels('Space', false)).toEqual(['Space'])
   expect(formatShortcut('Control+Shift+z')).toBe('Ctrl+Shift+Z')
 })
 
 test('letters, digits and symbols alone can be switched off (WCAG 2.1.4)', () => {
-  expect(['x', 'X', '3', '?', '['].every(isSingleKey)).toBe(true)
-  expect(['Space', 'Enter', 'ArrowLeft', 'Escape', 'Control+z'].filter(isSingleKey)).toEqual([])
+  expect(['x', 'X', '3', '?', '['].every(isSingleKeyShortcut)).toBe(true)
+  expect(['Space', 'Enter', 'ArrowLeft', 'Escape', 'Control+z'].filter(isSingleKeyShortcut)).toEqual([])
 })

@@ -7,12 +7,12 @@ export type Shortcut = string
 type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4). */
-export const isSingleKey = (shortcut: Shortcut): boolean => /^[!-~]$/.test(shortcut)
+export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => /^[!-~]$/.test(shortcut)
 
 /** Returns the shortcut that was pressed, or null for Alt combinations, which are left to the browser. */
-export function shortcutOf({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): Shortcut | null {
+export function shortcutFromKeyEvent({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): Shortcut | null {
   // Many layouts type symbols such as `[` with Option or AltGr. Windows reports AltGr as Ctrl+Alt.
-  if (altKey) return !metaKey && isSingleKey(key) && !/[a-z\d]/i.test(key) ? key : null
+  if (altKey) return !metaKey && isSingleKeyShortcut(key) && !/[a-z\d]/i.test(key) ? key : null
   const control = ctrlKey || metaKey
   // Shift is ignored for plain characters: `?` needs it on some layouts and not on others.
   const shift = shiftKey && (control || key.length > 1)
@@ -26,7 +26,7 @@ const displayNames = (shortcut: Shortcut, names: Readonly<Record<string, string>
   shortcut.split('+').map((key) => names[key] ?? (key.length === 1 ? key.toUpperCase() : key))
 
 /** Returns what is printed on each key of a shortcut, such as `['Shift', '→']`. */
-export const keyCaps = (shortcut: Shortcut, mac: boolean): string[] =>
+export const getKeyCapLabels = (shortcut: Shortcut, mac: boolean): string[] =>
   displayNames(shortcut, { ...KEY_NAMES, PageDown: 'Page ↓', PageUp: 'Page ↑', ...(mac && { Control: '⌘' }) })
 
 /** Formats a shortcut for a button or tooltip, such as `Ctrl+Z`. */

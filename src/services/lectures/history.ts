@@ -21,7 +21,7 @@ export function diffLectures(from: Lecture, to: Lecture): LecturePatch {
 }
 
 /** Returns the patched lecture, or `null` if the patch is damaged. */
-export function applyPatch(lecture: Lecture, { start, count, file }: LecturePatch): Lecture | null {
+export function applyLecturePatch(lecture: Lecture, { start, count, file }: LecturePatch): Lecture | null {
   const read = parseLectureFile(file)
   return read.ok
     ? { ...read.lecture, parts: lecture.parts.toSpliced(start, count, ...read.lecture.parts) }
@@ -29,7 +29,7 @@ export function applyPatch(lecture: Lecture, { start, count, file }: LecturePatc
 }
 
 /** Reads a stored stack of patches. A missing or damaged one is empty. */
-export function readPatches(value: unknown): readonly LecturePatch[] {
+export function parseLecturePatches(value: unknown): readonly LecturePatch[] {
   const isPatch = (patch: Partial<LecturePatch> | null) =>
     typeof patch?.file === 'string' && Number.isInteger(patch.start) && Number.isInteger(patch.count)
   return Array.isArray(value) && value.every(isPatch) ? value : []

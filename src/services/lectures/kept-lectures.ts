@@ -1,13 +1,13 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
-import { Repository } from '../persistence/repository.ts'
-import { type LecturePatch, readPatches } from './history.ts'
+import { DocumentRepository } from '../persistence/repository.ts'
+import { type LecturePatch, parseLecturePatches } from './history.ts'
 
 /** For each page load that edited a lecture, a number that grows with each of its edits. */
 type VersionVector = Readonly<Record<string, number>>
 
 /** A lecture that somebody made in this browser. */
-export interface KeptLecture {
+export interface SavedLecture {
   readonly id: string
   /** When it was last changed, in ms since 1970. */
   readonly savedAt: number
@@ -29,13 +29,13 @@ export interface LectureRecord {
 }
 
 /** Serializes a lecture for storage. */
-export const toRecord = ({ lecture, ...rest }: KeptLecture): LectureRecord => ({
+export const toLectureRecord = ({ lecture, ...rest }: SavedLecture): LectureRecord => ({
   ...rest,
   file: serializeLecture(lecture),
 })
 
 /** Parses a stored lecture; `null` if its file is unreadable. */
-export function fromRecord(record: LectureRecord): KeptLecture | null {
+export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
   const { id, savedAt, file, undo, redo } = record
   const read = parseLectureFile(file)
   if (!read.ok) return null
@@ -44,8 +44,8 @@ export function fromRecord(record: LectureRecord): KeptLecture | null {
     savedAt,
     lecture: read.lecture,
     version: versionOf(record),
-    undo: readPatches(undo),
-    redo: readPatches(redo),
+    undo: parseLecturePatches(undo),
+    redo: parseLecturePatches(redo),
   }
 }
 
@@ -67,7 +67,7 @@ function isLectureRecord(value: unknown): value is LectureRecord {
 }
 
 /** The lectures saved in this browser. */
-export const lectureShelf = new Repository('whitewater-lectures', {
+export const lectureRepository = new DocumentRepository('whitewater-lectures', {
   isValid: isLectureRecord,
   supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
 })

@@ -6,35 +6,35 @@ import {
   MAX_LECTURE_PARTS,
 } from '../../core/scenario/lecture.ts'
 import { serializeLecture } from '../../core/scenario/lecture-file.ts'
-import { createState } from '../../engine/client/run/create-state.ts'
-import { newId } from '../persistence/chance.ts'
-import type { Contents, Unreadable } from '../persistence/repository.ts'
-import { createSaveWatcher, watchDeletion } from '../persistence/save-warning.ts'
+import { createSafeStore } from '../../engine/client/run/create-state.ts'
+import { createRandomId } from '../persistence/chance.ts'
+import type { RepositoryContents, UnreadableRecord } from '../persistence/repository.ts'
+import { createSaveWatcher, warnIfDeletionFails } from '../persistence/save-warning.ts'
 import { currentFragment, navigate } from '../routing/navigation.ts'
-import { lectureAddress } from '../routing/routes.ts'
-import { page, say, setNotice } from '../ui-state/page.ts'
-import { applyPatch, diffLectures } from './history.ts'
+import { lectureEditorUrlFragment } from '../routing/routes.ts'
+import { setToast, showToast, uiStore } from '../ui-state/page.ts'
+import { applyLecturePatch, diffLectures } from './history.ts'
 import {
-  fromRecord,
+  fromLectureRecord,
   includesVersion,
-  type KeptLecture,
   type LectureRecord,
-  lectureShelf,
-  toRecord,
+  lectureRepository,
+  type SavedLecture,
+  toLectureRecord,
 } from './kept-lectures.ts'
-import { saveLecture } from './save-lecture.ts'
+import { downloadLecture } from './save-lecture.ts'
 
 interface LecturesState {
   /** The lectures made in this browser; `null` until they are read. */
-  readonly all: readonly KeptLecture[] | null
+  readonly all: readonly SavedLecture[] | null
   /** Deleted since the page was loaded. Each can be restored. */
-  readonly deleted: readonly KeptLecture[]
-  readonly unreadable: readonly Unreadable[]
+  readonly deleted: readonly SavedLecture[]
+  readonly unreadable: readonly UnreadableRecord[]
   /** Storage has not responded yet, so `all` may be incomplete. */
   readonly isPartial: boolean
 }
 
-export const lectures = createState<LecturesState>({
+export const lectureStore = createSafeStore<LecturesState>({
   all: null,
   deleted: [],
   unreadable: [],
@@ -46,38 +46,41 @@ const MAX_UNDO_STEPS = 100
 const TYPING_PAUSE_MS = 2000
 
 /** This page's entry in version vectors. */
-const writerId = newId()
+const writerId = createRandomId()
 /** Lectures with edits that storage has not confirmed, each with the id that it takes in a conflict. */
 const unconfirmed = new Map<string, string>()
-let lastEdit: { readonly result: KeptLecture; readonly field: string | null } | null = null
+let lastEdit: { readonly result: SavedLecture; readonly field: string | null } | null = null
 
 /** Reads the lectures again, since another tab may have changed them. Does not wait for storage that hangs. */
-export async function readLectures(): Promise<void> {
-  mergeStored(await lectureShelf.all(mergeStored))
+export async function loadSavedLectures(): Promise<void> {
+  mergeStored(await lectureRepository.all(mergeStored))
 }
 
 /** Reads the lectures now and whenever another tab may have changed them. Returns a function that stops this. */
 export function watchLectures(): () => void {
   const listening = new AbortController()
   const { signal } = listening
-  addEventListener('storage', (event) => lectureShelf.isCommitEvent(event) && readLectures(), { signal })
-  for (const type of ['focus', 'pageshow']) addEventListener(type, readLectures, { signal })
-  void readLectures()
+  addEventListener('storage', (event) => lectureRepository.isCommitEvent(event) && loadSavedLectures(), {
+    signal,
+  })
+  for (const type of ['focus', 'pageshow']) addEventListener(type, loadSavedLectures, { signal })
+  void loadSavedLectures()
   return () => listening.abort()
 }
 
 /** A lecture that is open here stays open if another tab deletes it, and the next edit saves it again. */
-function mergeStored({ works, unreadable, isPartial }: Contents<LectureRecord>): void {
-  const { all, deleted } = lectures.getState()
-  const isRetained = ({ id }: KeptLecture) =>
-    isPartial || unconfirmed.has(id) || currentFragment() === lectureAddress(id)
-  const merged = new Map(all?.filter(isRetained).map((one) => [one.id, one]))
-  for (const stored of works.flatMap((record) => fromRecord(record) ?? [])) {
-    const covers = (one: KeptLecture) => one.id === stored.id && includesVersion(one.version, stored.version)
+function mergeStored({ records, unreadable, isPartial }: RepositoryContents<LectureRecord>): void {
+  const { all, deleted } = lectureStore.getState()
+  const isRetained = ({ id }: SavedLecture) =>
+    isPartial || unconfirmed.has(id) || currentFragment() === lectureEditorUrlFragment(id)
+  const merged = new Map(all?.filter(isRetained).map((entry) => [entry.id, entry]))
+  for (const stored of records.flatMap((record) => fromLectureRecord(record) ?? [])) {
+    const covers = (entry: SavedLecture) =>
+      entry.id === stored.id && includesVersion(entry.version, stored.version)
     if (!unconfirmed.has(stored.id) && !deleted.some(covers))
       merged.set(stored.id, all?.find(covers) ?? stored)
   }
-  lectures.setState({
+  lectureStore.setState({
     all: [...merged.values()],
     deleted: deleted.filter(({ id }) => !merged.has(id)),
     unreadable,
@@ -87,131 +90,134 @@ function mergeStored({ works, unreadable, isPartial }: Contents<LectureRecord>):
 
 /** Keeps a lecture from now on, and tells its id. */
 export function addLecture(lecture: Lecture): string {
-  return put({ id: newId(), savedAt: 0, lecture, version: {}, undo: [], redo: [] }).id
+  return saveVersion({ id: createRandomId(), savedAt: 0, lecture, version: {}, undo: [], redo: [] }).id
 }
 
 /** Applies and saves an undoable change. Quick successive changes to the same text `field` are undone together. */
-export function changeLecture(id: string, change: Partial<Lecture>, field: string | null = null): void {
-  const one = lectureById(id)
-  if (one === undefined) return
-  const lecture = { ...one.lecture, ...change }
+export function updateLecture(id: string, change: Partial<Lecture>, field: string | null = null): void {
+  const entry = lectureById(id)
+  if (entry === undefined) return
+  const lecture = { ...entry.lecture, ...change }
   const isTyping =
     field !== null &&
     lastEdit?.field === field &&
-    lastEdit.result === one &&
-    Date.now() - one.savedAt < TYPING_PAUSE_MS
-  const undo = isTyping ? one.undo : [...one.undo, diffLectures(lecture, one.lecture)].slice(-MAX_UNDO_STEPS)
-  lastEdit = { result: put({ ...one, lecture, undo, redo: [] }), field }
+    lastEdit.result === entry &&
+    Date.now() - entry.savedAt < TYPING_PAUSE_MS
+  const undo = isTyping
+    ? entry.undo
+    : [...entry.undo, diffLectures(lecture, entry.lecture)].slice(-MAX_UNDO_STEPS)
+  lastEdit = { result: saveVersion({ ...entry, lecture, undo, redo: [] }), field }
 }
 
 /** Undoes or redoes one change, if there is one. The history is saved with the lecture. */
-export function stepHistory(id: string, direction: 'undo' | 'redo'): void {
-  const one = lectureById(id)
-  const patch = one?.[direction].at(-1)
-  if (one === undefined || patch === undefined) return
-  const lecture = applyPatch(one.lecture, patch)
-  if (lecture === null) return say('This step of the lecture’s history is damaged.', 'bad')
+export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void {
+  const entry = lectureById(id)
+  const patch = entry?.[direction].at(-1)
+  if (entry === undefined || patch === undefined) return
+  const lecture = applyLecturePatch(entry.lecture, patch)
+  if (lecture === null) return showToast('This step of the lecture’s history is damaged.', 'bad')
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   // An offer to put a part back may no longer apply.
-  if (page.getState().notice?.tone === 'plain') setNotice(null)
-  put({
-    ...one,
+  if (uiStore.getState().toast?.tone === 'plain') setToast(null)
+  saveVersion({
+    ...entry,
     lecture,
-    [direction]: one[direction].slice(0, -1),
-    [opposite]: [...one[opposite], diffLectures(lecture, one.lecture)],
+    [direction]: entry[direction].slice(0, -1),
+    [opposite]: [...entry[opposite], diffLectures(lecture, entry.lecture)],
   })
 }
 
 /** In characters: what may still be written into a lecture that has all its parts. */
-const ROOM_FOR_WORDS = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
+const RESERVED_TEXT_LENGTH = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
 
 /** Changes one part; `null` takes it out, which can be undone. */
-export function changePart(id: string, index: number, part: LecturePart | null): void {
+export function updateLecturePart(id: string, index: number, part: LecturePart | null): void {
   const parts = partsOf(id)
   const previous = parts[index]
   if (previous === undefined) return
-  if (part !== null) return changeLecture(id, { parts: parts.with(index, part) }, `part ${index}`)
-  changeLecture(id, { parts: parts.toSpliced(index, 1) })
-  const putBack = () => addPart(id, previous, index)
-  say('Taken out of the lecture.', 'plain', { label: 'Put it back', run: putBack })
+  if (part !== null) return updateLecture(id, { parts: parts.with(index, part) }, `part ${index}`)
+  updateLecture(id, { parts: parts.toSpliced(index, 1) })
+  const putBack = () => addLecturePart(id, previous, index)
+  showToast('Taken out of the lecture.', 'plain', { label: 'Put it back', run: putBack })
 }
 
 /** Refuses what would make the lecture too large to be read again. */
-export function addPart(id: string, part: LecturePart, index = partsOf(id).length): void {
+export function addLecturePart(id: string, part: LecturePart, index = partsOf(id).length): void {
   const parts = partsOf(id).toSpliced(index, 0, part)
-  if (parts.length > MAX_LECTURE_PARTS) say(`A lecture has at most ${MAX_LECTURE_PARTS} parts.`, 'bad')
+  if (parts.length > MAX_LECTURE_PARTS) showToast(`A lecture has at most ${MAX_LECTURE_PARTS} parts.`, 'bad')
   else if (
     serializeLecture({ name: '', about: '', parts }).length >
-    MAX_SCENARIO_FILE_LENGTH - ROOM_FOR_WORDS
+    MAX_SCENARIO_FILE_LENGTH - RESERVED_TEXT_LENGTH
   )
-    say('This scenario is too large for the lecture.', 'bad')
-  else changeLecture(id, { parts })
+    showToast('This scenario is too large for the lecture.', 'bad')
+  else updateLecture(id, { parts })
 }
 
 /** Moves a part one place up or down. */
-export function movePart(id: string, index: number, by: 1 | -1): void {
+export function moveLecturePart(id: string, index: number, by: 1 | -1): void {
   const parts = partsOf(id)
   const [moved] = parts.slice(index, index + 1)
   if (moved === undefined || parts[index + by] === undefined) return
-  changeLecture(id, { parts: parts.toSpliced(index, 1).toSpliced(index + by, 0, moved) })
+  updateLecture(id, { parts: parts.toSpliced(index, 1).toSpliced(index + by, 0, moved) })
 }
 
 /** Deletes a lecture. `restoreLecture` undoes this for as long as the page is open. */
-export function removeLecture({ id }: KeptLecture): void {
-  const one = lectureById(id)
-  if (one === undefined) return
-  lectures.setState(({ all, deleted }) => ({ all: without(all, id), deleted: [...deleted, one] }))
+export function removeLecture({ id }: SavedLecture): void {
+  const entry = lectureById(id)
+  if (entry === undefined) return
+  lectureStore.setState(({ all, deleted }) => ({ all: without(all, id), deleted: [...deleted, entry] }))
   unconfirmed.delete(id)
-  void watchDeletion(lectureShelf.remove(id)).then((isDeleted) => {
-    if (!isDeleted) void restoreLecture(one)
+  void warnIfDeletionFails(lectureRepository.remove(id)).then((isDeleted) => {
+    if (!isDeleted) void restoreLecture(entry)
   })
 }
 
 /** Restores a deleted lecture, including any edits from other tabs that this one had not seen. */
-export async function restoreLecture(one: KeptLecture): Promise<void> {
-  const { id } = one
-  lectures.setState(({ all, deleted }) => ({
-    all: [one, ...without(all, id)],
+export async function restoreLecture(entry: SavedLecture): Promise<void> {
+  const { id } = entry
+  lectureStore.setState(({ all, deleted }) => ({
+    all: [entry, ...without(all, id)],
     deleted: without(deleted, id),
   }))
-  await watchSave(id, lectureShelf.restore(id))
-  await readLectures()
+  await watchSave(id, lectureRepository.restore(id))
+  await loadSavedLectures()
 }
 
 export const lectureTitle = ({ name }: Lecture): string => (name === '' ? 'Unnamed lecture' : name)
 
-const lectureById = (id: string) => lectures.getState().all?.find((one) => one.id === id)
+const lectureById = (id: string) => lectureStore.getState().all?.find((entry) => entry.id === id)
 
 const partsOf = (id: string): readonly LecturePart[] => lectureById(id)?.lecture.parts ?? []
 
-const without = (list: readonly KeptLecture[] | null, id: string) =>
-  (list ?? []).filter((one) => one.id !== id)
+const without = (list: readonly SavedLecture[] | null, id: string) =>
+  (list ?? []).filter((entry) => entry.id !== id)
 
-const watchSave = createSaveWatcher(lectureShelf, (id) => {
-  const one = lectureById(id)
-  if (one !== undefined) saveLecture(one.lecture)
+const watchSave = createSaveWatcher(lectureRepository, (id) => {
+  const entry = lectureById(id)
+  if (entry !== undefined) downloadLecture(entry.lecture)
 })
 
 /** Shows and saves `edited` as a new version, and returns that version. */
-function put(edited: KeptLecture): KeptLecture {
+function saveVersion(edited: SavedLecture): SavedLecture {
   const { id, version } = edited
   const savedAt = Math.max(Date.now(), edited.savedAt + 1)
-  const one = { ...edited, savedAt, version: { ...version, [writerId]: savedAt } }
-  lectures.setState(({ all }) => ({ all: [one, ...without(all, id)] }))
-  const copyId = unconfirmed.get(id) ?? newId()
+  const entry = { ...edited, savedAt, version: { ...version, [writerId]: savedAt } }
+  lectureStore.setState(({ all }) => ({ all: [entry, ...without(all, id)] }))
+  const copyId = unconfirmed.get(id) ?? createRandomId()
   unconfirmed.set(id, copyId)
-  void watchSave(id, lectureShelf.save(toRecord(one), copyId)).then((saved) => {
+  void watchSave(id, lectureRepository.save(toLectureRecord(entry), copyId)).then((saved) => {
     // Only the latest of several overlapping saves settles the outcome.
-    if (saved.problem !== null || lectureById(id) !== one) return
+    if (saved.problem !== null || lectureById(id) !== entry) return
     unconfirmed.delete(id)
-    if (saved.id !== id) switchToCopy(one, saved.id)
+    if (saved.id !== id) switchToCopy(entry, saved.id)
   })
-  return one
+  return entry
 }
 
-function switchToCopy(one: KeptLecture, copyId: string): void {
-  lectures.setState(({ all }) => ({ all: [{ ...one, id: copyId }, ...without(all, copyId)] }))
-  if (currentFragment() === lectureAddress(one.id)) navigate(lectureAddress(copyId), { replace: true })
-  say('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
-  void readLectures()
+function switchToCopy(entry: SavedLecture, copyId: string): void {
+  lectureStore.setState(({ all }) => ({ all: [{ ...entry, id: copyId }, ...without(all, copyId)] }))
+  if (currentFragment() === lectureEditorUrlFragment(entry.id))
+    navigate(lectureEditorUrlFragment(copyId), { replace: true })
+  showToast('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
+  void loadSavedLectures()
 }

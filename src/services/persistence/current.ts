@@ -1,25 +1,36 @@
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { viewNow } from '../../engine/client/run/current-view.ts'
-import type { Edits } from '../../engine/client/run/edits.ts'
-import { perRun, type Run } from '../../engine/client/run/run.ts'
-import { lasting } from '../storage/safe-storage.ts'
-import { say, setNotice } from '../ui-state/page.ts'
-import { newId } from './chance.ts'
-import { saveAsFile } from './files.ts'
-import { readJournal } from './journal.ts'
-import { titleOf } from './names.ts'
-import { IN_PROGRESS } from './opens-fresh.ts'
-import type { Contents, Saved } from './repository.ts'
-import { createSaveWatcher, watchDeletion } from './save-warning.ts'
-import { compactFile, journalOf, shelf, type Work } from './shelf.ts'
-import { forget, newPlace, remember, takePlace, type Visited } from './tab.ts'
+import { getViewStateToSave } from '../../engine/client/run/current-view.ts'
+import type { EditHistory } from '../../engine/client/run/edits.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { setToast, showToast } from '../ui-state/page.ts'
+import { createRandomId } from './chance.ts'
+import { downloadScenario } from './files.ts'
+import { parseEditJournal } from './journal.ts'
+import { formatScenarioTitle } from './names.ts'
+import { IN_PROGRESS_STORAGE_KEY } from './opens-fresh.ts'
+import type { RepositoryContents, SaveResult } from './repository.ts'
+import { createSaveWatcher, warnIfDeletionFails } from './save-warning.ts'
+import {
+  type SavedScenario,
+  scenarioRepository,
+  serializeEditJournal,
+  serializeScenarioCompact,
+} from './shelf.ts'
+import {
+  pushScenarioHistoryEntry,
+  removeTabScenario,
+  replaceScenarioHistoryEntry,
+  saveTabScenario,
+  type TabScenario,
+} from './tab.ts'
 
 /** What a run's scenario is kept as. */
-interface Kept {
+interface SaveState {
   id: string
   /** What it is kept as once another tab has changed it too. */
-  otherId: string
+  conflictCopyId: string
   link: string | null
   /** The scenario before any edit: the first line of its journal. */
   opened: string
@@ -28,126 +39,140 @@ interface Kept {
   savedJournal: string | null
 }
 
-const keptOf = perRun(
-  (run): Kept => ({
-    id: newId(),
-    otherId: newId(),
+const getSaveState = memoizePerRun(
+  (run): SaveState => ({
+    id: createRandomId(),
+    conflictCopyId: createRandomId(),
     link: null,
-    opened: compactFile(run.state.getState().scenario),
+    opened: serializeScenarioCompact(run.state.getState().scenario),
     savedAt: 0,
     savedJournal: null,
   }),
 )
 
-export const idOf = (run: Run): string => keptOf(run).id
+export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
 
 /** The scenario that the page opens with. */
-export const openFresh = (run: Run): Promise<void> => openAnother(run, DEFAULT_SCENARIO)
+export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, DEFAULT_SCENARIO)
 
 /** Opens another scenario. What the viewer has changed in the present one stays under Scenarios. */
-export function openAnother(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {
-  return replace(run, scenario, null, { id: newId(), link, opened: compactFile(scenario) })
+export function openScenario(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {
+  return replaceScenario(run, scenario, null, {
+    id: createRandomId(),
+    link,
+    opened: serializeScenarioCompact(scenario),
+  })
 }
 
-function replace(
+function replaceScenario(
   run: Run,
   scenario: Scenario,
-  edits: Edits | null,
-  as: Pick<Kept, 'id' | 'link' | 'opened'>,
+  edits: EditHistory | null,
+  as: Pick<SaveState, 'id' | 'link' | 'opened'>,
 ): Promise<void> {
-  setNotice(null)
-  save(run, as.id !== idOf(run))
-  Object.assign(keptOf(run), as, { otherId: newId(), savedJournal: null })
-  newPlace(as.id, edits === null ? as.link : null)
+  setToast(null)
+  saveOpenScenario(run, as.id !== getOpenScenarioId(run))
+  Object.assign(getSaveState(run), as, { otherId: createRandomId(), savedJournal: null })
+  pushScenarioHistoryEntry(as.id, edits === null ? as.link : null)
   return run.open(scenario, edits)
 }
 
 /** Opens what was kept, as it was left. False if it cannot be read; then it stays where it is. */
-export function openKept(run: Run, kept: Work | Visited): boolean {
-  const read = readJournal(kept.journal, kept.view)
+export function openSavedScenario(run: Run, saved: SavedScenario | TabScenario): boolean {
+  const read = parseEditJournal(saved.journal, saved.view)
   if (!read.ok) {
-    say(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
+    showToast(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
     return false
   }
-  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...kept }
-  const { id, link, journal } = kept
+  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
+  const { id, link, journal } = saved
   const [opened = ''] = journal.split('\n', 1)
-  void replace(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
+  void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
   run.state.setState({ playing, strayed })
   return true
 }
 
 /** Keeps what is open: an unchanged scenario as long as the tab is there, the viewer's own work for good. */
-export function save(run: Run, left = false): void {
-  const kept = keptOf(run)
+export function saveOpenScenario(run: Run, left = false): void {
+  const saveState = getSaveState(run)
   const { scenario, steps, edited, playing, strayed } = run.state.getState()
-  const { id, link, opened } = kept
-  kept.savedAt = Math.max(Date.now(), kept.savedAt + 1)
-  const work: Work = {
+  const { id, link, opened } = saveState
+  saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
+  const record: SavedScenario = {
     id,
     name: scenario.name,
     servers: scenario.servers,
     acts: scenario.script.length,
-    savedAt: kept.savedAt,
+    savedAt: saveState.savedAt,
     link,
     left,
-    view: viewNow(run),
-    journal: journalOf(opened, steps),
+    view: getViewStateToSave(run),
+    journal: serializeEditJournal(opened, steps),
   }
-  remember({ ...work, edited, playing, strayed })
+  saveTabScenario({ ...record, edited, playing, strayed })
   if (!edited) return
-  if (left) lasting.remove(IN_PROGRESS)
-  else lasting.set(IN_PROGRESS, JSON.stringify({ id, savedAt: work.savedAt, view: work.view }))
-  const hasEdits = left || work.journal !== kept.savedJournal
-  kept.savedJournal = work.journal
-  void watchSave(id, shelf.save(work, kept.otherId, { hasEdits })).then((saved) => onSaved(run, work, saved))
+  if (left) safeLocalStorage.remove(IN_PROGRESS_STORAGE_KEY)
+  else
+    safeLocalStorage.set(
+      IN_PROGRESS_STORAGE_KEY,
+      JSON.stringify({ id, savedAt: record.savedAt, view: record.view }),
+    )
+  const hasEdits = left || record.journal !== saveState.savedJournal
+  saveState.savedJournal = record.journal
+  void watchSave(id, scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits })).then((saved) =>
+    onSaved(run, record, saved),
+  )
 }
 
-function onSaved(run: Run, work: Work, { id, problem }: Saved): void {
-  const kept = keptOf(run)
-  if (id !== work.id && kept.id === work.id) {
-    Object.assign(kept, { id, otherId: newId() })
-    takePlace(id, null)
-    say('Another tab has changed this work too. Both are kept under Scenarios.')
+function onSaved(run: Run, record: SavedScenario, { id, problem }: SaveResult): void {
+  const saveState = getSaveState(run)
+  if (id !== record.id && saveState.id === record.id) {
+    Object.assign(saveState, { id, otherId: createRandomId() })
+    replaceScenarioHistoryEntry(id, null)
+    showToast('Another tab has changed this work too. Both are kept under Scenarios.')
   }
-  if (problem === null && work.left) sayKept(run, { ...work, id })
+  if (problem === null && record.left) notifySaved(run, { ...record, id })
 }
 
-function sayKept(run: Run, { id, name }: Work): void {
-  const goBack = () => void openEarlier(run, id)
-  say(`Your work ‘${titleOf(name)}’ is kept under Scenarios.`, 'plain', { label: 'Back to it', run: goBack })
+function notifySaved(run: Run, { id, name }: SavedScenario): void {
+  const goBack = () => void openSavedScenarioById(run, id)
+  showToast(`Your work ‘${formatScenarioTitle(name)}’ is kept under Scenarios.`, 'plain', {
+    label: 'Back to it',
+    run: goBack,
+  })
 }
 
-const watchSave = createSaveWatcher(shelf, saveWorkAsFile)
+const watchSave = createSaveWatcher(scenarioRepository, downloadSavedScenario)
 
-async function saveWorkAsFile(id: string): Promise<void> {
-  const work = await shelf.find(id)
-  const read = work === null ? null : readJournal(work.journal, work.view)
-  if (read?.ok === true) saveAsFile(read.edits.scenario)
+async function downloadSavedScenario(id: string): Promise<void> {
+  const record = await scenarioRepository.find(id)
+  const read = record === null ? null : parseEditJournal(record.journal, record.view)
+  if (read?.ok === true) downloadScenario(read.edits.scenario)
 }
 
 /** All saved scenarios except the open one. If storage is slow, the list is partial and `onLate` gets the full one. */
-export async function earlierWorks(
+export async function listOtherSavedScenarios(
   run: Run,
-  onLate?: (contents: Contents<Work>) => void,
-): Promise<Contents<Work>> {
-  const withoutOpen = (all: Contents<Work>) => ({
+  onLate?: (contents: RepositoryContents<SavedScenario>) => void,
+): Promise<RepositoryContents<SavedScenario>> {
+  const withoutOpen = (all: RepositoryContents<SavedScenario>) => ({
     ...all,
-    works: all.works.filter(({ id }) => id !== idOf(run)),
+    works: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
   })
-  return withoutOpen(await shelf.all((all) => onLate?.(withoutOpen(all))))
+  return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
 }
 
-export async function openEarlier(run: Run, id: string): Promise<boolean> {
-  const work = await shelf.find(id)
-  return work !== null && openKept(run, work)
+export async function openSavedScenarioById(run: Run, id: string): Promise<boolean> {
+  const record = await scenarioRepository.find(id)
+  return record !== null && openSavedScenario(run, record)
 }
 
 /** Deletes saved work. Resolves to false, after a warning, if storage rejects the deletion. */
-export function forgetWork(id: string): Promise<boolean> {
-  forget(id)
-  return watchDeletion(shelf.remove(id))
+export function deleteSavedScenario(id: string): Promise<boolean> {
+  removeTabScenario(id)
+  return warnIfDeletionFails(scenarioRepository.remove(id))
 }
 
 /** Undoes `forgetWork`. */
-export const putBack = ({ id }: Work): void => void watchSave(id, shelf.restore(id))
+export const restoreDeletedScenario = ({ id }: SavedScenario): void =>
+  void watchSave(id, scenarioRepository.restore(id))

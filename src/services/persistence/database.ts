@@ -1,7 +1,7 @@
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 
 const STORE = 'works'
-export const BY_TIME = 'savedAt'
+export const SAVED_AT_INDEX = 'savedAt'
 
 type Mode = 'readonly' | 'readwrite'
 type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE], typeof STORE, M>
@@ -12,7 +12,7 @@ type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE], type
  * WebKit freezes a page's unfinished transactions when it enters the back/forward cache, and their locks then block every
  * other page of the origin. So transactions are aborted at that point, and run again if the page is restored.
  */
-export class Database {
+export class IndexedDbStore {
   private readonly name: string
   private connection: Promise<IDBPDatabase> | null = null
   private readonly running = new Set<Abortable>()
@@ -52,7 +52,7 @@ export class Database {
   private open(): Promise<IDBPDatabase> {
     this.connection ??= openDB(this.name, 1, {
       upgrade: (database) =>
-        database.createObjectStore(STORE, { keyPath: 'id' }).createIndex(BY_TIME, BY_TIME),
+        database.createObjectStore(STORE, { keyPath: 'id' }).createIndex(SAVED_AT_INDEX, SAVED_AT_INDEX),
       // Another tab is waiting to upgrade or delete the database.
       blocking: () => this.close(),
       terminated: () => this.close(),

@@ -1,21 +1,24 @@
 /** Opens files that are dropped onto the page; `hover` is told whether one is above it. Returns how to end that. */
-export function acceptDrops(open: (file: File) => void, hover: (above: boolean) => void): () => void {
+export function listenForFileDrops(
+  onDrop: (file: File) => void,
+  onHover: (above: boolean) => void,
+): () => void {
   const holdsFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
   const over = (event: DragEvent) => {
     if (!holdsFile(event)) return
     event.preventDefault()
-    hover(true)
+    onHover(true)
   }
   const leave = (event: DragEvent) => {
     // Nothing related: the pointer has left the window, not just one element for another.
-    if (event.relatedTarget === null) hover(false)
+    if (event.relatedTarget === null) onHover(false)
   }
   const drop = (event: DragEvent) => {
     if (!holdsFile(event)) return
     event.preventDefault()
-    hover(false)
+    onHover(false)
     const file = event.dataTransfer?.files[0]
-    if (file !== undefined) open(file)
+    if (file !== undefined) onDrop(file)
   }
   addEventListener('dragover', over)
   addEventListener('dragleave', leave)

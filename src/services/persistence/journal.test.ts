@@ -2,14 +2,20 @@ import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type Change, type Edits, noEdits, type Step, take } from '../../engine/client/run/edits.ts'
-import { readJournal } from './journal.ts'
-import { compactFile, journalOf } from './shelf.ts'
+import {
+  applyEditOperation,
+  createEditHistory,
+  type EditHistory,
+  type EditOperation,
+  type ScenarioChange,
+} from '../../engine/client/run/edits.ts'
+import { parseEditJournal } from './journal.ts'
+import { serializeEditJournal, serializeScenarioCompact } from './shelf.ts'
 
 const at = (ms: number) => ({ at: millis(ms), skip: 0 })
 
 /** An intervention behind the first `done` ones; whatever came after these is replaced. */
-function crash(server: number, ms: number, done: number, length = done): Change {
+function crash(server: number, ms: number, done: number, length = done): ScenarioChange {
   const item = { ...at(ms), act: { kind: 'Crash', server: serverId(server) } }
   const cut = Array.from({ length: Math.max(0, length - done - 1) }, (_, i) => ({
     op: 'remove' as const,
@@ -23,10 +29,11 @@ function crash(server: number, ms: number, done: number, length = done): Change 
   }
 }
 
-const played = (steps: readonly Step[]): Edits => steps.reduce(take, noEdits(DEFAULT_SCENARIO))
-const opened = compactFile(DEFAULT_SCENARIO)
+const played = (steps: readonly EditOperation[]): EditHistory =>
+  steps.reduce(applyEditOperation, createEditHistory(DEFAULT_SCENARIO))
+const opened = serializeScenarioCompact(DEFAULT_SCENARIO)
 
-const STEPS: readonly Step[] = [
+const STEPS: readonly EditOperation[] = [
   crash(1, 100, 0),
   crash(2, 200, 1),
   crash(3, 300, 2),
@@ -39,7 +46,7 @@ const STEPS: readonly Step[] = [
 test('a journal that is read leads where its steps have led, with all that can be undone and redone', () => {
   for (let length = 0; length <= STEPS.length; length++) {
     const edits = played(STEPS.slice(0, length))
-    const read = readJournal(journalOf(opened, edits.steps), DEFAULT_SCENARIO.view)
+    const read = parseEditJournal(serializeEditJournal(opened, edits.steps), DEFAULT_SCENARIO.view)
     expect(read).toEqual({ ok: true, edits })
   }
 })
@@ -47,20 +54,20 @@ test('a journal that is read leads where its steps have led, with all that can b
 test('what an edit in the past cut off is back with one undo', () => {
   const cutOff = played(STEPS.slice(0, 4))
   expect(cutOff.scenario.script).toHaveLength(1)
-  expect(take(cutOff, 'undo').scenario).toEqual(played(STEPS.slice(0, 3)).scenario)
+  expect(applyEditOperation(cutOff, 'undo').scenario).toEqual(played(STEPS.slice(0, 3)).scenario)
 })
 
 test('it opens where the viewer was', () => {
   const view = { ...DEFAULT_SCENARIO.view, at: millis(123), slowdown: 50 }
-  const read = readJournal(journalOf(opened, STEPS), view)
+  const read = parseEditJournal(serializeEditJournal(opened, STEPS), view)
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })
 
 test('a journal from before stops had notes is still read', () => {
   const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
   const patches = [{ op: 'replace' as const, path: ['stops'], value: [stop] }]
-  const read = readJournal(
-    journalOf(opened, [{ patches, before: at(0), after: at(0) }]),
+  const read = parseEditJournal(
+    serializeEditJournal(opened, [{ patches, before: at(0), after: at(0) }]),
     DEFAULT_SCENARIO.view,
   )
   expect(read.ok && read.edits.scenario.stops).toEqual([{ ...stop, notes: '' }])
@@ -68,13 +75,13 @@ test('a journal from before stops had notes is still read', () => {
 
 test('a step costs a line: what two scenarios have in common is written once', () => {
   const many = Array.from({ length: 500 }, (_, i) => crash(1 + (i % 5), i, i))
-  const text = journalOf(opened, many)
+  const text = serializeEditJournal(opened, many)
   expect(text.length).toBeLessThan(opened.length + 500 * 200)
 })
 
 describe('nothing unsound is read:', () => {
-  const evil = (change: object): Change => ({ ...crash(1, 100, 0), ...change })
-  const put = (path: (string | number)[], value: unknown): Change =>
+  const evil = (change: object): ScenarioChange => ({ ...crash(1, 100, 0), ...change })
+  const put = (path: (string | number)[], value: unknown): ScenarioChange =>
     evil({ patches: [{ op: 'replace', path, value }] })
 
   test.for<[string, readonly unknown[]]>([
@@ -94,8 +101,8 @@ describe('nothing unsound is read:', () => {
     ],
   ])('%s', ([, steps]) => {
     const first = steps.length === 0 ? '{}' : opened
-    const text = journalOf(first, steps as readonly Step[])
-    expect(readJournal(text, DEFAULT_SCENARIO.view)).toMatchObject({
+    const text = serializeEditJournal(first, steps as readonly EditOperation[])
+    expect(parseEditJournal(text, DEFAULT_SCENARIO.view)).toMatchObject({
       ok: false,
       sentence: expect.stringMatching(/\.$/),
     })
@@ -107,6 +114,6 @@ describe('nothing unsound is read:', () => {
       ...DEFAULT_SCENARIO.view,
       selection: { kind: 'server', server: serverId(9) },
     }
-    expect(readJournal(opened, view).ok).toBe(false)
+    expect(parseEditJournal(opened, view).ok).toBe(false)
   })
 })

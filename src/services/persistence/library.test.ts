@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { libraryGroups, newCluster, seedFrom } from './library.ts'
+import { createBlankScenario, LIBRARY_GROUPS, parseSeedInput } from './library.ts'
 
 test('every built-in scenario is in one group', () => {
-  const grouped = libraryGroups.flatMap(({ entries }) => entries.map(({ id }) => id))
+  const grouped = LIBRARY_GROUPS.flatMap(({ entries }) => entries.map(({ id }) => id))
   expect(grouped.toSorted()).toEqual(SCENARIO_LIBRARY.map(({ id }) => id).toSorted())
-  for (const { entries } of libraryGroups) expect(entries.length).toBeGreaterThan(0)
+  for (const { entries } of LIBRARY_GROUPS) expect(entries.length).toBeGreaterThan(0)
 })
 
 test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('a new cluster of %d can be shared', (servers) => {
-  const scenario = newCluster(servers, 0xffff_ffff)
+  const scenario = createBlankScenario(servers, 0xffff_ffff)
   expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
 })
 
@@ -24,5 +24,5 @@ test.for([
   ['0x10', null],
   ['', null],
 ] as const)('a seed typed as %j is %s', ([text, seed]) => {
-  expect(seedFrom(text)).toBe(seed)
+  expect(parseSeedInput(text)).toBe(seed)
 })

@@ -9,22 +9,22 @@ interface LibraryGroup {
 }
 
 /** The built-in scenarios, by what they are about. */
-export const libraryGroups: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
+export const LIBRARY_GROUPS: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
   name,
   entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))
 
-export const libraryEntry = (id: string): LibraryEntry | undefined =>
+export const findLibraryEntry = (id: string): LibraryEntry | undefined =>
   SCENARIO_LIBRARY.find((entry) => entry.id === id)
 
 /** The scenario that comes after one in the library; `null` after the last, and after any that is not from there. */
-export function nextInLibrary(name: string): LibraryEntry | null {
-  const place = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
-  return place === -1 ? null : (SCENARIO_LIBRARY[place + 1] ?? null)
+export function findNextLibraryEntry(name: string): LibraryEntry | null {
+  const index = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
+  return index === -1 ? null : (SCENARIO_LIBRARY[index + 1] ?? null)
 }
 
 /** A cluster with the usual settings and nothing in its script. */
-export function newCluster(servers: number, seed: number): Scenario {
+export function createBlankScenario(servers: number, seed: number): Scenario {
   return {
     ...DEFAULT_SCENARIO,
     name: servers === 1 ? 'A single server' : `A cluster of ${servers}`,
@@ -34,7 +34,7 @@ export function newCluster(servers: number, seed: number): Scenario {
 }
 
 /** The seed that the viewer typed; `null` if it is not one. */
-export function seedFrom(text: string): number | null {
-  const plain = text.trim()
-  return /^\d+$/.test(plain) && Number(plain) <= 0xffff_ffff ? Number(plain) : null
+export function parseSeedInput(text: string): number | null {
+  const trimmed = text.trim()
+  return /^\d+$/.test(trimmed) && Number(trimmed) <= 0xffff_ffff ? Number(trimmed) : null
 }

@@ -2,27 +2,27 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { fileName, titleOf, typedName } from './names.ts'
+import { formatScenarioTitle, sanitizeNameInput, toScenarioFileName } from './names.ts'
 
 test('whatever is typed becomes a name that links and files hold', () => {
   const anything = fc.string({ unit: 'binary', maxLength: 200 })
   const odd = fc.constantFrom('\u202e', '\u2028', '\n', '\0', '\ud83d', '👩‍👩‍👧', ' ')
   fc.assert(
     fc.property(fc.array(fc.oneof(anything, odd)), (parts) => {
-      const scenario = { ...DEFAULT_SCENARIO, name: typedName(parts.join('')) }
+      const scenario = { ...DEFAULT_SCENARIO, name: sanitizeNameInput(parts.join('')) }
       expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
     }),
   )
 })
 
 test('a name that is fine stays as it is', () => {
-  expect(typedName('Log repair: “S5” – naïve 👩‍👩‍👧')).toBe('Log repair: “S5” – naïve 👩‍👩‍👧')
+  expect(sanitizeNameInput('Log repair: “S5” – naïve 👩‍👩‍👧')).toBe('Log repair: “S5” – naïve 👩‍👩‍👧')
 })
 
 test.for(['\u200b', '\u3164\u2800', '\u200d\ufe0f', '\u202e'])(
   '%j shows nothing, so it is no name',
   (text) => {
-    expect(typedName(text)).toBe('')
+    expect(sanitizeNameInput(text)).toBe('')
   },
 )
 
@@ -33,9 +33,9 @@ test.for([
   ['', 'scenario.whitewater.json'],
   ['…', 'scenario.whitewater.json'],
 ])('%j is saved as %j', ([name = '', file]) => {
-  expect(fileName(name)).toBe(file)
+  expect(toScenarioFileName(name)).toBe(file)
 })
 
 test('without a name it is called something', () => {
-  expect([titleOf(''), titleOf('Mine')]).toEqual(['Unnamed', 'Mine'])
+  expect([formatScenarioTitle(''), formatScenarioTitle('Mine')]).toEqual(['Unnamed', 'Mine'])
 })

@@ -1,31 +1,37 @@
-import type { Store } from '../storage/safe-storage.ts'
-import { say } from '../ui-state/page.ts'
-import { newId } from './chance.ts'
-import { OLD_CURRENT } from './opens-fresh.ts'
-import { isWork, type Shelf } from './shelf.ts'
+import type { SafeStorage } from '../storage/safe-storage.ts'
+import { showToast } from '../ui-state/page.ts'
+import { createRandomId } from './chance.ts'
+import { LEGACY_IN_PROGRESS_STORAGE_KEY } from './opens-fresh.ts'
+import { isSavedScenario, type ScenarioRepository } from './shelf.ts'
 
-const OLD_SHELF = 'whitewater.shelf'
+const LEGACY_LIST_KEY = 'whitewater.shelf'
 
 /** Takes over what was kept in localStorage before there were journals. It goes from there once the shelf has it. */
-export async function takeOver(store: Store, shelf: Shelf): Promise<void> {
-  for (const key of [OLD_SHELF, OLD_CURRENT]) {
+export async function migrateLegacyScenarios(
+  store: SafeStorage,
+  repository: ScenarioRepository,
+): Promise<void> {
+  for (const key of [LEGACY_LIST_KEY, LEGACY_IN_PROGRESS_STORAGE_KEY]) {
     const text = store.get(key)
     if (text === null) continue
-    const entries = entriesIn(text).map((entry) => ({ entry, work: asWork(entry, key === OLD_SHELF) }))
-    const kept = await Promise.all(
+    const entries = parseEntries(text).map((entry) => ({
+      entry,
+      work: convertLegacyEntry(entry, key === LEGACY_LIST_KEY),
+    }))
+    const results = await Promise.all(
       entries.map(async ({ entry, work }) =>
-        isWork(work)
-          ? (await shelf.save(work, newId())).problem === null
-          : shelf.putAside({ id: newId(), entry }),
+        isSavedScenario(work)
+          ? (await repository.save(work, createRandomId())).problem === null
+          : repository.storeUnreadable({ id: createRandomId(), entry }),
       ),
     )
-    if (kept.every(Boolean)) store.remove(key)
-    if (!entries.every(({ work }) => isWork(work)))
-      say('The page cannot read some of your earlier work. It stays under Scenarios.', 'bad')
+    if (results.every(Boolean)) store.remove(key)
+    if (!entries.every(({ work }) => isSavedScenario(work)))
+      showToast('The page cannot read some of your earlier work. It stays under Scenarios.', 'bad')
   }
 }
 
-function entriesIn(text: string): readonly unknown[] {
+function parseEntries(text: string): readonly unknown[] {
   try {
     const found: unknown = JSON.parse(text)
     return Array.isArray(found) ? found : [found]
@@ -35,7 +41,7 @@ function entriesIn(text: string): readonly unknown[] {
 }
 
 /** An old work held a file: that is a journal without a step. */
-function asWork(entry: unknown, left: boolean): unknown {
+function convertLegacyEntry(entry: unknown, left: boolean): unknown {
   const { file, ...rest } = (entry ?? {}) as Record<string, unknown>
   try {
     const { script, view } = JSON.parse(String(file))

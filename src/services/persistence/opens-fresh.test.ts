@@ -1,11 +1,15 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { IN_PROGRESS, OLD_CURRENT, opensFresh } from './opens-fresh.ts'
+import {
+  IN_PROGRESS_STORAGE_KEY,
+  LEGACY_IN_PROGRESS_STORAGE_KEY,
+  shouldOpenDefaultScenario,
+} from './opens-fresh.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
-function browser(hash: string, place: unknown, getItem: (key: string) => string | null): void {
+function stubBrowser(hash: string, historyState: unknown, getItem: (key: string) => string | null): void {
   vi.stubGlobal('location', { hash })
-  vi.stubGlobal('history', { state: place })
+  vi.stubGlobal('history', { state: historyState })
   vi.stubGlobal('localStorage', { getItem })
 }
 
@@ -18,21 +22,21 @@ test.for([
   ['#/join/learn/two-leaders', null, '', false, 'an invitation'],
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
-  ['', null, IN_PROGRESS, false, 'work in progress'],
-  ['', null, OLD_CURRENT, false, 'work that was kept before there were journals'],
+  ['', null, IN_PROGRESS_STORAGE_KEY, false, 'work in progress'],
+  ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'work that was kept before there were journals'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
-] as const)('%s: %s: %s: opens fresh: %s: %s', ([hash, place, kept, fresh]) => {
-  browser(hash, place, (key) => (key === kept ? '{}' : null))
-  expect(opensFresh()).toBe(fresh)
+] as const)('%s: %s: %s: opens fresh: %s: %s', ([hash, historyState, storedKey, fresh]) => {
+  stubBrowser(hash, historyState, (key) => (key === storedKey ? '{}' : null))
+  expect(shouldOpenDefaultScenario()).toBe(fresh)
 })
 
 test('a browser that lets nothing be kept opens links all the same', () => {
   const forbidden = () => {
     throw new Error('forbidden')
   }
-  browser('', null, forbidden)
-  expect(opensFresh()).toBe(true)
-  browser('#w1.abc', null, forbidden)
-  expect(opensFresh()).toBe(false)
+  stubBrowser('', null, forbidden)
+  expect(shouldOpenDefaultScenario()).toBe(true)
+  stubBrowser('#w1.abc', null, forbidden)
+  expect(shouldOpenDefaultScenario()).toBe(false)
 })

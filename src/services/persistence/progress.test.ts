@@ -12,20 +12,20 @@ function openTab() {
 
 test('stale tabs do not erase each other’s progress', async () => {
   const [first, second, third] = [await openTab(), await openTab(), await openTab()]
-  first.finish('lesson')
+  first.markCourseItemDone('lesson')
   third.dismissWelcome()
-  second.finish('puzzle')
-  const { done, isWelcomed } = (await openTab()).progress.getState()
+  second.markCourseItemDone('puzzle')
+  const { done, isWelcomed } = (await openTab()).courseProgressStore.getState()
   expect([done.toSorted(), isWelcomed]).toEqual([['lesson', 'puzzle'], true])
 })
 
 test('progress that storage rejects is flagged, and saved with the next write', async () => {
-  const { finish, progress } = await openTab()
+  const { markCourseItemDone, courseProgressStore } = await openTab()
   setItem.mockImplementationOnce(() => {
     throw new DOMException('full', 'QuotaExceededError')
   })
-  finish('a')
-  expect(progress.getState().hasUnsaved).toBe(true)
-  finish('b')
-  expect((await openTab()).progress.getState().done).toEqual(['a', 'b'])
+  markCourseItemDone('a')
+  expect(courseProgressStore.getState().hasUnsaved).toBe(true)
+  markCourseItemDone('b')
+  expect((await openTab()).courseProgressStore.getState().done).toEqual(['a', 'b'])
 })

@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla'
-import { lasting } from '../storage/safe-storage.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
 
 /** What this browser remembers of the course. */
-export interface Progress {
+export interface CourseProgress {
   /** The lessons and challenges that were taken to their end. */
   readonly done: readonly string[]
   /** The offer of a first lesson was taken or dismissed. */
@@ -12,15 +12,15 @@ export interface Progress {
 const KEY = 'whitewater.course'
 
 /** `hasUnsaved` is set when storage rejected a completed lesson, challenge or puzzle. */
-export const progress = createStore<Progress & { readonly hasUnsaved: boolean }>()(() => ({
-  ...kept(),
+export const courseProgressStore = createStore<CourseProgress & { readonly hasUnsaved: boolean }>()(() => ({
+  ...loadProgress(),
   hasUnsaved: false,
 }))
 
-function kept(): Progress {
+function loadProgress(): CourseProgress {
   try {
-    const found: unknown = JSON.parse(lasting.get(KEY) ?? '{}')
-    const { done, isWelcomed } = found as Partial<Progress>
+    const found: unknown = JSON.parse(safeLocalStorage.get(KEY) ?? '{}')
+    const { done, isWelcomed } = found as Partial<CourseProgress>
     return {
       done: Array.isArray(done) ? done.filter((id) => typeof id === 'string') : [],
       isWelcomed: isWelcomed === true,
@@ -31,24 +31,24 @@ function kept(): Progress {
 }
 
 /** Merges in what other tabs have saved. Progress only grows, so the union of both is always right. */
-export function syncProgress(): void {
-  const stored = kept()
-  const { done, isWelcomed } = progress.getState()
+export function syncCourseProgress(): void {
+  const stored = loadProgress()
+  const { done, isWelcomed } = courseProgressStore.getState()
   const added = stored.done.filter((id) => !done.includes(id))
-  if (added.length > 0) progress.setState({ done: [...done, ...added] })
-  if (stored.isWelcomed && !isWelcomed) progress.setState({ isWelcomed: true })
+  if (added.length > 0) courseProgressStore.setState({ done: [...done, ...added] })
+  if (stored.isWelcomed && !isWelcomed) courseProgressStore.setState({ isWelcomed: true })
 }
 
-function keep(change: Partial<Progress>): boolean {
-  progress.setState(change)
-  syncProgress()
-  const { done, isWelcomed } = progress.getState()
-  return lasting.set(KEY, JSON.stringify({ done, isWelcomed }))
+function saveProgress(change: Partial<CourseProgress>): boolean {
+  courseProgressStore.setState(change)
+  syncCourseProgress()
+  const { done, isWelcomed } = courseProgressStore.getState()
+  return safeLocalStorage.set(KEY, JSON.stringify({ done, isWelcomed }))
 }
 
-export function finish(id: string): void {
-  const { done } = progress.getState()
-  if (!done.includes(id)) progress.setState({ hasUnsaved: !keep({ done: [...done, id] }) })
+export function markCourseItemDone(id: string): void {
+  const { done } = courseProgressStore.getState()
+  if (!done.includes(id)) courseProgressStore.setState({ hasUnsaved: !saveProgress({ done: [...done, id] }) })
 }
 
-export const dismissWelcome = (): void => void keep({ isWelcomed: true })
+export const dismissWelcome = (): void => void saveProgress({ isWelcomed: true })

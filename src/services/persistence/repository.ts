@@ -1,6 +1,6 @@
-import { lastingStore } from '../storage/safe-storage.ts'
-import { newId } from './chance.ts'
-import { BY_TIME, Database } from './database.ts'
+import { createSafeStorage } from '../storage/safe-storage.ts'
+import { createRandomId } from './chance.ts'
+import { IndexedDbStore, SAVED_AT_INDEX } from './database.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
 
 interface StoredRecord {
@@ -17,22 +17,22 @@ interface Schema<T> {
 }
 
 /** A record that is damaged or from a newer version of the program. It is never overwritten. */
-export interface Unreadable {
+export interface UnreadableRecord {
   readonly id: string
   readonly entry?: unknown
 }
 
 /** Everything in a repository. */
-export interface Contents<T> {
+export interface RepositoryContents<T> {
   /** Most recently saved first. */
-  readonly works: readonly T[]
-  readonly unreadable: readonly Unreadable[]
+  readonly records: readonly T[]
+  readonly unreadable: readonly UnreadableRecord[]
   /** The database has not responded yet, so only uncommitted records are listed. */
   readonly isPartial: boolean
 }
 
 /** The outcome of a save. */
-export interface Saved {
+export interface SaveResult {
   /** Differs from the record's id if it conflicted with another tab's edits and was saved as a copy. */
   readonly id: string
   /** Why the database rejected it; `null` on success. */
@@ -55,20 +55,20 @@ const LOOKUP_TIMEOUT_MS = 500
  * but small and slow to reach the disk. So it serves as a write-ahead log: a record stays there until IndexedDB has
  * committed it, and every read replays what is left. Without localStorage, the log is held in memory.
  */
-export class Repository<T extends StoredRecord> {
-  private readonly database: Database
+export class DocumentRepository<T extends StoredRecord> {
+  private readonly database: IndexedDbStore
   private readonly schema: Schema<T>
-  private readonly log = lastingStore(() => localStorage)
+  private readonly log = createSafeStorage(() => localStorage)
   private readonly prefix: string
   private readonly ownPrefix: string
   /** The versions that `remove` deleted, by id. */
   private readonly removed = new Map<string, { pending: PendingWrite<T>[]; stored: Promise<unknown> }>()
 
   constructor(name: string, schema: Schema<T>) {
-    this.database = new Database(name)
+    this.database = new IndexedDbStore(name)
     this.schema = schema
     this.prefix = `${name}.pending.`
-    this.ownPrefix = `${this.prefix}${newId()}.`
+    this.ownPrefix = `${this.prefix}${createRandomId()}.`
   }
 
   /** Whether this page has edits that the database has not committed. */
@@ -85,14 +85,14 @@ export class Repository<T extends StoredRecord> {
    * Saves `record`, under `copyId` if it conflicts with the stored version. Stays pending while the database hangs.
    * Pass `hasEdits: false` to skip the write-ahead log for an update that may be lost.
    */
-  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<Saved> {
+  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<SaveResult> {
     const key = this.ownPrefix + record.id
     if (hasEdits && this.log.set(key, JSON.stringify({ record, copyId }))) this.trimLog(record, key)
     return this.commit(record, copyId)
   }
 
   /** Lists all records. If the database is slow, resolves to a partial list and passes the full one to `onLate`. */
-  all(onLate?: (contents: Contents<T>) => void): Promise<Contents<T>> {
+  all(onLate?: (contents: RepositoryContents<T>) => void): Promise<RepositoryContents<T>> {
     this.replayLog()
     const complete = this.database
       .transact('readonly', (store) => store.getAll())
@@ -116,7 +116,7 @@ export class Repository<T extends StoredRecord> {
   latest(): Promise<T | null> {
     const read = () =>
       this.database.transact('readonly', async (store) => {
-        const cursor = await store.index(BY_TIME).openCursor(null, 'prev')
+        const cursor = await store.index(SAVED_AT_INDEX).openCursor(null, 'prev')
         return cursor?.value
       })
     return this.lookUp(read, () => true)
@@ -147,17 +147,18 @@ export class Repository<T extends StoredRecord> {
   }
 
   /** Restores what `remove` actually deleted, which may be newer than what this tab had read. */
-  async restore(id: string): Promise<Saved> {
+  async restore(id: string): Promise<SaveResult> {
     const { pending = [], stored } = this.removed.get(id) ?? {}
     this.removed.delete(id)
     const saves = pending.map(({ record, copyId }) => this.save(record, copyId))
     const record = await stored
-    if (this.schema.isValid(record)) saves.push(this.save(record, newId(), { hasEdits: saves.length === 0 }))
+    if (this.schema.isValid(record))
+      saves.push(this.save(record, createRandomId(), { hasEdits: saves.length === 0 }))
     return (await Promise.all(saves))[0] ?? { id, problem: null }
   }
 
   /** Stores an unreadable entry as it is. False if the database rejects it. */
-  putAside(entry: Unreadable): Promise<boolean> {
+  storeUnreadable(entry: UnreadableRecord): Promise<boolean> {
     return this.database
       .transact('readwrite', (store) => store.put(entry))
       .then(
@@ -167,11 +168,11 @@ export class Repository<T extends StoredRecord> {
   }
 
   /** Idempotent, because several tabs may replay the same write. */
-  private async commit(record: T, copyId: string): Promise<Saved> {
+  private async commit(record: T, copyId: string): Promise<SaveResult> {
     const { isValid, supersedes } = this.schema
     try {
       const id = await this.database.transact('readwrite', async (store) => {
-        for (let id = record.id; ; id = id === record.id ? copyId : newId()) {
+        for (let id = record.id; ; id = id === record.id ? copyId : createRandomId()) {
           const stored: unknown = await store.get(id)
           if (stored !== undefined) {
             if (!isValid(stored)) continue
@@ -194,7 +195,7 @@ export class Repository<T extends StoredRecord> {
 
   private lookUp(read: () => Promise<unknown>, matches: (record: T) => boolean): Promise<T | null> {
     this.replayLog()
-    const pick = (found: unknown[]) => this.withPending(found).works.find(matches) ?? null
+    const pick = (found: unknown[]) => this.withPending(found).records.find(matches) ?? null
     const result = read().then(
       (found) => pick([found]),
       () => pick([]),
@@ -203,18 +204,18 @@ export class Repository<T extends StoredRecord> {
     return logged === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => logged)
   }
 
-  private withPending(found: readonly unknown[]): Omit<Contents<T>, 'isPartial'> {
+  private withPending(found: readonly unknown[]): Omit<RepositoryContents<T>, 'isPartial'> {
     const records = new Map<string, T>()
-    const unreadable: Unreadable[] = []
+    const unreadable: UnreadableRecord[] = []
     for (const value of found) {
       if (this.schema.isValid(value)) records.set(value.id, value)
-      else unreadable.push(value as Unreadable)
+      else unreadable.push(value as UnreadableRecord)
     }
     for (const { record } of this.pending()) {
       const stored = records.get(record.id)
       if (stored === undefined || !this.schema.supersedes(stored, record)) records.set(record.id, record)
     }
-    return { works: [...records.values()].sort((a, b) => b.savedAt - a.savedAt), unreadable }
+    return { records: [...records.values()].sort((a, b) => b.savedAt - a.savedAt), unreadable }
   }
 
   /** Transactions run in order, so a read that follows sees these writes. */

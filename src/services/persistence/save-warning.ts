@@ -1,5 +1,5 @@
-import { say } from '../ui-state/page.ts'
-import type { Saved } from './repository.ts'
+import { showToast } from '../ui-state/page.ts'
+import type { SaveResult } from './repository.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
 
 const WARNINGS = {
@@ -20,27 +20,27 @@ export function createSaveWatcher(
   const confirmLeaving = (event: Event) => {
     if (repository.hasUnsaved) event.preventDefault()
   }
-  return async (id: string, saving: Promise<Saved>): Promise<Saved> => {
+  return async (id: string, saving: Promise<SaveResult>): Promise<SaveResult> => {
     const warn = (problem: keyof typeof WARNINGS) => {
       if (warned.has(id) || !repository.hasUnsaved) return
       warned.add(id)
       addEventListener('beforeunload', confirmLeaving)
-      say(WARNINGS[problem], 'bad', { label: 'Save to file', run: () => saveToFile(id) })
+      showToast(WARNINGS[problem], 'bad', { label: 'Save to file', run: () => saveToFile(id) })
     }
     await withTimeout(saving, STORAGE_TIMEOUT_MS, () => warn('slow'))
     const saved = await saving
     if (saved.problem !== null) warn(saved.problem)
-    else if (warned.delete(id)) say('Storage is working again, and your work has been saved.')
+    else if (warned.delete(id)) showToast('Storage is working again, and your work has been saved.')
     return saved
   }
 }
 
 /** Passes on the result of `Repository.remove`, and warns if the deletion fails or hangs. */
-export async function watchDeletion(deleting: Promise<boolean>): Promise<boolean> {
+export async function warnIfDeletionFails(deleting: Promise<boolean>): Promise<boolean> {
   await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
-    say('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),
+    showToast('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),
   )
   const isDeleted = await deleting
-  if (!isDeleted) say('This browser could not delete your work, so it is still saved.', 'bad')
+  if (!isDeleted) showToast('This browser could not delete your work, so it is still saved.', 'bad')
   return isDeleted
 }

@@ -3,20 +3,20 @@ import { IDBFactory } from 'fake-indexeddb'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { parseScenarioFile } from '../../core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { Database } from './database.ts'
-import { compactFile, Shelf, type Work } from './shelf.ts'
+import { IndexedDbStore } from './database.ts'
+import { type SavedScenario, ScenarioRepository, serializeScenarioCompact } from './shelf.ts'
 
 let factory: IDBFactory
-let shelf: Shelf
+let repository: ScenarioRepository
 let time = 0
 
 beforeEach(() => {
   factory = new IDBFactory()
   vi.stubGlobal('indexedDB', factory)
-  shelf = new Shelf()
+  repository = new ScenarioRepository()
 })
 
-const work = (id: string, journal = 'a'): Work => ({
+const createRecord = (id: string, journal = 'a'): SavedScenario => ({
   id,
   name: id,
   servers: 5,
@@ -28,35 +28,36 @@ const work = (id: string, journal = 'a'): Work => ({
   journal,
 })
 
-const save = (one: Work) => shelf.save(one, `${one.id}, other`)
-const names = async () => (await shelf.all()).works.map(({ id, journal }) => `${id}: ${journal}`)
+const save = (one: SavedScenario) => repository.save(one, `${one.id}, other`)
+const names = async () => (await repository.all()).records.map(({ id, journal }) => `${id}: ${journal}`)
 
 /** Puts something there that another program has written. */
-const write = (entry: object) => new Database('whitewater').transact('readwrite', (store) => store.put(entry))
+const write = (entry: object) =>
+  new IndexedDbStore('whitewater').transact('readwrite', (store) => store.put(entry))
 
 test('all works are kept, however many, and the latest is first', async () => {
-  for (let i = 1; i <= 200; i++) await save(work(`${i}`))
-  const { works } = await new Shelf().all()
-  expect(works.map(({ id }) => Number(id))).toEqual(Array.from({ length: 200 }, (_, i) => 200 - i))
+  for (let i = 1; i <= 200; i++) await save(createRecord(`${i}`))
+  const { records } = await new ScenarioRepository().all()
+  expect(records.map(({ id }) => Number(id))).toEqual(Array.from({ length: 200 }, (_, i) => 200 - i))
 })
 
 describe('a work that two tabs have open', () => {
   test('is replaced by the one that goes on', async () => {
-    await save(work('a', 'open\ncrash'))
-    expect(await save(work('a', 'open\ncrash\nheal'))).toEqual({ id: 'a', problem: null })
+    await save(createRecord('a', 'open\ncrash'))
+    expect(await save(createRecord('a', 'open\ncrash\nheal'))).toEqual({ id: 'a', problem: null })
     expect(await names()).toEqual(['a: open\ncrash\nheal'])
   })
 
   test('stays as it is where only the other tab has gone on', async () => {
-    await save(work('a', 'open\ncrash\nheal'))
-    expect(await save(work('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
+    await save(createRecord('a', 'open\ncrash\nheal'))
+    expect(await save(createRecord('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
     expect(await names()).toEqual(['a: open\ncrash\nheal'])
   })
 
   test('is two works once both have changed it, and no more than two', async () => {
-    await save(work('a', 'open\ncrash'))
+    await save(createRecord('a', 'open\ncrash'))
     // The second is on its way before the first has an answer.
-    const both = [save(work('a', 'open\nheal')), save(work('a', 'open\nheal\nundo'))]
+    const both = [save(createRecord('a', 'open\nheal')), save(createRecord('a', 'open\nheal\nundo'))]
     const saved = { id: 'a, other', problem: null }
     expect(await Promise.all(both)).toEqual([saved, saved])
     expect(await names()).toEqual(['a, other: open\nheal\nundo', 'a: open\ncrash'])
@@ -65,16 +66,16 @@ describe('a work that two tabs have open', () => {
 
 describe('the next visit', () => {
   test('begins with the work that was saved last', async () => {
-    expect(await shelf.inProgress()).toBeNull()
-    await save(work('a'))
-    await save(work('b'))
-    expect((await shelf.inProgress())?.id).toBe('b')
+    expect(await repository.inProgress()).toBeNull()
+    await save(createRecord('a'))
+    await save(createRecord('b'))
+    expect((await repository.inProgress())?.id).toBe('b')
   })
 
   test('begins with none if that was left', async () => {
-    await save(work('a'))
-    await save({ ...work('b'), left: true })
-    expect(await shelf.inProgress()).toBeNull()
+    await save(createRecord('a'))
+    await save({ ...createRecord('b'), left: true })
+    expect(await repository.inProgress()).toBeNull()
   })
 })
 
@@ -83,34 +84,37 @@ describe('what the browser does not take', () => {
     ['full', 'QuotaExceededError'],
     ['forbidden', 'SecurityError'],
   ] as const)('is told as %s, and stays here until the page is closed', async ([problem, name]) => {
-    const forbidden = new Shelf()
+    const forbidden = new ScenarioRepository()
     vi.spyOn(factory, 'open').mockImplementation(() => {
       throw new DOMException('no', name)
     })
-    expect(await forbidden.save(work('a'), 'b')).toEqual({ id: 'a', problem })
+    expect(await forbidden.save(createRecord('a'), 'b')).toEqual({ id: 'a', problem })
     expect([forbidden.hasUnsaved, (await forbidden.find('a'))?.name]).toEqual([true, 'a'])
-    expect((await forbidden.all()).works).toHaveLength(1)
+    expect((await forbidden.all()).records).toHaveLength(1)
     expect(await forbidden.remove('a')).toBe(true)
     expect(forbidden.hasUnsaved).toBe(false)
   })
 
   test('leaves what it had taken before as it was', async () => {
-    await save(work('a', 'open'))
-    const unclonable = { ...work('a', 'open\ncrash'), extra: () => undefined } as unknown as Work
+    await save(createRecord('a', 'open'))
+    const unclonable = {
+      ...createRecord('a', 'open\ncrash'),
+      extra: () => undefined,
+    } as unknown as SavedScenario
     expect((await save(unclonable)).problem).toBe('forbidden')
-    expect((await new Shelf().find('a'))?.journal).toBe('open')
-    expect(await save(work('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
-    expect(shelf.hasUnsaved).toBe(false)
+    expect((await new ScenarioRepository().find('a'))?.journal).toBe('open')
+    expect(await save(createRecord('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
+    expect(repository.hasUnsaved).toBe(false)
   })
 })
 
 test('a database that the browser closes is opened again', async () => {
-  await save(work('a'))
+  await save(createRecord('a'))
   const deleted = factory.deleteDatabase('whitewater')
   await new Promise((resolve) => {
     deleted.onsuccess = resolve
   })
-  expect((await save(work('b'))).problem).toBeNull()
+  expect((await save(createRecord('b'))).problem).toBeNull()
   expect(await names()).toEqual(['b: a'])
 })
 
@@ -125,49 +129,52 @@ describe('what cannot be read', () => {
     ['a number for a link', { link: 7 }],
     ['a journal that is no text', { journal: { whitewater: 1 } }],
   ] as const)('is told apart, and nobody touches it: %s', async ([what, change]) => {
-    const bad = what === 'nothing but an id' ? { id: 'bad' } : { ...work('bad'), ...change }
-    await save(work('good'))
+    const bad = what === 'nothing but an id' ? { id: 'bad' } : { ...createRecord('bad'), ...change }
+    await save(createRecord('good'))
     await write(bad)
-    expect(await shelf.all()).toMatchObject({ works: [{ id: 'good' }], unreadable: [bad] })
-    expect(await shelf.find('bad')).toBeNull()
-    expect(await save(work('bad'))).toEqual({ id: 'bad, other', problem: null })
-    expect((await shelf.all()).unreadable).toEqual([bad])
+    expect(await repository.all()).toMatchObject({ works: [{ id: 'good' }], unreadable: [bad] })
+    expect(await repository.find('bad')).toBeNull()
+    expect(await save(createRecord('bad'))).toEqual({ id: 'bad, other', problem: null })
+    expect((await repository.all()).unreadable).toEqual([bad])
   })
 })
 
 test('a journal without a step is a file like any other', () => {
-  expect(parseScenarioFile(compactFile(DEFAULT_SCENARIO))).toEqual({ ok: true, scenario: DEFAULT_SCENARIO })
+  expect(parseScenarioFile(serializeScenarioCompact(DEFAULT_SCENARIO))).toEqual({
+    ok: true,
+    scenario: DEFAULT_SCENARIO,
+  })
 })
 
 test('undoing a deletion restores the edits that another tab had made', async () => {
-  await save(work('a', 'open'))
-  await new Shelf().save(work('a', 'open\ncrash'), 'copy')
-  await shelf.remove('a')
+  await save(createRecord('a', 'open'))
+  await new ScenarioRepository().save(createRecord('a', 'open\ncrash'), 'copy')
+  await repository.remove('a')
   expect(await names()).toEqual([])
-  await shelf.restore('a')
+  await repository.restore('a')
   expect(await names()).toEqual(['a: open\ncrash'])
 })
 
 test('a repeated write does not overwrite later edits to its conflict copy', async () => {
-  await save(work('a', 'open\ncrash'))
-  await save(work('a', 'open\nheal'))
-  await save(work('a, other', 'open\nheal\nundo'))
-  await save(work('a', 'open\nheal'))
+  await save(createRecord('a', 'open\ncrash'))
+  await save(createRecord('a', 'open\nheal'))
+  await save(createRecord('a, other', 'open\nheal\nundo'))
+  await save(createRecord('a', 'open\nheal'))
   expect(await names()).toEqual(['a, other: open\nheal\nundo', 'a: open\ncrash'])
 })
 
 test('a page in the back/forward cache holds no transaction, and finishes its writes when restored', async () => {
   const events = new EventTarget()
   vi.stubGlobal('addEventListener', events.addEventListener.bind(events))
-  const cached = new Database('whitewater')
+  const cached = new IndexedDbStore('whitewater')
   const leave = vi
     .fn()
     .mockImplementationOnce(() =>
       events.dispatchEvent(Object.assign(new Event('pagehide'), { persisted: true })),
     )
-  const interrupted = cached.transact('readwrite', (store) => store.put(work('a')).then(leave))
+  const interrupted = cached.transact('readwrite', (store) => store.put(createRecord('a')).then(leave))
   await vi.waitFor(() => expect(leave).toHaveBeenCalled())
-  const deferred = cached.transact('readwrite', (store) => store.put(work('b')))
+  const deferred = cached.transact('readwrite', (store) => store.put(createRecord('b')))
   expect(await names()).toEqual([])
   events.dispatchEvent(new Event('pageshow'))
   await Promise.all([interrupted, deferred])

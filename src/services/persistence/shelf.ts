@@ -4,11 +4,11 @@ import {
   type Scenario,
   type ScenarioViewState,
 } from '../../core/scenario/scenario.ts'
-import type { Step } from '../../engine/client/run/edits.ts'
-import { Repository } from './repository.ts'
+import type { EditOperation } from '../../engine/client/run/edits.ts'
+import { DocumentRepository } from './repository.ts'
 
 /** A scenario that was changed here, as the browser keeps it. */
-export interface Work {
+export interface SavedScenario {
   readonly id: string
   readonly name: string
   readonly servers: number
@@ -30,50 +30,53 @@ export interface Work {
  * A scenario as it was opened, and each step since: one line each. A journal only grows, so where two differ in more than
  * their length, each has steps that the other lacks.
  */
-export const journalOf = (opened: string, steps: readonly Step[]): string =>
+export const serializeEditJournal = (opened: string, steps: readonly EditOperation[]): string =>
   [opened, ...steps.map((step) => JSON.stringify(step))].join('\n')
 
 /** A scenario's file in one line. */
-export const compactFile = (scenario: Scenario): string => JSON.stringify({ whitewater: 1, ...scenario })
+export const serializeScenarioCompact = (scenario: Scenario): string =>
+  JSON.stringify({ whitewater: 1, ...scenario })
 
 /** The scenarios saved in this browser. */
-export class Shelf extends Repository<Work> {
+export class ScenarioRepository extends DocumentRepository<SavedScenario> {
   constructor() {
-    super('whitewater', { isValid: isWork, supersedes })
+    super('whitewater', { isValid: isSavedScenario, supersedes })
   }
 
   /** The work that was saved last, unless it was left. */
-  async inProgress(): Promise<Work | null> {
-    const work = await this.latest()
-    return work?.left === false ? work : null
+  async inProgress(): Promise<SavedScenario | null> {
+    const saved = await this.latest()
+    return saved?.left === false ? saved : null
   }
 }
 
-const supersedes = (work: Work, other: Work): boolean =>
-  work.journal === other.journal ? work.savedAt >= other.savedAt : work.journal.startsWith(other.journal)
+const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
+  saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
 
-export const isBehind = (work: Work, kept: unknown): boolean =>
-  isWork(kept) && kept.journal.length > work.journal.length && kept.journal.startsWith(work.journal)
+export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =>
+  isSavedScenario(stored) &&
+  stored.journal.length > saved.journal.length &&
+  stored.journal.startsWith(saved.journal)
 
-const LATEST_DATE = 8.64e15
+const MAX_DATE_MS = 8.64e15
 
-export function isWork(value: unknown): value is Work {
+export function isSavedScenario(value: unknown): value is SavedScenario {
   if (typeof value !== 'object' || value === null) return false
   const { id, name, servers, acts, savedAt, link, left, view, journal } = value as Record<string, unknown>
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
     (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
-    isWholeFrom(1, MAX_SERVERS, servers) &&
-    isWholeFrom(0, Infinity, acts) &&
-    isWholeFrom(0, LATEST_DATE, savedAt) &&
+    isIntegerInRange(1, MAX_SERVERS, servers) &&
+    isIntegerInRange(0, Infinity, acts) &&
+    isIntegerInRange(0, MAX_DATE_MS, savedAt) &&
     (link === null || typeof link === 'string') &&
     typeof left === 'boolean' &&
     typeof view === 'object'
   )
 }
 
-const isWholeFrom = (least: number, most: number, value: unknown): boolean =>
-  typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most
+const isIntegerInRange = (min: number, max: number, value: unknown): boolean =>
+  typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
 
 /** This browser's. */
-export const shelf = new Shelf()
+export const scenarioRepository = new ScenarioRepository()

@@ -1,15 +1,15 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import {
   currentNavigation,
-  type Navigation,
   navigate,
   onNavigation,
+  type RouteNavigation,
   replaceFragment,
   writeHistoryEntry,
 } from './navigation.ts'
 import { stubHistory } from './testing/fake-history.ts'
 
-const listener = vi.fn<(navigation: Navigation, hasFragmentChanged: boolean) => void>()
+const listener = vi.fn<(navigation: RouteNavigation, hasFragmentChanged: boolean) => void>()
 
 beforeEach(() => {
   stubHistory()

@@ -2,7 +2,7 @@
 import { parseRoute, type Route } from './routes.ts'
 
 /** An arrival at a history entry: by loading the page, following a link, editing the URL, or Back and Forward. */
-export interface Navigation {
+export interface RouteNavigation {
   readonly route: Route
   /** The scenario that was open at this entry, or null if the entry is new. */
   readonly workId: string | null
@@ -10,7 +10,7 @@ export interface Navigation {
   readonly signal: AbortSignal
 }
 
-type NavigationListener = (navigation: Navigation, hasFragmentChanged: boolean) => void
+type NavigationListener = (navigation: RouteNavigation, hasFragmentChanged: boolean) => void
 
 const listeners = new Set<NavigationListener>()
 let controller = new AbortController()
@@ -23,15 +23,15 @@ export const currentFragment = (): string => globalThis.location?.hash ?? ''
 export const currentRoute = (): Route => parseRoute(currentFragment())
 
 /** Returns the id of the scenario recorded in the current history entry, or null if there is none. */
-export function currentWorkId(): string | null {
+export function getHistoryEntryScenarioId(): string | null {
   const id: unknown = history.state?.whitewater
   return typeof id === 'string' ? id : null
 }
 
 /** Describes the current history entry. Its signal is not yet aborted. */
-export const currentNavigation = (): Navigation => ({
+export const currentNavigation = (): RouteNavigation => ({
   route: currentRoute(),
-  workId: currentWorkId(),
+  workId: getHistoryEntryScenarioId(),
   signal: controller.signal,
 })
 
@@ -82,4 +82,4 @@ export function writeHistoryEntry(mode: 'push' | 'replace', workId: string, frag
 }
 
 /** Returns the absolute URL of a fragment, for sharing. */
-export const fullAddress = (fragment: string): string => location.href.replace(/#.*$/s, '') + fragment
+export const toAbsoluteUrl = (fragment: string): string => location.href.replace(/#.*$/s, '') + fragment

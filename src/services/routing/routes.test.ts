@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { joinAddress, lessonAddress, parseRoute } from './routes.ts'
+import { joinUrlFragment, lessonUrlFragment, parseRoute } from './routes.ts'
 
 test.for([
   ['', { kind: 'cluster', link: null }],
@@ -33,11 +33,11 @@ test.for([
 })
 
 test.for([
-  lessonAddress('two-leaders', 4),
+  lessonUrlFragment('two-leaders', 4),
   '#/scenario/leader-crash/3',
   '#w1.aB-_9',
   '#w0.x',
   '#/talk/w1.x/3',
 ])('an invitation leads to %s', (to) => {
-  expect(parseRoute(joinAddress(to))).toEqual({ kind: 'join', to })
+  expect(parseRoute(joinUrlFragment(to))).toEqual({ kind: 'join', to })
 })

@@ -39,10 +39,13 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
   [
     /^#\/learn\/([\w-]+)(?:\/(\d{1,2}))?$/,
-    (id = '', stop) => ({ kind: 'lesson', id, stop: parseStop(stop) }),
+    (id = '', stop) => ({ kind: 'lesson', id, stop: parseStepNumber(stop) }),
   ],
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
-  [/^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/, (of = '', stop) => ({ kind: 'talk', of, stop: parseStop(stop) })],
+  [
+    /^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/,
+    (of = '', stop) => ({ kind: 'talk', of, stop: parseStepNumber(stop) }),
+  ],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
@@ -64,7 +67,7 @@ export function parseRoute(fragment: string): Route {
 }
 
 /** Returns the scenario link of a route, or null if it has none. */
-export const scenarioLinkOf = (route: Route): ScenarioLink | null =>
+export const getScenarioLink = (route: Route): ScenarioLink | null =>
   route.kind === 'cluster' ? route.link : null
 
 /** Separates the two scenarios of a comparison link. */
@@ -86,42 +89,45 @@ function parseSource(fragment: string): ScenarioSource {
   // Links copied from prose often end in punctuation. The lookahead prevents backtracking on long input.
   const [, id = '', stop] =
     /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
-  return { kind: 'library', id, stop: parseStop(stop) }
+  return { kind: 'library', id, stop: parseStepNumber(stop) }
 }
 
-const parseStop = (digits = '1'): number => Math.max(1, Number(digits))
-const withStop = (fragment: string, stop: number): string => (stop === 1 ? fragment : `${fragment}/${stop}`)
+const parseStepNumber = (digits = '1'): number => Math.max(1, Number(digits))
+const withStepNumber = (fragment: string, stop: number): string =>
+  stop === 1 ? fragment : `${fragment}/${stop}`
 
 /** Encoded scenarios are the only fragments without a leading slash. */
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
 const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 
 /** The fragment of the list of lessons. */
-export const COURSE_ADDRESS = '#/learn'
+export const COURSE_URL_FRAGMENT = '#/learn'
 /** The fragment of the list of lectures. */
-export const LECTURES_ADDRESS = '#/lectures'
+export const LECTURES_URL_FRAGMENT = '#/lectures'
 /** The fragment of the log board. */
-export const BOARD_ADDRESS = '#/board'
+export const BOARD_URL_FRAGMENT = '#/board'
 /** The fragment of the trace checker. */
-export const TRACE_ADDRESS = '#/trace'
+export const TRACE_URL_FRAGMENT = '#/trace'
 
 /** Returns the fragment of a library scenario. `stop` counts from 1. */
-export const scenarioAddress = (id: string, stop = 1): string => withStop(LIBRARY_PREFIX + id, stop)
+export const scenarioUrlFragment = (id: string, stop = 1): string => withStepNumber(LIBRARY_PREFIX + id, stop)
 
 /** Returns the fragment of a lesson. `stop` counts from 1. */
-export const lessonAddress = (id: string, stop = 1): string => withStop(`${COURSE_ADDRESS}/${id}`, stop)
+export const lessonUrlFragment = (id: string, stop = 1): string =>
+  withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stop)
 
 /** Returns the fragment of a saved lecture's editor. */
-export const lectureAddress = (id: string): string => `${LECTURES_ADDRESS}/${id}`
+export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_FRAGMENT}/${id}`
 
 /** Returns the fragment that plays a saved or encoded lecture. `stop` counts from 1 across all its parts. */
-export const talkAddress = (of: string, stop = 1): string => withStop(`#/talk/${of}`, stop)
+export const lecturePlaybackUrlFragment = (of: string, stop = 1): string =>
+  withStepNumber(`#/talk/${of}`, stop)
 
 /** Returns the fragment of a presentation's speaker window. */
-export const speakerAddress = (presentationId: string): string => `#/speaker/${presentationId}`
+export const speakerUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
 /** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */
-export const joinAddress = (fragment: string): string => `#/join/${nestedPath(fragment)}`
+export const joinUrlFragment = (fragment: string): string => `#/join/${nestedPath(fragment)}`
 
 /** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/handout/learn/two-leaders`. */
-export const handoutAddress = (fragment: string): string => `#/handout/${nestedPath(fragment)}`
+export const handoutUrlFragment = (fragment: string): string => `#/handout/${nestedPath(fragment)}`

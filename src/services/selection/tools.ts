@@ -1,19 +1,19 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { Tool } from '../../engine/client/run/state.ts'
-import { act } from '../actions/edit.ts'
-import { crashOrRestart, timeOut } from '../actions/servers.ts'
-import { openPanel, page, say } from '../ui-state/page.ts'
-import { inspect, select, selectedServer } from './selection.ts'
+import type { StageTool } from '../../engine/client/run/state.ts'
+import { addIntervention } from '../actions/edit.ts'
+import { crashOrRestartServer, forceElectionTimeout } from '../actions/servers.ts'
+import { openPanel, showToast, uiStore } from '../ui-state/page.ts'
+import { getSelectedServerId, selectAndInspect, selectServer } from './selection.ts'
 
 /** Takes up a tool, or puts it away if it is in hand. Crash and time out act at once if a server is selected. */
-export function takeTool(run: Run, tool: Tool): void {
+export function toggleStageTool(run: Run, tool: StageTool): void {
   const { frame, tool: current } = run.state.getState()
-  const selected = selectedServer(run)
-  if (selected !== null && tool === 'crash') return crashOrRestart(run, selected)
-  if (selected !== null && tool === 'timeout') return timeOut(run, selected)
-  if (tool === current) return putToolAway(run)
+  const selected = getSelectedServerId(run)
+  if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
+  if (selected !== null && tool === 'timeout') return forceElectionTimeout(run, selected)
+  if (tool === current) return resetStageTool(run)
   const groups = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
   run.state.setState({ tool, groups })
 }
@@ -23,29 +23,31 @@ export function openCommandBox(run: Run): void {
   run.state.setState({ tool: 'command' })
 }
 
-export function putToolAway(run: Run): void {
+export function resetStageTool(run: Run): void {
   run.state.setState({ tool: 'select', groups: [] })
 }
 
 /** A click on a server, with whatever tool is in hand. */
-export function pickServer(run: Run, id: number): void {
+export function applyToolToServer(run: Run, id: number): void {
   const { tool, selection, groups } = run.state.getState()
   switch (tool) {
     case 'crash':
-      return crashOrRestart(run, id)
+      return crashOrRestartServer(run, id)
     case 'timeout':
-      return timeOut(run, id)
+      return forceElectionTimeout(run, id)
     case 'partition':
-      return run.state.setState(({ frame }) => ({ groups: turned(groups, id, frame?.servers.length ?? 0) }))
+      return run.state.setState(({ frame }) => ({
+        groups: cycleGroup(groups, id, frame?.servers.length ?? 0),
+      }))
     case 'point':
-      return inspect(run, { kind: 'server', server: serverId(id) })
+      return selectAndInspect(run, { kind: 'server', server: serverId(id) })
     case 'select':
     case 'command':
     case 'members': {
-      const again = selection?.kind === 'server' && selection.server === id
-      if (!again) return inspect(run, { kind: 'server', server: serverId(id) })
-      select(run, null)
-      if (page.getState().panel === 'server') openPanel('happened')
+      const isSelected = selection?.kind === 'server' && selection.server === id
+      if (!isSelected) return selectAndInspect(run, { kind: 'server', server: serverId(id) })
+      selectServer(run, null)
+      if (uiStore.getState().panel === 'server') openPanel('happened')
       return
     }
     default:
@@ -54,21 +56,21 @@ export function pickServer(run: Run, id: number): void {
 }
 
 /** Puts a server into the next group. Servers that have been added since are in the first. */
-function turned(groups: readonly number[], id: number, servers: number): number[] {
+function cycleGroup(groups: readonly number[], id: number, servers: number): number[] {
   const all = Array.from({ length: servers }, (_, i) => groups[i] ?? 0)
   return all.map((group, i) => (i === id - 1 ? (group + 1) % 3 : group))
 }
 
 /** The partition that the chosen groups make; `null` while all are in one. */
-export function chosenGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
+export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
   const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))
   const filled = sides.filter((side) => side.length > 0)
   return filled.length > 1 ? filled : null
 }
 
-export function applyPartition(run: Run): void {
-  const groups = chosenGroups(run.state.getState().groups)
-  if (groups === null) return say('First click the servers on one side.')
-  act(run, { kind: 'Partition', groups })
-  putToolAway(run)
+export function applyDraftPartition(run: Run): void {
+  const groups = toPartitionGroups(run.state.getState().groups)
+  if (groups === null) return showToast('First click the servers on one side.')
+  addIntervention(run, { kind: 'Partition', groups })
+  resetStageTool(run)
 }

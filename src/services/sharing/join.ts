@@ -1,15 +1,15 @@
 import { encodeLectureLink } from '../../core/scenario/lecture-link.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import { settledScenario } from '../../engine/client/run/current-view.ts'
+import { getScenarioAfterSeek } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { findLecture } from '../lectures/find-lecture.ts'
-import { currentFragment, currentRoute, fullAddress } from '../routing/navigation.ts'
-import { joinAddress, talkAddress } from '../routing/routes.ts'
-import { tourOf } from '../tour/tour.ts'
-import { addressOfOriginal, shortAddress } from './library-address.ts'
+import { currentFragment, currentRoute, toAbsoluteUrl } from '../routing/navigation.ts'
+import { joinUrlFragment, lecturePlaybackUrlFragment } from '../routing/routes.ts'
+import { getTourStore } from '../tour/tour.ts'
+import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-address.ts'
 
 /** Where a whole room can join. */
-export interface Meeting {
+export interface JoinTarget {
   /** The address's fragment: of the lesson's stop, of the library's scenario, or of all that the scenario holds. */
   readonly to: string
   /** The short one of the scenario that this one began as; `null` if there is none, or `to` is short itself. */
@@ -17,39 +17,41 @@ export interface Meeting {
 }
 
 /** Where one is, in as few characters as can be: each more makes the squares of a QR code smaller. */
-export async function meetHere(run: Run): Promise<Meeting> {
+export async function getJoinTargetForRoute(run: Run): Promise<JoinTarget> {
   const route = currentRoute()
-  if (route.kind === 'talk') return { to: await addressInLecture(run, route.of, route.stop), original: null }
+  if (route.kind === 'talk')
+    return { to: await lectureStepFragment(run, route.of, route.stop), original: null }
   if (route.kind !== 'cluster') return { to: currentFragment(), original: null }
-  return meetAt(run)
+  return getJoinTargetForRun(run)
 }
 
 /** Where others can see the viewer's own cluster. */
-export async function meetAt(run: Run): Promise<Meeting> {
-  const scenario = await settledScenario(run)
-  const short = await shortAddress(scenario)
+export async function getJoinTargetForRun(run: Run): Promise<JoinTarget> {
+  const scenario = await getScenarioAfterSeek(run)
+  const short = await findLibraryUrlFragment(scenario)
   if (short !== null) return { to: short, original: null }
-  return { to: await encodeScenarioLink(scenario, null), original: addressOfOriginal(scenario) }
+  return { to: await encodeScenarioLink(scenario, null), original: findOriginalLibraryUrlFragment(scenario) }
 }
 
 /** In characters: with more, those in the last rows could not scan it. */
-const LONGEST_LECTURE = 400
+const MAX_LECTURE_FRAGMENT_LENGTH = 400
 
 /** The same stop of the whole lecture; or of its present part alone, where the lecture is too long for a code. */
-async function addressInLecture(run: Run, of: string, stop: number): Promise<string> {
+async function lectureStepFragment(run: Run, of: string, stop: number): Promise<string> {
   const lecture = await findLecture(of)
-  const whole = typeof lecture === 'string' ? null : talkAddress(await encodeLectureLink(lecture), stop)
-  if (whole !== null && whole.length <= LONGEST_LECTURE) return whole
-  const { legs, index, scenes } = tourOf(run).getState()
-  const leg = legs[index]
-  const scenario = leg === undefined ? undefined : scenes[leg.scene]
-  if (leg === undefined || scenario === undefined) return currentFragment()
-  const { act } = leg
-  const { at, skip } = leg.stop
-  if (act.address === null)
+  const whole =
+    typeof lecture === 'string' ? null : lecturePlaybackUrlFragment(await encodeLectureLink(lecture), stop)
+  if (whole !== null && whole.length <= MAX_LECTURE_FRAGMENT_LENGTH) return whole
+  const { entries, index, scenes } = getTourStore(run).getState()
+  const entry = entries[index]
+  const scenario = entry === undefined ? undefined : scenes[entry.scene]
+  if (entry === undefined || scenario === undefined) return currentFragment()
+  const { part } = entry
+  const { at, skip } = entry.step
+  if (part.fragment === null)
     return encodeScenarioLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)
-  return `${act.address}/${index - legs.findIndex((one) => one.act === act) + 1}`
+  return `${part.fragment}/${index - entries.findIndex((one) => one.part === part) + 1}`
 }
 
 /** The whole address that a code holds. */
-export const invitationAddress = (to: string): string => fullAddress(joinAddress(to))
+export const buildJoinUrl = (to: string): string => toAbsoluteUrl(joinUrlFragment(to))

@@ -4,49 +4,56 @@ import { millis } from '../../core/base/ids.ts'
 import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { parseScenarioLink, scenarioAddress } from '../routing/routes.ts'
-import { addressOfOriginal, loadScenario, shortAddress } from './library-address.ts'
+import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
+import {
+  findLibraryUrlFragment,
+  findOriginalLibraryUrlFragment,
+  loadLinkedScenario,
+} from './library-address.ts'
 
-const readAddress = (address: string) => loadScenario(parseScenarioLink(address).source)
+const loadFragment = (fragment: string) => loadLinkedScenario(parseScenarioLink(fragment).source)
 
-const scenarioAt = async (address: string): Promise<Scenario> => {
-  const read = await readAddress(address)
+const scenarioAt = async (fragment: string): Promise<Scenario> => {
+  const read = await loadFragment(fragment)
   if (!read.ok) throw new Error(read.sentence)
   return read.scenario
 }
 
-const told = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
+const entriesWithTours = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
 
 test('each stop of the library has a short address that leads to it, and back', async () => {
-  expect(told.length).toBeGreaterThan(30)
-  for (const { id, scenario } of told) {
+  expect(entriesWithTours.length).toBeGreaterThan(30)
+  for (const { id, scenario } of entriesWithTours) {
     for (const [i, { at, skip }] of scenario.stops.entries()) {
-      const address = scenarioAddress(id, i + 1)
-      const opened = await scenarioAt(address)
+      const fragment = scenarioUrlFragment(id, i + 1)
+      const opened = await scenarioAt(fragment)
       expect(opened).toEqual({ ...scenario, view: { ...scenario.view, at, skip } })
-      expect(await shortAddress(opened)).toBe(address)
+      expect(await findLibraryUrlFragment(opened)).toBe(fragment)
     }
   }
 })
 
-const crash = told.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
+const crash =
+  entriesWithTours.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
 test('between two stops, the address is that of the one before', async () => {
   const at = millis(430)
-  expect(await shortAddress({ ...crash, view: { ...crash.view, at } })).toBe('#/scenario/leader-crash/3')
+  expect(await findLibraryUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
+    '#/scenario/leader-crash/3',
+  )
 })
 
 test('what was kept and read again is still the library’s', async () => {
   const read = parseScenarioFile(serializeScenario(crash))
-  expect(read.ok && (await shortAddress(read.scenario))).toBe('#/scenario/leader-crash')
+  expect(read.ok && (await findLibraryUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
 })
 
 test('a changed scenario has no short address, but its original has', async () => {
   const changed = { ...crash, seed: crash.seed + 1 }
-  expect(await shortAddress(changed)).toBeNull()
-  expect(addressOfOriginal(changed)).toBe('#/scenario/leader-crash')
-  expect(addressOfOriginal({ ...changed, name: 'My own' })).toBeNull()
+  expect(await findLibraryUrlFragment(changed)).toBeNull()
+  expect(findOriginalLibraryUrlFragment(changed)).toBe('#/scenario/leader-crash')
+  expect(findOriginalLibraryUrlFragment({ ...changed, name: 'My own' })).toBeNull()
 })
 
 test.for([
@@ -54,14 +61,14 @@ test.for([
   ['#/scenario/leader-crash/0', 'a stop before the first', crash.stops[0]?.at],
   ['#/scenario/leader-crash/3.', 'the end of a sentence', crash.stops[2]?.at],
   ['#/scenario/fresh/2', 'a scenario without stops', 0],
-] as const)('%s: %s', async ([address, , at]) => {
-  expect((await scenarioAt(address)).view.at).toBe(at)
+] as const)('%s: %s', async ([fragment, , at]) => {
+  expect((await scenarioAt(fragment)).view.at).toBe(at)
 })
 
 test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/4', '#/scenario/%20'])(
   '%s: a sentence',
-  async (address) => {
-    const read = await readAddress(address)
+  async (fragment) => {
+    const read = await loadFragment(fragment)
     expect(read.ok || read.sentence).toMatch(/no scenario at this address/)
   },
 )
@@ -71,5 +78,5 @@ test('a link is read as ever', async () => {
 })
 
 test('an oversized address is rejected without backtracking', async () => {
-  expect((await readAddress(scenarioAddress(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
+  expect((await loadFragment(scenarioUrlFragment(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
 })

@@ -1,9 +1,9 @@
 import jsQR from 'jsqr'
 import { expect, test } from 'vitest'
-import { isForHalls, type QrCode, qrCode } from './qr.ts'
+import { createQrCode, isScannableWhenProjected, type QrCode } from './qr.ts'
 
 /** The path, drawn with 3 pixels for each small square: what a camera sees. */
-function picture({ path, width }: QrCode): Uint8ClampedArray {
+function rasterize({ path, width }: QrCode): Uint8ClampedArray {
   const size = width * 3
   const pixels = new Uint8ClampedArray(size * size * 4).fill(255)
   for (const [, x, y, length] of path.matchAll(/M(\d+) (\d+)h(\d+)v1h-\3z/g))
@@ -13,22 +13,22 @@ function picture({ path, width }: QrCode): Uint8ClampedArray {
   return pixels
 }
 
-const read = (code: QrCode) => jsQR(picture(code), code.width * 3, code.width * 3)?.data
+const read = (code: QrCode) => jsQR(rasterize(code), code.width * 3, code.width * 3)?.data
 
 test.for([40, 100, 644, 1500])('a text of %i characters is read again', (length) => {
   const text = 'https://example.org/#/join/learn/two-leaders/3'.padEnd(length, '-a').slice(0, length)
-  const code = qrCode(text)
+  const code = createQrCode(text)
   expect(code !== null && read(code)).toBe(text)
 })
 
 test('a hall reads 644 characters, and no code holds 3000', () => {
   const isReadable = (length: number) => {
-    const code = qrCode('a'.repeat(length))
-    return code === null ? null : isForHalls(code)
+    const code = createQrCode('a'.repeat(length))
+    return code === null ? null : isScannableWhenProjected(code)
   }
   expect([100, 644, 645, 2953, 2954].map(isReadable)).toEqual([true, true, false, false, null])
 })
 
 test('the address of a lesson makes a coarse code', () => {
-  expect(qrCode('https://example.org/whitewater/#/join/learn/is-a-majority-enough/5')?.width).toBe(41)
+  expect(createQrCode('https://example.org/whitewater/#/join/learn/is-a-majority-enough/5')?.width).toBe(41)
 })

@@ -9,25 +9,27 @@ export interface QrCode {
 
 const MARGIN = 4
 /** In characters: the standard has no larger code. */
-const LONGEST = 2953
+const MAX_TEXT_LENGTH = 2953
 /**
  * From the last row, eight times as far away as the screen is high, a phone's camera gives the code about 300 pixels if it
  * is zoomed in twice. It needs three for each small square: 644 characters.
  */
-const WIDEST_FOR_A_HALL = 85 + 2 * MARGIN
+const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
 
-export const isForHalls = ({ width }: QrCode): boolean => width <= WIDEST_FOR_A_HALL
+export const isScannableWhenProjected = ({ width }: QrCode): boolean => width <= MAX_PROJECTED_WIDTH
 
 /** The code with the largest squares for a text, and the best repair that costs no larger code. `null` if it is too long. */
-export function qrCode(text: string): QrCode | null {
-  if (text.length > LONGEST) return null
+export function createQrCode(text: string): QrCode | null {
+  if (text.length > MAX_TEXT_LENGTH) return null
   const { data, size } = encode(text, { ecc: 'L', boostEcc: true, border: MARGIN })
-  const rows = data.map((row, y) => runs(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`))
+  const rows = data.map((row, y) =>
+    findDarkRuns(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`),
+  )
   return { path: rows.flat().join(''), width: size }
 }
 
 /** Where a row is dark, and for how long: neighbours in one piece show no seam. */
-function runs(row: readonly boolean[]): [start: number, length: number][] {
+function findDarkRuns(row: readonly boolean[]): [start: number, length: number][] {
   const found: [number, number][] = []
   row.forEach((isDark, x) => {
     if (!isDark) return

@@ -3,21 +3,21 @@ import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { findLecture } from '../lectures/find-lecture.ts'
 import {
-  lessonAddress,
+  getScenarioLink,
+  lecturePlaybackUrlFragment,
+  lessonUrlFragment,
   type Route,
   type ScenarioLink,
-  scenarioLinkOf,
-  talkAddress,
 } from '../routing/routes.ts'
-import type { ActWithScenes } from '../tour/tour.ts'
-import { loadScenario } from './library-address.ts'
+import type { TourPartWithScenes } from '../tour/tour.ts'
+import { loadLinkedScenario } from './library-address.ts'
 
 interface TourContent {
   /** The parts that have at least one stop. */
-  readonly acts: readonly ActWithScenes[]
+  readonly parts: readonly TourPartWithScenes[]
   /** The stop that the route names, counted from 1. It may exceed `stopCount`. */
   readonly stop: number
-  readonly stopCount: number
+  readonly stepCount: number
   /** The fragment of the first stop. */
   readonly start: string
 }
@@ -29,7 +29,7 @@ export type RouteContent =
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly link: ScenarioLink }
 
 /** Loaded on demand, because it includes every lesson and library scenario. */
-const loadProgramme = () => import('../lectures/programme.ts')
+const importLectureParts = () => import('../lectures/programme.ts')
 
 /**
  * Loads what a route names without opening it. Resolves to an error message for the user if it names nothing, or
@@ -37,23 +37,30 @@ const loadProgramme = () => import('../lectures/programme.ts')
  */
 export async function loadRouteContent(route: Route): Promise<RouteContent | string> {
   if (route.kind === 'lesson') {
-    const { findLesson, lessonAct, stopsIn } = await loadProgramme()
+    const { findLesson, lessonToTourPart, countTourSteps } = await importLectureParts()
     const lesson = findLesson(route.id)
     if (lesson === undefined) return 'There is no lesson at this address.'
-    const act = lessonAct(lesson)
-    const start = lessonAddress(route.id)
-    return { kind: 'lesson', lesson, acts: [act], stop: route.stop, stopCount: stopsIn(act), start }
+    const part = lessonToTourPart(lesson)
+    const start = lessonUrlFragment(route.id)
+    return { kind: 'lesson', lesson, parts: [part], stop: route.stop, stepCount: countTourSteps(part), start }
   }
   if (route.kind === 'talk') {
     const lecture = await findLecture(route.of)
     if (typeof lecture === 'string') return lecture
-    const { programmeOf, stopsIn } = await loadProgramme()
-    const acts = programmeOf(lecture).filter((act) => stopsIn(act) > 0)
-    const stopCount = acts.reduce((sum, act) => sum + stopsIn(act), 0)
-    return { kind: 'lecture', lecture, acts, stop: route.stop, stopCount, start: talkAddress(route.of) }
+    const { resolveLectureParts, countTourSteps } = await importLectureParts()
+    const parts = resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0)
+    const stepCount = parts.reduce((sum, part) => sum + countTourSteps(part), 0)
+    return {
+      kind: 'lecture',
+      lecture,
+      parts,
+      stop: route.stop,
+      stepCount,
+      start: lecturePlaybackUrlFragment(route.of),
+    }
   }
-  const link = scenarioLinkOf(route)
+  const link = getScenarioLink(route)
   if (link === null) return 'The address is not complete.'
-  const decoded = await loadScenario(link.source)
+  const decoded = await loadLinkedScenario(link.source)
   return decoded.ok ? { kind: 'scenario', scenario: decoded.scenario, link } : decoded.sentence
 }

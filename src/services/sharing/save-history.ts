@@ -4,25 +4,25 @@ import {
   formatHistoryAsText,
 } from '../../content/narration/facts/history-export.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { download } from '../persistence/files.ts'
-import { fileName } from '../persistence/names.ts'
-import { say } from '../ui-state/page.ts'
+import { downloadFile } from '../persistence/files.ts'
+import { toScenarioFileName } from '../persistence/names.ts'
+import { showToast } from '../ui-state/page.ts'
 
-const ENDINGS = { text: '.txt', json: '.history.json', mermaid: '.mmd' } as const
+const HISTORY_EXTENSIONS = { text: '.txt', json: '.history.json', mermaid: '.mmd' } as const
 
 /** Saves what has happened up to the moment on the screen. Of a very long run the earliest part is no longer known. */
-export function saveHistory(run: Run, as: keyof typeof ENDINGS): void {
+export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENSIONS): void {
   const { frame, scenario } = run.state.getState()
   const events = frame?.events ?? 0
   const facts = run.records.facts.slice(0, run.records.factsUpTo(events))
   const messages = run.records.messages.filter(({ event }) => event < events)
   const text =
-    as === 'text'
+    format === 'text'
       ? formatHistoryAsText(facts)
-      : as === 'json'
+      : format === 'json'
         ? formatHistoryAsJson(facts)
         : formatHistoryAsMermaid(messages, facts)
-  const name = fileName(scenario.name).replace('.whitewater.json', ENDINGS[as])
-  download(name, text, 'text/plain')
-  say(`Saved as ${name}`)
+  const name = toScenarioFileName(scenario.name).replace('.whitewater.json', HISTORY_EXTENSIONS[format])
+  downloadFile(name, text, 'text/plain')
+  showToast(`Saved as ${name}`)
 }

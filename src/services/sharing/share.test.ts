@@ -4,30 +4,30 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { SlowPort } from '../../engine/worker/testing/test-port.ts'
-import { goToStart, goToTime, play } from '../actions/navigate.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { seekToStart, seekToTime, startPlayback } from '../actions/navigate.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
-import { makeLink, openLink } from './share.ts'
+import { createShareLink, openScenarioLink } from './share.ts'
 
 let run: Run
 
-let port: SlowPort
+let port: ManualWorkerPort
 const address = { pathname: '/', search: '', hash: '', href: 'https://here/' }
 vi.stubGlobal('location', address)
 vi.stubGlobal('history', { replaceState: () => undefined })
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 
-const breathe = () => new Promise((resolve) => setTimeout(resolve, 0))
+const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0))
 
 /** Answers all that is asked until something has come about. */
-async function answerUntil<T>(done: Promise<T>): Promise<T> {
+async function respondUntil<T>(done: Promise<T>): Promise<T> {
   let isDone = false
   void done.finally(() => {
     isDone = true
   })
   while (!isDone) {
-    await breathe()
-    await port.answerAll()
+    await flushTasks()
+    await port.respondToAll()
   }
   return done
 }
@@ -42,47 +42,47 @@ beforeEach(async () => {
   run = new Run()
   run.state.setState({ playing: false })
   run.start(() => {
-    port = new SlowPort()
+    port = new ManualWorkerPort()
     return port
   })
-  await port.answerAll()
+  await port.respondToAll()
 })
 
 test('a link is made to what is on the screen once the last wish is there, and opens there', async () => {
-  goToTime(run, millis(300))
-  const link = await answerUntil(makeLink(run))
-  const decoded = await decodeScenarioLink(link?.address.replace(/^.*#/, '#') ?? '')
+  seekToTime(run, millis(300))
+  const link = await respondUntil(createShareLink(run))
+  const decoded = await decodeScenarioLink(link?.url.replace(/^.*#/, '#') ?? '')
   expect(decoded).toMatchObject({ ok: true, scenario: { view: { at: 300_000 } } })
-  goToStart(run)
-  await port.answerAll()
-  await answerUntil(openLink(run, parseScenarioLink(new URL(link.address).hash)))
-  await port.answerAll()
+  seekToStart(run)
+  await port.respondToAll()
+  await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(link.url).hash)))
+  await port.respondToAll()
   expect(run.player.now).toBe(300_000)
   expect(run.state.getState().strayed).toBeNull()
 })
 
 test('a far link whose history differs says so when it is there', async () => {
-  await openLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
-  await port.answerAll()
+  await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
+  await port.respondToAll()
   await vi.waitFor(async () => {
-    await port.answerAll()
+    await port.respondToAll()
     expect(run.state.getState().strayed).toMatch(/by 120000 ms its history is not the one/)
   })
   expect(run.player.now).toBe(120_000_000)
 })
 
 test('whoever leaves a far link before it is there stays where they went, and hears nothing of it', async () => {
-  await openLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
-  for (let i = 0; i < 3; i++) await port.answer()
+  await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
+  for (let i = 0; i < 3; i++) await port.respond()
   expect(run.state.getState().frame?.time).toBeLessThan(120_000_000)
-  goToStart(run)
+  seekToStart(run)
   for (let i = 0; i < 5; i++) {
-    await breathe()
-    await port.answerAll()
+    await flushTasks()
+    await port.respondToAll()
   }
   expect([run.player.now, run.state.getState().strayed]).toEqual([0, null])
-  goToTime(run, millis(40))
-  play(run)
-  await port.answerAll()
+  seekToTime(run, millis(40))
+  startPlayback(run)
+  await port.respondToAll()
   expect(run.player.now).toBe(40_000)
 })

@@ -5,13 +5,13 @@ import type { Run } from '../../engine/client/run/run.ts'
  * What to tell somebody whose link was made from another history than this engine gives, which shows in the state
  * hashes at the moment it names; `null` if all is well. A hash that is not known is `null`.
  */
-export function strayedText(
+export function describeReplayMismatch(
   { engine, view }: Scenario,
-  there: number | null,
-  here: number | null,
+  expectedHash: number | null,
+  actualHash: number | null,
 ): string | null {
-  const known = there !== null && here !== null
-  if (known ? there === here : engine === ENGINE_VERSION) return null
+  const known = expectedHash !== null && actualHash !== null
+  if (known ? expectedHash === actualHash : engine === ENGINE_VERSION) return null
   const at = `${view.at / 1000} ms`
   const older = `the link was made with an older engine (${engine}; this is ${ENGINE_VERSION})`
   if (!known) return `This scenario may replay differently here: ${older}.`
@@ -20,6 +20,6 @@ export function strayedText(
 }
 
 /** Shows the warning that a link replayed differently than for its author; null dismisses it. */
-export function setDivergenceWarning(run: Run, strayed: string | null): void {
+export function setReplayMismatchWarning(run: Run, strayed: string | null): void {
   run.state.setState({ strayed })
 }

@@ -1,5 +1,5 @@
 /** What the page remembers between visits. */
-export interface Store {
+export interface SafeStorage {
   get(key: string): string | null
   /** False if it will be forgotten when the page is closed. */
   set(key: string, value: string): boolean
@@ -11,7 +11,9 @@ export interface Store {
  * A store over the browser's. Where that is full or forbidden, what is written stays readable until the page is closed:
  * nobody loses work to a private window.
  */
-export function lastingStore(storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>): Store {
+export function createSafeStorage(
+  storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
+): SafeStorage {
   const unsaved = new Map<string, string>()
   return {
     get: (key) => unsaved.get(key) ?? attempt(() => storage().getItem(key), null),
@@ -42,4 +44,4 @@ function attempt<T>(use: () => T, otherwise: T): T {
 }
 
 /** The page's own. */
-export const lasting = lastingStore(() => localStorage)
+export const safeLocalStorage = createSafeStorage(() => localStorage)

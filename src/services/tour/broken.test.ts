@@ -4,17 +4,17 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { TourStep } from '../../core/scenario/stops.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { firstFrame } from '../../engine/worker/testing/first-frame.ts'
-import { brokenOnes, isTold } from './broken.ts'
+import { buildInitialFrame } from '../../engine/worker/testing/first-frame.ts'
+import { listViolationFrames, shouldShowViolation } from './broken.ts'
 
 const run = new Run()
 
 /** Puts a moment on the screen, and tells of which moments it says what was broken. */
 function broken(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
   const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
-  const frame: Frame = { ...firstFrame(DEFAULT_SCENARIO), epoch, events, end }
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
   run.state.setState({ frame, playing })
-  return brokenOnes(run, frame).map((one) => one.events)
+  return listViolationFrames(run, frame).map((one) => one.events)
 }
 
 test('what was broken is kept in mind while somebody looks how it came about, until time runs again', () => {
@@ -36,14 +36,14 @@ test('an edit makes another history', () => {
 
 test('what nobody has promised stays back on the way to something else', () => {
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
-  const frame: Frame = { ...firstFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
   const tourTo = (ms: number) => ({
     legs: [{ scene: 0, act: { title: '', notes: '', address: null }, stop: { at: millis(ms) } as TourStep }],
   })
-  expect(isTold(frame, { legs: [] })).toBe(true)
-  expect(isTold(frame, tourTo(6))).toBe(true)
-  expect(isTold(frame, tourTo(9))).toBe(false)
+  expect(shouldShowViolation(frame, { entries: [] })).toBe(true)
+  expect(shouldShowViolation(frame, tourTo(6))).toBe(true)
+  expect(shouldShowViolation(frame, tourTo(9))).toBe(false)
   const promised: Frame = { ...frame, safety: { ...frame.safety, stops: [6] } }
-  expect(isTold(promised, tourTo(9))).toBe(true)
-  expect(isTold({ ...frame, violation: null }, { legs: [] })).toBe(false)
+  expect(shouldShowViolation(promised, tourTo(9))).toBe(true)
+  expect(shouldShowViolation({ ...frame, violation: null }, { entries: [] })).toBe(false)
 })

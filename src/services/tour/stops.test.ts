@@ -4,50 +4,50 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { HighlightTarget } from '../../core/scenario/stops.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { holdFrames } from '../../engine/client/run/testing/test-frames.ts'
-import { SlowPort } from '../../engine/worker/testing/test-port.ts'
-import { act, redo, undo } from '../actions/edit.ts'
-import { goToTime } from '../actions/navigate.ts'
-import { readJournal } from '../persistence/journal.ts'
-import { compactFile, journalOf } from '../persistence/shelf.ts'
-import { page } from '../ui-state/page.ts'
+import { stubAnimationFrames } from '../../engine/client/run/testing/test-frames.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { addIntervention, redoEdit, undoEdit } from '../actions/edit.ts'
+import { seekToTime } from '../actions/navigate.ts'
+import { parseEditJournal } from '../persistence/journal.ts'
+import { serializeEditJournal, serializeScenarioCompact } from '../persistence/shelf.ts'
+import { uiStore } from '../ui-state/page.ts'
 import {
-  addStop,
-  changeStop,
-  deleteStop,
-  FIRST_QUESTIONS,
-  moveStopHere,
-  openStop,
-  pointAt,
-  reorderStop,
+  addTourStep,
+  deleteTourStep,
+  getEditableStepIndex,
+  moveTourStepToPlayhead,
+  reorderTourStep,
+  TOUR_QUESTION_TEMPLATES,
+  toggleStepHighlight,
+  updateTourStep,
 } from './stops.ts'
-import { go, isAtStop, leaveTour, openStory, tourOf } from './tour.ts'
+import { getTourStore, isAtTourStep, leaveTour, previewTourStep, stepTour } from './tour.ts'
 
 let run: Run
-let port: SlowPort
-holdFrames()
+let port: ManualWorkerPort
+stubAnimationFrames()
 
 const stops = () => run.state.getState().scenario.stops
 const texts = () => stops().map(({ text }) => text)
 const steps = () => run.state.getState().undoable.length
 
 async function addAt(ms: number, text: string): Promise<void> {
-  goToTime(run, millis(ms))
-  await port.answerAll()
-  addStop(run, { text, targets: [] })
-  await port.answerAll()
+  seekToTime(run, millis(ms))
+  await port.respondToAll()
+  addTourStep(run, { text, targets: [] })
+  await port.respondToAll()
 }
 
 beforeEach(async () => {
   run = new Run()
-  tourOf(run)
+  getTourStore(run)
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => {
-    port = new SlowPort()
+    port = new ManualWorkerPort()
     return port
   })
-  await port.answerAll()
+  await port.respondToAll()
 })
 
 test('stops are told in the order of their moments, however they were added', async () => {
@@ -59,31 +59,34 @@ test('stops are told in the order of their moments, however they were added', as
     [millis(200), 'between'],
     [millis(300), 'last'],
   ])
-  expect(openStop(run)).toBe(1)
-  expect(isAtStop(run, tourOf(run).getState())).toBe(true)
+  expect(getEditableStepIndex(run)).toBe(1)
+  expect(isAtTourStep(run, getTourStore(run).getState())).toBe(true)
   expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
 })
 
 test('typing is one step, and undo leads to the stop', async () => {
   await addAt(100, 'S')
   await addAt(200, 'later')
-  openStory(run, 0)
-  await port.answerAll()
-  for (const text of ['S1', 'S1 lea', 'S1 leads.']) changeStop(run, 0, { text }, text !== 'S1')
+  previewTourStep(run, 0)
+  await port.respondToAll()
+  for (const text of ['S1', 'S1 lea', 'S1 leads.']) updateTourStep(run, 0, { text }, text !== 'S1')
   expect([texts(), steps()]).toEqual([['S1 leads.', 'later'], 3])
-  undo(run)
-  await port.answerAll()
-  expect([texts(), openStop(run), run.player.now]).toEqual([['S', 'later'], 0, millis(100)])
-  redo(run)
+  undoEdit(run)
+  await port.respondToAll()
+  expect([texts(), getEditableStepIndex(run), run.player.now]).toEqual([['S', 'later'], 0, millis(100)])
+  redoEdit(run)
   expect(texts()).toEqual(['S1 leads.', 'later'])
 })
 
 test('a journal holds what was typed, as one step', async () => {
   await addAt(100, '')
-  changeStop(run, 0, { notes: 'Ask' })
-  changeStop(run, 0, { notes: 'Ask them.' }, true)
+  updateTourStep(run, 0, { notes: 'Ask' })
+  updateTourStep(run, 0, { notes: 'Ask them.' }, true)
   const { steps, undoable, scenario } = run.state.getState()
-  const read = readJournal(journalOf(compactFile(DEFAULT_SCENARIO), steps), DEFAULT_SCENARIO.view)
+  const read = parseEditJournal(
+    serializeEditJournal(serializeScenarioCompact(DEFAULT_SCENARIO), steps),
+    DEFAULT_SCENARIO.view,
+  )
   if (!read.ok) throw new Error(read.sentence)
   expect(read.edits.scenario.stops).toEqual(scenario.stops)
   expect(read.edits.undoable).toHaveLength(undoable.length)
@@ -91,29 +94,29 @@ test('a journal holds what was typed, as one step', async () => {
 
 test('nothing is a step that changes nothing', async () => {
   await addAt(100, 'same')
-  changeStop(run, 0, { text: 'same' })
+  updateTourStep(run, 0, { text: 'same' })
   expect(steps()).toBe(1)
 })
 
 test('a stop is told earlier, moved to another moment, and deleted', async () => {
   await addAt(100, 'a')
   await addAt(200, 'b')
-  reorderStop(run, 1, -1)
-  await port.answerAll()
-  expect([texts(), openStop(run)]).toEqual([['b', 'a'], 0])
-  reorderStop(run, 0, -1)
+  reorderTourStep(run, 1, -1)
+  await port.respondToAll()
+  expect([texts(), getEditableStepIndex(run)]).toEqual([['b', 'a'], 0])
+  reorderTourStep(run, 0, -1)
   expect(texts()).toEqual(['b', 'a'])
-  goToTime(run, millis(150))
-  await port.answerAll()
-  expect(openStop(run)).toBe(0)
-  moveStopHere(run, 0)
-  await port.answerAll()
+  seekToTime(run, millis(150))
+  await port.respondToAll()
+  expect(getEditableStepIndex(run)).toBe(0)
+  moveTourStepToPlayhead(run, 0)
+  await port.respondToAll()
   expect([stops()[0]?.at, run.player.now]).toEqual([millis(150), millis(150)])
-  deleteStop(run, 0)
+  deleteTourStep(run, 0)
   expect(texts()).toEqual(['a'])
-  undo(run)
-  undo(run)
-  undo(run)
+  undoEdit(run)
+  undoEdit(run)
+  undoEdit(run)
   expect(texts()).toEqual(['a', 'b'])
 })
 
@@ -125,9 +128,9 @@ test('a stop points at what was clicked, and lets go of what is clicked again', 
     { kind: 'entry', server: serverId(2), index: logIndex(1) },
     { kind: 'message', message },
   ]
-  for (const target of targets) pointAt(run, target)
+  for (const target of targets) toggleStepHighlight(run, target)
   expect(stops()[0]?.targets).toEqual(targets)
-  pointAt(run, { message: { copy: 0, n: 1, to: 2, from: 1 }, kind: 'message' })
+  toggleStepHighlight(run, { message: { copy: 0, n: 1, to: 2, from: 1 }, kind: 'message' })
   expect(stops()[0]?.targets).toEqual(targets.slice(0, 2))
 })
 
@@ -135,18 +138,18 @@ test('what is done to the cluster keeps the stops before it, and ends the later 
   await addAt(100, 'before')
   await addAt(200, 'here')
   await addAt(300, 'after')
-  goToTime(run, millis(200))
-  await port.answerAll()
-  act(run, { kind: 'Crash', server: serverId(1) })
-  await port.answerAll()
+  seekToTime(run, millis(200))
+  await port.respondToAll()
+  addIntervention(run, { kind: 'Crash', server: serverId(1) })
+  await port.respondToAll()
   expect(texts()).toEqual(['before', 'here'])
-  expect(page.getState().notice?.text).toBe('Your change ended the story here.')
+  expect(uiStore.getState().toast?.text).toBe('Your change ended the story here.')
   // The stop shows the server still up.
-  expect(isAtStop(run, tourOf(run).getState())).toBe(false)
-  go(run, -1)
-  await port.answerAll()
+  expect(isAtTourStep(run, getTourStore(run).getState())).toBe(false)
+  stepTour(run, -1)
+  await port.respondToAll()
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
-  undo(run)
+  undoEdit(run)
   expect(texts()).toEqual(['before', 'here', 'after'])
 })
 
@@ -154,10 +157,10 @@ test('a story that was closed is told again from the stop that is opened', async
   await addAt(100, 'a')
   await addAt(200, 'b')
   leaveTour(run)
-  expect(openStop(run)).toBe(-1)
-  openStory(run, 0)
-  await port.answerAll()
-  expect([openStop(run), run.player.now]).toEqual([0, millis(100)])
+  expect(getEditableStepIndex(run)).toBe(-1)
+  previewTourStep(run, 0)
+  await port.respondToAll()
+  expect([getEditableStepIndex(run), run.player.now]).toEqual([0, millis(100)])
 })
 
 test('a story has a hundred stops at most, and says so', async () => {
@@ -166,16 +169,16 @@ test('a story has a hundred stops at most, and says so', async () => {
   if (stop === undefined) throw new Error('there is no stop')
   const scenario = { ...DEFAULT_SCENARIO, stops: Array.from({ length: 100 }, () => stop) }
   void run.open(scenario)
-  await port.answerAll()
-  addStop(run)
+  await port.respondToAll()
+  addTourStep(run)
   expect(stops()).toHaveLength(100)
-  expect(page.getState().notice?.text).toBe('A story has at most 100 stops. Delete one first.')
+  expect(uiStore.getState().toast?.text).toBe('A story has at most 100 stops. Delete one first.')
 })
 
 test('each question is sound as it begins', async () => {
   await addAt(100, '')
-  for (const question of Object.values(FIRST_QUESTIONS)) {
-    changeStop(run, 0, { question })
+  for (const question of Object.values(TOUR_QUESTION_TEMPLATES)) {
+    updateTourStep(run, 0, { question })
     expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
   }
 })

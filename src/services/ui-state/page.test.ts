@@ -5,12 +5,12 @@ import {
   isPresenting,
   isScreenBlank,
   openDialog,
-  page,
   startComparison,
   startPresenting,
   stopPresenting,
-  toggleBlank,
+  toggleBlankScreen,
   togglePresenting,
+  uiStore,
 } from './page.ts'
 
 afterEach(() => {
@@ -20,10 +20,10 @@ afterEach(() => {
 })
 
 test('the screen can be blank only in present mode', () => {
-  toggleBlank()
+  toggleBlankScreen()
   expect(isScreenBlank()).toBe(false)
   startPresenting()
-  toggleBlank()
+  toggleBlankScreen()
   expect([isPresenting(), isScreenBlank()]).toEqual([true, true])
   togglePresenting()
   expect([isPresenting(), isScreenBlank()]).toEqual([false, false])
@@ -32,11 +32,11 @@ test('the screen can be blank only in present mode', () => {
 test('subscribers never see a dialog that a comparison forbids', () => {
   openDialog('share')
   const seen = new Set<string | null>()
-  const unsubscribe = page.subscribe(({ dialog }) => seen.add(dialog))
+  const unsubscribe = uiStore.subscribe(({ dialog }) => seen.add(dialog))
   startComparison({})
   openDialog('find')
   openDialog('rules')
   unsubscribe()
   expect([...seen]).toEqual([null, 'rules'])
-  expect(page.getState().notice?.text).toMatch(/^First keep one/)
+  expect(uiStore.getState().toast?.text).toMatch(/^First keep one/)
 })

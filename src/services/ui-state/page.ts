@@ -2,23 +2,23 @@ import { useStore } from 'zustand'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { createState } from '../../engine/client/run/create-state.ts'
-import type { Edits } from '../../engine/client/run/edits.ts'
+import { createSafeStore } from '../../engine/client/run/create-state.ts'
+import type { EditHistory } from '../../engine/client/run/edits.ts'
 import { reloadPage } from './reload.ts'
 
 /** A sentence shown for a while, with at most one thing to do about it. */
-export interface Notice {
+export interface ToastMessage {
   readonly text: string
   readonly tone: 'plain' | 'bad'
   readonly action: { readonly label: string; readonly run: () => void } | null
 }
 
-export type Panel = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
-export type Dialog =
+export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
+export type DialogId =
   'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
 
 /** Describes a second run, shown beside the main run on the same clock. */
-export interface Comparison {
+export interface ComparisonOptions {
   /** Applied to the second run at the current time. */
   readonly act?: Intervention
   /** The second run's scenario. Defaults to the main run's. */
@@ -33,53 +33,53 @@ export interface Comparison {
   readonly before?: {
     /** Its initial scenario, as a single-line file. */
     readonly opened: string
-    readonly edits: Edits
+    readonly edits: EditHistory
     /** Where the comparison started. */
     readonly begun: ScenarioViewState
   }
 }
 
 /** How the current route is displayed. Every combination of the two fields is valid. */
-export interface Mode {
+export interface UiMode {
   /** `blank` is a presentation whose screen is temporarily black. */
   readonly display: 'normal' | 'presenting' | 'blank'
-  readonly comparison: Comparison | null
+  readonly comparison: ComparisonOptions | null
 }
 
 /** UI state that is independent of any run. Invariant: `mode` allows `dialog`. */
-export interface PageState {
-  readonly mode: Mode
-  readonly panel: Panel
-  readonly dialog: Dialog
-  readonly notice: Notice | null
+export interface UiState {
+  readonly mode: UiMode
+  readonly panel: SidePanelId
+  readonly dialog: DialogId
+  readonly toast: ToastMessage | null
 }
 
-const store = createState<PageState>({
+const store = createSafeStore<UiState>({
   mode: { display: 'normal', comparison: null },
   panel: 'happened',
   dialog: null,
-  notice: null,
+  toast: null,
 })
 
 /** The UI state, read-only. Only the actions in this module change it. */
-export const page: Omit<typeof store, 'setState'> = store
+export const uiStore: Omit<typeof store, 'setState'> = store
 
 /** Also true while the screen is blank. Call it directly, or pass it to `usePage`. */
-export const isPresenting = ({ mode } = page.getState()): boolean => mode.display !== 'normal'
+export const isPresenting = ({ mode } = uiStore.getState()): boolean => mode.display !== 'normal'
 
 /** Whether the presenter has turned the screen black. Call it directly, or pass it to `usePage`. */
-export const isScreenBlank = ({ mode } = page.getState()): boolean => mode.display === 'blank'
+export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.display === 'blank'
 
 /** Returns null while a single run is shown. Call it directly, or pass it to `usePage`. */
-export const activeComparison = ({ mode } = page.getState()): Comparison | null => mode.comparison
+export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
 
 /** All other dialogs would replace, share or edit the main scenario, which a comparison holds fixed. */
-const COMPARISON_DIALOGS: readonly Dialog[] = [null, 'settings', 'rules', 'picture', 'keys']
+const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'picture', 'keys']
 
-const allowsDialog = ({ comparison }: Mode, dialog: Dialog): boolean =>
+const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
   comparison === null || COMPARISON_DIALOGS.includes(dialog)
 
-function changeMode(change: Partial<Mode>): void {
+function changeMode(change: Partial<UiMode>): void {
   const { mode: previous, dialog } = store.getState()
   const mode = { ...previous, ...change }
   store.setState({ mode, dialog: allowsDialog(mode, dialog) ? dialog : null })
@@ -95,42 +95,46 @@ export const stopPresenting = (): void => changeMode({ display: 'normal' })
 export const togglePresenting = (): void => (isPresenting() ? stopPresenting() : startPresenting())
 
 /** Turns the screen black, or restores it. Does nothing outside present mode. */
-export function toggleBlank(): void {
+export function toggleBlankScreen(): void {
   if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
 }
 
 /** Shows a second run, and closes any dialog that a comparison does not allow. */
-export const startComparison = (comparison: Comparison): void => changeMode({ comparison })
+export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })
 
 /** Returns to a single run. */
 export const endComparison = (): void => changeMode({ comparison: null })
 
 /** Replaces the open dialog. If the mode does not allow the new one, a toast explains why. */
-export function openDialog(dialog: Dialog): void {
+export function openDialog(dialog: DialogId): void {
   if (allowsDialog(store.getState().mode, dialog)) store.setState({ dialog })
-  else say('First keep one of the two, or close them.')
+  else showToast('First keep one of the two, or close them.')
 }
 
 /** Closes the open dialog, if any. */
 export const closeDialog = (): void => store.setState({ dialog: null })
 
 /** Selects a tab of the side panel. */
-export const openPanel = (panel: Panel): void => store.setState({ panel })
+export const openPanel = (panel: SidePanelId): void => store.setState({ panel })
 
 /** Replaces the toast; null dismisses it. */
-export const setNotice = (notice: Notice | null): void => store.setState({ notice })
+export const setToast = (toast: ToastMessage | null): void => store.setState({ toast })
 
-export function usePage<T>(selector: (state: PageState) => T): T {
-  return useStore(page, selector)
+export function useUiState<T>(selector: (state: UiState) => T): T {
+  return useStore(uiStore, selector)
 }
 
-export function say(text: string, tone: Notice['tone'] = 'plain', action: Notice['action'] = null): void {
-  setNotice({ text, tone, action })
+export function showToast(
+  text: string,
+  tone: ToastMessage['tone'] = 'plain',
+  action: ToastMessage['action'] = null,
+): void {
+  setToast({ text, tone, action })
 }
 
 /** A part of the page that is loaded only when wanted did not come: a bad network, or a new version in its place. */
-export function sayMissing(): void {
-  say('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
+export function notifyChunkLoadError(): void {
+  showToast('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
     label: 'Reload',
     run: reloadPage,
   })

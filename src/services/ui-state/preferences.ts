@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { lasting } from '../storage/safe-storage.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
 
 type Theme = 'system' | 'light' | 'dark'
 
@@ -11,10 +11,10 @@ interface Preferences {
   readonly singleKeys: boolean
 }
 
-const THEME = 'whitewater.theme'
-const SINGLE_KEYS = 'whitewater.single-keys'
+const THEME_KEY = 'whitewater.theme'
+const SINGLE_KEYS_KEY = 'whitewater.single-keys'
 
-export const preferences = createStore<Preferences>()(() => ({
+export const preferencesStore = createStore<Preferences>()(() => ({
   theme: 'system',
   dark: false,
   singleKeys: true,
@@ -24,52 +24,53 @@ const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)')
 const hasContrastTheme = () => matchMedia('(forced-colors: active)')
 
 /** Gives the page a theme, by default the one that was chosen before. Returns whether it is dark. */
-export function showTheme(theme = chosen().theme): boolean {
+export function applyTheme(theme = loadPreferences().theme): boolean {
   // A contrast theme brings its own ground, which only the system knows.
-  const isSystems = theme === 'system' || hasContrastTheme().matches
-  const dark = isSystems ? systemIsDark().matches : theme === 'dark'
+  const followsSystem = theme === 'system' || hasContrastTheme().matches
+  const dark = followsSystem ? systemIsDark().matches : theme === 'dark'
   document.documentElement.dataset['theme'] = dark ? 'dark' : 'light'
   return dark
 }
 
 /** Takes up what was chosen before, and follows the system where nothing was. Called once. */
-export function followPreferences(): void {
+export function initPreferences(): void {
   const update = () => {
-    const dark = showTheme(preferences.getState().theme)
-    if (dark !== preferences.getState().dark) preferences.setState({ dark })
+    const dark = applyTheme(preferencesStore.getState().theme)
+    if (dark !== preferencesStore.getState().dark) preferencesStore.setState({ dark })
   }
   for (const query of [systemIsDark(), hasContrastTheme()]) query.addEventListener('change', update)
-  preferences.subscribe(update)
+  preferencesStore.subscribe(update)
   // Another tab may choose, too.
   addEventListener('storage', ({ key }) => {
-    if (key === THEME || key === SINGLE_KEYS || key === null) preferences.setState(chosen())
+    if (key === THEME_KEY || key === SINGLE_KEYS_KEY || key === null)
+      preferencesStore.setState(loadPreferences())
   })
-  preferences.setState(chosen())
+  preferencesStore.setState(loadPreferences())
 }
 
-function chosen(): Pick<Preferences, 'theme' | 'singleKeys'> {
-  const theme = lasting.get(THEME)
+function loadPreferences(): Pick<Preferences, 'theme' | 'singleKeys'> {
+  const theme = safeLocalStorage.get(THEME_KEY)
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : 'system',
-    singleKeys: lasting.get(SINGLE_KEYS) !== 'off',
+    singleKeys: safeLocalStorage.get(SINGLE_KEYS_KEY) !== 'off',
   }
 }
 
 function setTheme(theme: Theme): void {
-  if (theme === 'system') lasting.remove(THEME)
-  else lasting.set(THEME, theme)
-  preferences.setState({ theme })
+  if (theme === 'system') safeLocalStorage.remove(THEME_KEY)
+  else safeLocalStorage.set(THEME_KEY, theme)
+  preferencesStore.setState({ theme })
 }
 
 /** To the other theme; to follow the system again where that is the system's. */
 export function toggleTheme(): void {
-  const wanted = preferences.getState().dark ? 'light' : 'dark'
-  const systems = systemIsDark().matches ? 'dark' : 'light'
-  setTheme(wanted === systems ? 'system' : wanted)
+  const wanted = preferencesStore.getState().dark ? 'light' : 'dark'
+  const systemTheme = systemIsDark().matches ? 'dark' : 'light'
+  setTheme(wanted === systemTheme ? 'system' : wanted)
 }
 
-export function setSingleKeys(singleKeys: boolean): void {
-  if (singleKeys) lasting.remove(SINGLE_KEYS)
-  else lasting.set(SINGLE_KEYS, 'off')
-  preferences.setState({ singleKeys })
+export function setSingleKeyShortcuts(singleKeys: boolean): void {
+  if (singleKeys) safeLocalStorage.remove(SINGLE_KEYS_KEY)
+  else safeLocalStorage.set(SINGLE_KEYS_KEY, 'off')
+  preferencesStore.setState({ singleKeys })
 }

@@ -1,8 +1,8 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { isSingleKey } from '../../services/commands/keys.ts'
-import { say } from '../../services/ui-state/page.ts'
-import { preferences } from '../../services/ui-state/preferences.ts'
+import { isSingleKeyShortcut } from '../../services/commands/keys.ts'
+import { showToast } from '../../services/ui-state/page.ts'
+import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import './kit.css'
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
@@ -35,11 +35,11 @@ export function Button({
   ...rest
 }: ButtonProps) {
   const classes = ['button', look, small ? 'small' : '', label === undefined ? '' : 'icon', className ?? '']
-  const singleKeys = useStore(preferences, (state) => state.singleKeys)
-  const isOff = !singleKeys && isSingleKey(hotkey ?? '')
+  const singleKeys = useStore(preferencesStore, (state) => state.singleKeys)
+  const isOff = !singleKeys && isSingleKeyShortcut(hotkey ?? '')
   const hint = isOff ? undefined : hotkey
   const title = label === undefined ? rest.title : hint === undefined ? label : `${label} (${hint})`
-  const tell = whyNot === null ? undefined : () => say(whyNot)
+  const tell = whyNot === null ? undefined : () => showToast(whyNot)
   return (
     <button
       type="button"

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { acceptDrops } from '../../services/persistence/drops.ts'
+import { listenForFileDrops } from '../../services/persistence/drops.ts'
 import './drop-zone.css'
 
 interface Props {
@@ -13,7 +13,7 @@ export function DropZone({ text, onFile }: Props) {
   const [above, setAbove] = useState(false)
   const open = useRef(onFile)
   open.current = onFile
-  useEffect(() => acceptDrops((file) => open.current(file), setAbove), [])
+  useEffect(() => listenForFileDrops((file) => open.current(file), setAbove), [])
   if (!above) return null
   return (
     <div className="drop-zone">

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { page, type Notice as Said, setNotice, usePage } from '../../services/ui-state/page.ts'
+import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../services/ui-state/page.ts'
 import { Button } from './Button.tsx'
 import './notice.css'
 
@@ -8,11 +8,11 @@ const STAYS_MS = 6000
 /** How often to retry dismissing a toast that is hovered or focused. */
 const LINGERS_MS = 1500
 
-const dismiss = () => setNotice(null)
+const dismiss = () => setToast(null)
 
 /** Displays the current toast. It disappears after a few seconds unless it is an error, hovered or focused. */
 export function Notice() {
-  const notice = usePage((state) => state.notice)
+  const notice = useUiState((state) => state.toast)
   // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="notice-place" role="status" aria-live="polite">
@@ -28,7 +28,7 @@ function Toast({ notice }: { notice: Said }) {
     if (bad) return
     const leave = () => {
       if (box.current?.matches(':hover, :focus-within')) timer = setTimeout(leave, LINGERS_MS)
-      else if (page.getState().notice === notice) dismiss()
+      else if (uiStore.getState().toast === notice) dismiss()
     }
     let timer = setTimeout(leave, STAYS_MS)
     return () => clearTimeout(timer)

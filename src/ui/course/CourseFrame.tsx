@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react'
 import {
-  BOARD_ADDRESS,
-  COURSE_ADDRESS,
-  LECTURES_ADDRESS,
-  TRACE_ADDRESS,
+  BOARD_URL_FRAGMENT,
+  COURSE_URL_FRAGMENT,
+  LECTURES_URL_FRAGMENT,
+  TRACE_URL_FRAGMENT,
 } from '../../services/routing/routes.ts'
 import { Notice } from '../components/Notice.tsx'
 import './learn.css'
 
 const PARTS = {
-  Lessons: COURSE_ADDRESS,
-  Challenges: `${COURSE_ADDRESS}/challenges`,
-  Lectures: LECTURES_ADDRESS,
-  'Log board': BOARD_ADDRESS,
-  'Check your own Raft': TRACE_ADDRESS,
+  Lessons: COURSE_URL_FRAGMENT,
+  Challenges: `${COURSE_URL_FRAGMENT}/challenges`,
+  Lectures: LECTURES_URL_FRAGMENT,
+  'Log board': BOARD_URL_FRAGMENT,
+  'Check your own Raft': TRACE_URL_FRAGMENT,
 } as const
 
 /**

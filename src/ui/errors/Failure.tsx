@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { pause } from '../../services/actions/navigate.ts'
-import { openFresh } from '../../services/persistence/current.ts'
-import { rescue } from '../../services/persistence/files.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { openDefaultScenario } from '../../services/persistence/current.ts'
+import { downloadRecoveryFile } from '../../services/persistence/files.ts'
 import { currentRoute } from '../../services/routing/navigation.ts'
 import { isChunkLoadError } from '../../services/ui-state/faults.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -16,7 +16,7 @@ export function Failure({ message }: { message: string }) {
   const run = useRun()
   // A lesson's scenario cannot be replaced with a new cluster.
   const isLesson = currentRoute().kind === 'lesson'
-  useEffect(() => pause(run), [run])
+  useEffect(() => pausePlayback(run), [run])
   // Restarting cannot help, because the browser remembers a failed import.
   if (isChunkLoadError(message))
     return (
@@ -36,7 +36,7 @@ export function Failure({ message }: { message: string }) {
         <button type="button" className="button primary" onClick={() => run.restart()}>
           Start it again here
         </button>
-        <button type="button" className="button" onClick={() => rescue(run)}>
+        <button type="button" className="button" onClick={() => downloadRecoveryFile(run)}>
           Save the scenario
         </button>
         {!isLesson && (
@@ -45,7 +45,7 @@ export function Failure({ message }: { message: string }) {
             className="button"
             onClick={() => {
               run.restart()
-              void openFresh(run)
+              void openDefaultScenario(run)
             }}
           >
             Open a fresh cluster

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense } from 'react'
-import { sayFault } from '../../services/ui-state/faults.ts'
+import { notifyUnexpectedError } from '../../services/ui-state/faults.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { Guard } from './Guard.tsx'
 
@@ -13,7 +13,7 @@ interface Props {
 export function Part({ children, onMissing }: Props) {
   const run = useRun()
   const tell = (error: unknown) => {
-    sayFault(run, error)
+    notifyUnexpectedError(run, error)
     onMissing?.()
   }
   return (

@@ -6,8 +6,8 @@ import {
   type UiCommand,
 } from '../../services/commands/command.ts'
 import { CORE_COMMANDS } from '../../services/commands/core-commands.ts'
-import { formatShortcut, isSingleKey, type Shortcut } from '../../services/commands/keys.ts'
-import { preferences } from '../../services/ui-state/preferences.ts'
+import { formatShortcut, isSingleKeyShortcut, type Shortcut } from '../../services/commands/keys.ts'
+import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { registeredFeatures } from './registry.ts'
 
 /** Returns the core commands, followed by those of the registered features. */
@@ -43,7 +43,7 @@ export function executeCommand(run: Run, id: CommandId): void {
 
 /** Runs a shortcut's command. Returns whether the current view has one, even if it is disabled right now. */
 export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
-  if (isSingleKey(shortcut) && !preferences.getState().singleKeys) return false
+  if (isSingleKeyShortcut(shortcut) && !preferencesStore.getState().singleKeys) return false
   return runFirstEnabled(run, ({ keys = [] }) => keys.includes(shortcut), shortcut)
 }
 

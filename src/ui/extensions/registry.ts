@@ -10,13 +10,13 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import type { UiCommand } from '../../services/commands/command.ts'
-import type { Comparison, Dialog, Panel } from '../../services/ui-state/page.ts'
+import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/page.ts'
 
 /** What one feature adds to the shared UI. */
 export interface Feature {
   /** Rows for the command table. Their buttons, shortcuts and help exist only while the feature is registered. */
   readonly commands?: readonly UiCommand[]
-  readonly dialogs?: { readonly [Id in NonNullable<Dialog>]?: ComponentType }
+  readonly dialogs?: { readonly [Id in NonNullable<DialogId>]?: ComponentType }
   /** Extra tabs in the side panel of a simulation. */
   readonly panels?: readonly PanelDefinition[]
   readonly slots?: { readonly [Name in keyof SlotProps]?: ComponentType<SlotProps[Name]> }
@@ -31,7 +31,7 @@ export interface Feature {
 /** The places where features can render, each with the props that it passes. `object` means no props. */
 export interface SlotProps {
   /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
-  comparisonView: { whatIf: Comparison; onExplore: ((scenario: Scenario) => void) | null }
+  comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
   /** Replaces the workspace in present mode. `endAction` is offered after the tour's last step. */
   presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */
@@ -54,7 +54,7 @@ export interface SlotProps {
 
 /** A tab of the side panel. */
 export interface PanelDefinition {
-  readonly id: Panel
+  readonly id: SidePanelId
   readonly label: string
   /** Replaces the label where space is tight. */
   readonly short?: string

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
-import { pacedOf } from '../../engine/client/run/paced.ts'
+import { getThrottledRunStores } from '../../engine/client/run/paced.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 
@@ -21,10 +21,10 @@ type Select<T> = (state: RunState) => T
 
 /** Selects a value from the current run's state and re-renders when it changes. */
 export function useRunState<T>(selector: Select<T>): T {
-  return useStore(pacedOf(useRun()).live, selector)
+  return useStore(getThrottledRunStores(useRun()).live, selector)
 }
 
 /** Like `useRunState`, but delivers new frames at most ten times per second. Use it for text and tables. */
 export function useCalm<T>(selector: Select<T>): T {
-  return useStore(pacedOf(useRun()).throttled, selector)
+  return useStore(getThrottledRunStores(useRun()).throttled, selector)
 }

@@ -1,29 +1,35 @@
 import { useStore } from 'zustand'
-import { isAtStop, isAway, placeIn, type Tour, tourOf } from '../../services/tour/tour.ts'
+import {
+  getCurrentTourIndex,
+  getTourStore,
+  isAtTourStep,
+  isTourSuspended,
+  type Tour,
+} from '../../services/tour/tour.ts'
 import { useRun, useRunState } from './run-context.ts'
 
 /** Selects a value from the current run's tour state and re-renders when it changes. */
 export function useTour<T>(selector: (tour: Tour) => T): T {
-  return useStore(tourOf(useRun()), selector)
+  return useStore(getTourStore(useRun()), selector)
 }
 
 /** Whether the playhead is at the tour's current step rather than elsewhere in the run. */
 export function useIsAtStop(): boolean {
   const run = useRun()
   const tour = useTour((now) => now)
-  return useRunState(() => isAtStop(run, tour))
+  return useRunState(() => isAtTourStep(run, tour))
 }
 
 /** Whether the tour is suspended because the user has edited its scenario. */
 export function useIsAway(): boolean {
   const run = useRun()
   const tour = useTour((now) => now)
-  return useRunState(() => isAway(run, tour))
+  return useRunState(() => isTourSuspended(run, tour))
 }
 
 /** Returns the 0-based index of the tour step that the playhead has reached, or -1 before the first. */
 export function usePlace(): number {
   const run = useRun()
   const tour = useTour((now) => now)
-  return useRunState(() => placeIn(run, tour))
+  return useRunState(() => getCurrentTourIndex(run, tour))
 }

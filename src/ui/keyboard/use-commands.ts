@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { CommandScope } from '../../services/commands/command.ts'
-import { shortcutOf } from '../../services/commands/keys.ts'
-import { type Dialog, isScreenBlank, page } from '../../services/ui-state/page.ts'
+import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
+import { type DialogId, isScreenBlank, uiStore } from '../../services/ui-state/page.ts'
 import { isFocusClicked } from '../components/focus.ts'
 import { activateCommandScope, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -22,7 +22,7 @@ export function useCommands({ target, focusOwnsKey, ...scope }: Options = {}): v
   useLayoutEffect(() => activateCommandScope(scope))
   useLayoutEffect(() => {
     const dispatch = (event: KeyboardEvent) => {
-      const shortcut = shortcutOf(event)
+      const shortcut = shortcutFromKeyEvent(event)
       if (shortcut !== null && executeShortcut(run, shortcut)) event.preventDefault()
     }
     const onKeyDown = (event: KeyboardEvent) => {
@@ -44,9 +44,9 @@ export function useCommands({ target, focusOwnsKey, ...scope }: Options = {}): v
   }, [run, focusOwnsKey])
 }
 
-const NON_MODAL: readonly Dialog[] = [null, 'settings', 'rules', 'find', 'stops']
+const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'find', 'stops']
 
-const isModalOpen = (): boolean => !NON_MODAL.includes(page.getState().dialog)
+const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
 
 /** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */
 export const isKeyWithin = ({ target }: KeyboardEvent, selector: string): boolean =>

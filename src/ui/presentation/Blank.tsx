@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { pause, setPlaying } from '../../services/actions/navigate.ts'
-import { toggleBlank } from '../../services/ui-state/page.ts'
+import { pausePlayback, setPlaying } from '../../services/actions/navigate.ts'
+import { toggleBlankScreen } from '../../services/ui-state/page.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 /** Blacks out the screen and pauses playback until the next key press or click. */
@@ -8,11 +8,11 @@ export function Blank() {
   const run = useRun()
   useEffect(() => {
     const { playing } = run.state.getState()
-    pause(run)
+    pausePlayback(run)
     const leave = (event: Event) => {
       event.preventDefault()
       event.stopImmediatePropagation()
-      toggleBlank()
+      toggleBlankScreen()
     }
     addEventListener('keydown', leave, true)
     return () => {
@@ -26,7 +26,7 @@ export function Blank() {
       className="hall-blank"
       aria-label="Show the screen again"
       ref={(button) => button?.focus()}
-      onClick={toggleBlank}
+      onClick={toggleBlankScreen}
     />
   )
 }

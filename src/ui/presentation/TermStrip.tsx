@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { goToTime, stepEvent } from '../../services/actions/navigate.ts'
+import { seekToTime, stepByEvent } from '../../services/actions/navigate.ts'
 import type { Tour } from '../../services/tour/tour.ts'
 import { ServerStatusIndex } from '../cluster/timeline/condition-index.ts'
 import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'
@@ -33,7 +33,7 @@ export function TermStrip() {
   const pull = ({ clientX, buttons, currentTarget }: React.PointerEvent<HTMLElement>) => {
     if (buttons !== 1) return
     const { left, width } = currentTarget.getBoundingClientRect()
-    goToTime(run, Math.max(0, Math.min(1, (clientX - left) / width)) * until)
+    seekToTime(run, Math.max(0, Math.min(1, (clientX - left) / width)) * until)
   }
   return (
     <div
@@ -66,7 +66,7 @@ export function TermStrip() {
 }
 
 /** Returns the time of the tour's latest step in µs, or 0 if there is no tour. */
-const lastMoment = ({ legs }: Tour): number => Math.max(0, ...legs.map(({ stop }) => stop.at))
+const lastMoment = ({ entries }: Tour): number => Math.max(0, ...entries.map(({ step }) => step.at))
 
 /** Grows the duration by factors of 1.5 until it includes `now`, so that the strip rarely rescales. */
 function untilOf(planned: number, now: number): number {
@@ -88,5 +88,5 @@ function step(run: Run, event: React.KeyboardEvent): void {
   if (by === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  stepEvent(run, by === 1 ? 1 : -1)
+  stepByEvent(run, by === 1 ? 1 : -1)
 }

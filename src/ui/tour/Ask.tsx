@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'
-import { choose, rightServers } from '../../services/tour/questions.ts'
+import { chooseTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
 import { serverName } from '../components/format.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
@@ -40,7 +40,7 @@ function Options({ question: { options, right } }: { question: TourQuestion & { 
             aria-pressed={chosen === i}
             data-right={isAnswered && right === i ? '' : undefined}
             disabled={isAnswered}
-            onClick={() => choose(run, i)}
+            onClick={() => chooseTourAnswer(run, i)}
           >
             {isAnswered && right === i && <Check aria-label="Right:" />}
             {text}
@@ -89,7 +89,7 @@ function Servers({ isOne }: { isOne: boolean }) {
             aria-pressed={chosen.includes(i + 1)}
             disabled={state === 'down'}
             title={state === 'down' ? `${serverName(i + 1)} is down` : undefined}
-            onClick={() => choose(run, i + 1)}
+            onClick={() => chooseTourAnswer(run, i + 1)}
           >
             {serverName(i + 1)}
           </button>
@@ -111,7 +111,7 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
       aria-label="Your answer"
       disabled={isAnswered}
       value={chosen ?? ''}
-      onChange={(event) => event.target.value !== '' && choose(run, Number(event.target.value))}
+      onChange={(event) => event.target.value !== '' && chooseTourAnswer(run, Number(event.target.value))}
     />
   )
 }
@@ -150,7 +150,7 @@ function Candidacies() {
 }
 
 function RightServers() {
-  const right = useTour(rightServers) ?? []
+  const right = useTour(getCorrectAnswerServers) ?? []
   return (
     <p className="ask-how">
       <Check aria-hidden="true" />{' '}

@@ -6,8 +6,8 @@ import { type Onward, Ways } from './Ways.tsx'
 
 /** Shows the current step's content above the navigation buttons. */
 export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () => void }) {
-  const isTravelling = useTour((tour) => tour.isTravelling)
-  const isAwaited = useTour((tour) => tour.isAwaited)
+  const isTravelling = useTour((tour) => tour.isAnimating)
+  const isAwaited = useTour((tour) => tour.isSeeking)
   return (
     <section className="stop" aria-label="This stop">
       <div className="stop-words" aria-live="polite" data-travelling={isTravelling ? '' : undefined}>

@@ -4,7 +4,7 @@ import { Marked } from './Marked.tsx'
 
 /** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
 export function StopWords() {
-  const stop = useTour((tour) => tour.legs[tour.index]?.stop)
+  const stop = useTour((tour) => tour.entries[tour.index]?.step)
   const isAnswered = useTour((tour) => tour.isAnswered)
   if (stop === undefined) return null
   const { text, question } = stop

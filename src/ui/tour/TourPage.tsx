@@ -1,11 +1,17 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { useEffect } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { presentScenario } from '../../engine/client/run/current-view.ts'
+import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
-import { handoutAddress } from '../../services/routing/routes.ts'
-import { forward } from '../../services/tour/questions.ts'
-import { type ActWithScenes, actIn, comeBack, go, jumpTo } from '../../services/tour/tour.ts'
+import { handoutUrlFragment } from '../../services/routing/routes.ts'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import {
+  getCurrentTourPart,
+  jumpToTourStep,
+  returnToTourStep,
+  stepTour,
+  type TourPartWithScenes,
+} from '../../services/tour/tour.ts'
 import { endComparison } from '../../services/ui-state/page.ts'
 import { LogMatrix } from '../cluster/logs/Logs.tsx'
 import { ClusterStage } from '../cluster/stage/Stage.tsx'
@@ -29,7 +35,7 @@ import './lesson.css'
 
 interface Props {
   /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */
-  readonly acts: readonly ActWithScenes[]
+  readonly acts: readonly TourPartWithScenes[]
   /** The step to start at. This and the step passed to `onStepChange` are 1-based. */
   readonly stop: number
   readonly onStop: (stop: number, isLast: boolean) => void
@@ -60,7 +66,7 @@ export function TourPage(props: Props) {
 function Open(props: OpenProps) {
   const { onStop, onward } = props
   const index = useTour((tour) => tour.index)
-  const count = useTour((tour) => tour.legs.length)
+  const count = useTour((tour) => tour.entries.length)
   useEffect(() => {
     // Do not carry over a comparison from another page.
     endComparison()
@@ -81,26 +87,26 @@ function Open(props: OpenProps) {
 const LESSON_COMMANDS = {
   only: ['presentation.toggle', 'dialog.join', 'dialog.picture'],
   bindings: [
-    { id: 'tour.next', run: forward },
-    { id: 'tour.back', run: (run) => go(run, -1) },
-    { id: 'tour.goToStop', run: (run, digit) => void jumpTo(run, Number(digit) - 1) },
+    { id: 'tour.next', run: revealAnswerOrAdvanceTour },
+    { id: 'tour.back', run: (run) => stepTour(run, -1) },
+    { id: 'tour.goToStop', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
   ],
   focusOwnsKey: (event) => pressesButton(event) || isKeyWithin(event, 'input, [role=slider]'),
 } satisfies Parameters<typeof useCommands>[0]
 
 function Desk({ home, onward, onExplore }: OpenProps) {
-  const title = useTour((tour) => actIn(tour).title)
+  const title = useTour((tour) => getCurrentTourPart(tour).title)
   const index = useTour((tour) => tour.index)
-  const count = useTour((tour) => tour.legs.length)
-  const shows = useTour((tour) => tour.legs[tour.index]?.stop.shows ?? NOTHING)
+  const count = useTour((tour) => tour.entries.length)
+  const shows = useTour((tour) => tour.entries[tour.index]?.step.shows ?? NOTHING)
   const run = useRun()
   useCommands(LESSON_COMMANDS)
   // Discard any edits that were made in present mode.
   const isAway = useIsAway()
   useEffect(() => {
-    if (isAway) void comeBack(run)
+    if (isAway) void returnToTourStep(run)
   }, [run, isAway])
-  const takeOver = () => onExplore({ ...presentScenario(run), stops: [] })
+  const takeOver = () => onExplore({ ...getCurrentScenario(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
       <header className="lesson-head">
@@ -120,7 +126,7 @@ function Desk({ home, onward, onExplore }: OpenProps) {
           look="quiet"
           className="lesson-print"
           label="Print as a hand-out"
-          onClick={() => navigate(handoutAddress(currentFragment()))}
+          onClick={() => navigate(handoutUrlFragment(currentFragment()))}
         >
           <Printer aria-hidden="true" />
         </Button>

@@ -1,6 +1,6 @@
 import { ChevronLeft } from 'lucide-react'
-import { forward } from '../../services/tour/questions.ts'
-import { go, jumpTo, type Tour } from '../../services/tour/tour.ts'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import { jumpToTourStep, stepTour, type Tour } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useIsAtStop, usePlace, useTour } from '../hooks/use-tour.ts'
@@ -17,13 +17,17 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
   const run = useRun()
   const place = usePlace()
   const isAtStop = useIsAtStop()
-  const count = useTour((tour) => tour.legs.length)
-  const isTravelling = useTour((tour) => tour.isTravelling)
+  const count = useTour((tour) => tour.entries.length)
+  const isTravelling = useTour((tour) => tour.isAnimating)
   const way = useWayOn()
   const isOver = place === count - 1 && !isTravelling && way === 'Next'
   return (
     <div className="stop-ways">
-      <Button look="quiet" disabled={place < 0 || (place === 0 && isAtStop)} onClick={() => go(run, -1)}>
+      <Button
+        look="quiet"
+        disabled={place < 0 || (place === 0 && isAtStop)}
+        onClick={() => stepTour(run, -1)}
+      >
         <ChevronLeft aria-hidden="true" /> Back
       </Button>
       <ol className="stop-dots" aria-label="Stops">
@@ -34,7 +38,7 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
               aria-label={`Stop ${i + 1}`}
               aria-current={i === place ? 'step' : undefined}
               data-past={i < place ? '' : undefined}
-              onClick={() => void jumpTo(run, i)}
+              onClick={() => void jumpToTourStep(run, i)}
             />
           </li>
         ))}
@@ -47,7 +51,7 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
           </Button>
         )
       ) : (
-        <Button look="primary" onClick={() => forward(run)} hotkey={hotkey}>
+        <Button look="primary" onClick={() => revealAnswerOrAdvanceTour(run)} hotkey={hotkey}>
           {way}
         </Button>
       )}
@@ -61,9 +65,9 @@ export function useWayOn(): string {
   return useTour((tour) => wayOn(tour, isAtStop))
 }
 
-function wayOn({ legs, index, isTravelling, isAnswered, chosen }: Tour, isAtStop: boolean): string {
-  const question = legs[index]?.stop.question ?? null
-  if (isTravelling) return 'Skip ahead'
+function wayOn({ entries, index, isAnimating, isAnswered, chosen }: Tour, isAtStop: boolean): string {
+  const question = entries[index]?.step.question ?? null
+  if (isAnimating) return 'Skip ahead'
   if (!isAtStop || question === null) return 'Next'
   if (question.kind === 'do') return question.button
   if (isAnswered) return 'Next'

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { openAnother } from '../../services/persistence/current.ts'
+import { openScenario } from '../../services/persistence/current.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
@@ -16,6 +16,6 @@ export function useExplore(): (scenario: Scenario) => void {
   return (scenario) => {
     excursion.setState({ from: currentFragment() })
     navigate('#/')
-    void openAnother(own, scenario)
+    void openScenario(own, scenario)
   }
 }

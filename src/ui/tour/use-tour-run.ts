@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../engine/client/run/run.ts'
-import { pause } from '../../services/actions/navigate.ts'
-import { type ActWithScenes, startTour } from '../../services/tour/tour.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { startTour, type TourPartWithScenes } from '../../services/tour/tour.ts'
 
 /** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
-export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | null {
+export function useTourRun(acts: readonly TourPartWithScenes[], stop: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the tour.
   const [first] = useState(stop)
@@ -12,7 +12,7 @@ export function useTourRun(acts: readonly ActWithScenes[], stop: number): Run | 
     const scene = acts.flatMap(({ scenes }) => scenes)[0]
     if (scene === undefined) return
     const made = new Run(scene)
-    pause(made)
+    pausePlayback(made)
     made.player.start()
     made.start()
     void startTour(made, acts, first - 1)

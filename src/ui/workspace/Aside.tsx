@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { openPanel, type Panel, usePage } from '../../services/ui-state/page.ts'
+import { openPanel, type SidePanelId, useUiState } from '../../services/ui-state/page.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
 import { ScreenReaderAnnouncer } from '../cluster/events/Announcer.tsx'
 import { EventListPanel } from '../cluster/events/WhatHappened.tsx'
@@ -53,11 +53,11 @@ export const Aside = ({ panels = simulationPanels() }: { panels?: PanelList }) =
 )
 
 function Panels({ panels }: { panels: PanelList }) {
-  const wanted = usePage((state) => state.panel)
+  const wanted = useUiState((state) => state.panel)
   const selected = useCalm((state) => (state.selection?.kind === 'server' ? state.selection.server : null))
   const hasBegun = useCalm(({ frame }) => frame !== null && frame.events > 0)
   const alarm = useCalm(({ frame }) => frame && alarmAt(frame))
-  const tabs = panels.map((panel): Tab<Panel> => {
+  const tabs = panels.map((panel): Tab<SidePanelId> => {
     if (panel.id === 'server' && selected !== null)
       return { ...panel, label: `Server ${serverName(selected)}`, short: serverName(selected) }
     return panel.id === 'safety' ? { ...panel, alarm: alarm ?? undefined } : panel

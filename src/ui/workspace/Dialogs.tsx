@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { closeDialog, usePage } from '../../services/ui-state/page.ts'
+import { closeDialog, useUiState } from '../../services/ui-state/page.ts'
 import { DropZone } from '../components/DropZone.tsx'
 import { Part } from '../errors/Part.tsx'
 import { registeredFeatures } from '../extensions/registry.ts'
@@ -23,7 +23,7 @@ export function Dialogs() {
  * throws.
  */
 export function OpenDialog() {
-  const dialog = usePage((state) => state.dialog)
+  const dialog = useUiState((state) => state.dialog)
   const Shown = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
   return (
     <Part key={dialog} onMissing={closeDialog}>

@@ -4,7 +4,7 @@ import {
   endComparison,
   isPresenting,
   stopPresenting,
-  usePage,
+  useUiState,
 } from '../../services/ui-state/page.ts'
 import { Part } from '../errors/Part.tsx'
 import { isSlotFilled, Slot, type SlotProps } from '../extensions/registry.ts'
@@ -13,8 +13,8 @@ type Props = SlotProps['presentationView'] & Pick<SlotProps['comparisonView'], '
 
 /** Shows the view that a feature registered for the current mode, or `children` in normal mode. */
 export function Workspace({ onward, onExplore, children }: PropsWithChildren<Props>) {
-  const comparison = usePage(activeComparison)
-  const presenting = usePage(isPresenting)
+  const comparison = useUiState(activeComparison)
+  const presenting = useUiState(isPresenting)
   useEffect(() => {
     // A link can request a comparison even if no feature displays it.
     if (comparison !== null && !isSlotFilled('comparisonView')) endComparison()

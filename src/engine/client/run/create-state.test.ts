@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
-import { createState } from './create-state.ts'
-import { report } from './report.ts'
+import { createSafeStore } from './create-state.ts'
+import { reportErrorOnce } from './report.ts'
 
-vi.mock(import('./report.ts'), () => ({ report: vi.fn() }))
+vi.mock(import('./report.ts'), () => ({ reportErrorOnce: vi.fn() }))
 
 test('a listener that throws stops neither the others nor the change', () => {
-  const state = createState({ count: 0 })
+  const state = createSafeStore({ count: 0 })
   const seen: number[] = []
   const fault = new Error('a planted fault')
   state.subscribe(() => {
@@ -17,5 +17,5 @@ test('a listener that throws stops neither the others nor the change', () => {
   state.setState({ count: 2 })
   expect(seen).toEqual([0, 1])
   expect(state.getState().count).toBe(2)
-  expect(report).toHaveBeenCalledWith(fault)
+  expect(reportErrorOnce).toHaveBeenCalledWith(fault)
 })

@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { report } from './report.ts'
+import { reportErrorOnce } from './report.ts'
 
 /** A store in which a listener that throws stops neither the other listeners nor the code that made the change. */
-export function createState<T>(initial: T): StoreApi<T> {
+export function createSafeStore<T>(initial: T): StoreApi<T> {
   const store = createStore<T>()(() => initial)
   return {
     ...store,
@@ -11,7 +11,7 @@ export function createState<T>(initial: T): StoreApi<T> {
         try {
           listener(state, before)
         } catch (error) {
-          report(error)
+          reportErrorOnce(error)
         }
       }),
   }

@@ -4,50 +4,50 @@ import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenari
 enablePatches()
 
 /** A time, and how many of the events at exactly that time are over. */
-export type Moment = Pick<ScenarioViewState, 'at' | 'skip'>
+export type TimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
 /** What the viewer did to a scenario. All steps since it was opened, one after the other, are its journal. */
-export type Step = Change | 'undo' | 'redo'
+export type EditOperation = ScenarioChange | 'undo' | 'redo'
 
-export interface Change {
+export interface ScenarioChange {
   readonly patches: readonly Patch[]
   /** The moments to show without and with the change. */
-  readonly before: Moment
-  readonly after: Moment
+  readonly before: TimePosition
+  readonly after: TimePosition
   /** It goes on with the change before it, as typing does: one undo takes back both. */
   readonly joins?: true
 }
 
 /** A change that can be undone or redone: the scenario on its other side, and the moments on both. */
-export interface Edit extends Pick<Change, 'before' | 'after'> {
+export interface UndoEntry extends Pick<ScenarioChange, 'before' | 'after'> {
   readonly scenario: Scenario
 }
 
 /** A scenario and what was done to it since it was opened. */
-export interface Edits {
+export interface EditHistory {
   readonly scenario: Scenario
-  readonly steps: readonly Step[]
+  readonly steps: readonly EditOperation[]
   /** The moment that the last step leads to; before any, the one that the scenario opens at. */
-  readonly leadsTo: Moment
+  readonly positionAfterEdit: TimePosition
   /** The latest is last. */
-  readonly undoable: readonly Edit[]
-  readonly redoable: readonly Edit[]
+  readonly undoable: readonly UndoEntry[]
+  readonly redoable: readonly UndoEntry[]
   /** The scenario from before changes were undone and another one was made: redo no longer leads there. */
-  readonly undone: readonly Edit[]
+  readonly abandoned: readonly UndoEntry[]
 }
 
-export const noEdits = (scenario: Scenario): Edits => ({
+export const createEditHistory = (scenario: Scenario): EditHistory => ({
   scenario,
   steps: [],
-  leadsTo: { at: scenario.view.at, skip: scenario.view.skip },
+  positionAfterEdit: { at: scenario.view.at, skip: scenario.view.skip },
   undoable: [],
   redoable: [],
-  undone: [],
+  abandoned: [],
 })
 
 /** Takes a step. The same steps lead to the same place, so a journal is all that has to be kept. */
-export function take(edits: Edits, step: Step): Edits {
-  const { scenario, undoable, redoable, undone } = edits
+export function applyEditOperation(edits: EditHistory, step: EditOperation): EditHistory {
+  const { scenario, undoable, redoable, abandoned } = edits
   const steps = [...edits.steps, step]
   if (step === 'undo') {
     const last = undoable.at(-1)
@@ -56,10 +56,10 @@ export function take(edits: Edits, step: Step): Edits {
     return {
       scenario: last.scenario,
       steps,
-      leadsTo: last.before,
+      positionAfterEdit: last.before,
       undoable: undoable.slice(0, -1),
       redoable: [...redoable, left],
-      undone,
+      abandoned,
     }
   }
   if (step === 'redo') {
@@ -69,10 +69,10 @@ export function take(edits: Edits, step: Step): Edits {
     return {
       scenario: next.scenario,
       steps,
-      leadsTo: next.after,
+      positionAfterEdit: next.after,
       undoable: [...undoable, left],
       redoable: redoable.slice(0, -1),
-      undone,
+      abandoned,
     }
   }
   const { patches, before, after, joins } = step
@@ -80,19 +80,24 @@ export function take(edits: Edits, step: Step): Edits {
   return {
     scenario: applyPatches(scenario, patches),
     steps,
-    leadsTo: after,
+    positionAfterEdit: after,
     undoable:
       joined === undefined
         ? [...undoable, { scenario, before, after }]
         : [...undoable.slice(0, -1), { ...joined, after }],
     redoable: [],
-    undone: [...undone, ...redoable.slice(0, 1)],
+    abandoned: [...abandoned, ...redoable.slice(0, 1)],
   }
 }
 
 /** The latest first, without those that the present scenario holds, or another. */
-export function undoneVersions({ scenario, undone }: Pick<Edits, 'scenario' | 'undone'>): readonly Edit[] {
-  const open = ({ script }: Scenario) => JSON.stringify(script).slice(0, -1)
-  const versions = new Map(undone.toReversed().map((edit) => [open(edit.scenario), edit]))
-  return [...versions].filter(([script]) => !open(scenario).startsWith(script)).map(([, edit]) => edit)
+export function listAbandonedVersions({
+  scenario,
+  abandoned,
+}: Pick<EditHistory, 'scenario' | 'undone'>): readonly UndoEntry[] {
+  const scriptPrefix = ({ script }: Scenario) => JSON.stringify(script).slice(0, -1)
+  const versions = new Map(abandoned.toReversed().map((edit) => [scriptPrefix(edit.scenario), edit]))
+  return [...versions]
+    .filter(([script]) => !scriptPrefix(scenario).startsWith(script))
+    .map(([, edit]) => edit)
 }

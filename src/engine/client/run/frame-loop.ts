@@ -1,4 +1,4 @@
-import { report } from './report.ts'
+import { reportErrorOnce } from './report.ts'
 
 /** Caps the time step, so that playback does not jump ahead after a stall. */
 const MAX_STEP_MS = 100
@@ -45,7 +45,7 @@ function runFrame(time: number): void {
     try {
       callback(elapsedMs)
     } catch (error) {
-      report(error)
+      reportErrorOnce(error)
     }
   }
   previousTime = isRequested ? time : null

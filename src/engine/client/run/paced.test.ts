@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { pacedOf } from './paced.ts'
+import { getThrottledRunStores } from './paced.ts'
 import { Run } from './run.ts'
 
 const run = new Run()
@@ -19,11 +19,11 @@ afterAll(() => {
 })
 
 const frameOf = (events: number) => ({ events }) as Frame
-const shown = () => pacedOf(run).throttled.getState().frame?.events
+const shown = () => getThrottledRunStores(run).throttled.getState().frame?.events
 
 test('of many frames only ten a second are followed, and the last of all', () => {
   let changes = 0
-  const stop = pacedOf(run).throttled.subscribe(() => changes++)
+  const stop = getThrottledRunStores(run).throttled.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
     run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
@@ -37,7 +37,7 @@ test('of many frames only ten a second are followed, and the last of all', () =>
 
 test('when more happens than anybody reads, frames come less often, but the clock does not run away', () => {
   const times: number[] = []
-  const stop = pacedOf(run).throttled.subscribe(() => times.push(performance.now()))
+  const stop = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
   for (let i = 1; i <= 180; i++) {
     run.records.facts.push({ event: i } as FactRecord)
     run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
@@ -56,7 +56,7 @@ test.each([
   { flightCount: 200, playing: true, least: 7, most: 12 },
 ])('of 60 frames with $flightCount messages, playing: $playing, servers follow $most at most', (it) => {
   const { flightCount, playing, least, most } = it
-  const { live } = pacedOf(run)
+  const { live } = getThrottledRunStores(run)
   run.state.setState({ playing })
   let changes = 0
   const stop = live.subscribe(() => changes++)
@@ -77,7 +77,7 @@ test('no part waits long for its turn, however many runs are shown', () => {
   for (let i = 1; i <= 120; i++) {
     for (const one of runs) {
       one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
-      lag = Math.max(lag, i - (pacedOf(one).live.getState().frame?.events ?? 0))
+      lag = Math.max(lag, i - (getThrottledRunStores(one).live.getState().frame?.events ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)
   }
@@ -85,7 +85,7 @@ test('no part waits long for its turn, however many runs are shown', () => {
 })
 
 test('on the way to a far moment few frames are followed, and its end at once', () => {
-  const { live, throttled } = pacedOf(run)
+  const { live, throttled } = getThrottledRunStores(run)
   run.state.setState({ playing: false })
   let changes = 0
   const stop = throttled.subscribe(() => changes++)
@@ -110,7 +110,7 @@ test('what the viewer does is followed at once, in the middle of a stream of fra
   run.state.setState({ frame: frameOf(2) })
   expect(shown()).toBe(1)
   run.state.setState({ tool: 'crash' })
-  expect([pacedOf(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
+  expect([getThrottledRunStores(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
 })
 
 test('a turn that fails is not the last', () => {

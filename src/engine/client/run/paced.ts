@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { perRun } from './run.ts'
+import { memoizePerRun } from './run.ts'
 import type { RunState } from './state.ts'
 
 const THROTTLE_MS = 100
@@ -12,7 +12,7 @@ const MAX_LIVE_FACTS_PER_SECOND = 120
 const MAX_LIVE_MESSAGES = 100
 
 /** A run's state at the two rates at which React renders it. Canvases draw every frame regardless. */
-export const pacedOf = perRun(({ state, records }) => {
+export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0
   let factsPerSecond = 0
   const measureFactRate = (elapsedMs: number) => {

@@ -1,12 +1,12 @@
 import { countWhile } from '../../../core/base/count-while.ts'
 import { RunRecords } from '../../../core/simulation/records.ts'
-import type { News } from '../../protocol/protocol.ts'
+import type { RecordDelta } from '../../protocol/protocol.ts'
 
 /**
  * The page's mirror of what the worker has on record. It is changed in place, sixty times a second: whoever draws from it
  * looks at `version`.
  */
-export class Mirror extends RunRecords {
+export class RecordCache extends RunRecords {
   /** Up to where the history is known, in µs. */
   knownTo = 0
   /** Rises with every change. */
@@ -18,25 +18,25 @@ export class Mirror extends RunRecords {
   /** The first event of which something may be missing here. */
   private upTo = 0
 
-  have(): number {
+  lastDeltaNumber(): number {
     return this.number
   }
 
-  take(news: News): void {
-    const { from, changed } = news
+  applyDelta(delta: RecordDelta): void {
+    const { from, changed } = delta
     if (from < this.upTo || changed.length > 0) this.rewrites++
     this.truncateFrom(from)
-    for (const record of news.messages) this.messages.push(record)
-    for (const condition of news.conditions) this.conditions.push(condition)
-    for (const fact of news.facts) this.facts.push(fact)
+    for (const record of delta.messages) this.messages.push(record)
+    for (const condition of delta.conditions) this.conditions.push(condition)
+    for (const fact of delta.facts) this.facts.push(fact)
     for (const record of changed) {
-      const place = this.indexOfMessage(record.serial)
-      if (place >= 0) this.messages[place] = record
+      const index = this.indexOfMessage(record.serial)
+      if (index >= 0) this.messages[index] = record
     }
     this.evictOldest()
-    this.number = news.number
-    this.upTo = news.upTo
-    this.knownTo = news.knownTo
+    this.number = delta.number
+    this.upTo = delta.upTo
+    this.knownTo = delta.knownTo
     this.version++
   }
 

@@ -2,7 +2,7 @@
 const reported = new Set<string>()
 
 /** Lets others go on although something threw, and still has the fault seen: as an uncaught error. */
-export function report(error: unknown): void {
+export function reportErrorOnce(error: unknown): void {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
   if (reported.has(what)) return
   reported.add(what)

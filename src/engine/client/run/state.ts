@@ -1,19 +1,19 @@
 import type { Scenario, ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { type Edits, noEdits } from './edits.ts'
+import { createEditHistory, type EditHistory } from './edits.ts'
 
 /** What a run is doing about its engine. */
-export type Status =
+export type RunStatus =
   | { readonly kind: 'starting' }
   | { readonly kind: 'ready' }
   /** The simulation itself failed: nothing of the scenario is lost. */
   | { readonly kind: 'failed'; readonly message: string }
 
 /** What a click on a server does; `command` and `members` have a box of their own open. With `point` it is for a stop. */
-export type Tool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
+export type StageTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
-export interface RunState extends Edits {
-  readonly status: Status
+export interface RunState extends EditHistory {
+  readonly status: RunStatus
   /** How often it was started again after a failure: views are made anew then. */
   readonly restarts: number
   /** The scenario was changed here since it was opened. */
@@ -24,17 +24,17 @@ export interface RunState extends Edits {
   /** Simulated time runs at 1/slowdown of real time. */
   readonly slowdown: number
   readonly selection: ScenarioSelection | null
-  readonly tool: Tool
+  readonly tool: StageTool
   /** While a partition is drawn: the group of each server, by id − 1. */
   readonly groups: readonly number[]
   /** A link that was opened here gave another history than where it was made. */
   readonly strayed: string | null
   /** A curve of how likely something is stands over the timeline. */
-  readonly curve: boolean
+  readonly showsProbabilityCurve: boolean
 }
 
-export const startingState = (scenario: Scenario): RunState => ({
-  ...noEdits(scenario),
+export const createInitialRunState = (scenario: Scenario): RunState => ({
+  ...createEditHistory(scenario),
   status: { kind: 'starting' },
   restarts: 0,
   edited: false,
@@ -45,5 +45,5 @@ export const startingState = (scenario: Scenario): RunState => ({
   tool: 'select',
   groups: [],
   strayed: null,
-  curve: false,
+  showsProbabilityCurve: false,
 })

@@ -1,9 +1,9 @@
-import type { Ask, Reply } from '../../protocol/protocol.ts'
-import { Receiver, type SentReply } from '../../protocol/wire.ts'
+import type { RequestEnvelope, ResponseEnvelope } from '../../protocol/protocol.ts'
+import { type EncodedResponse, ResponseDecoder } from '../../protocol/wire.ts'
 import { openWorkerPort, type WorkerPort } from './worker-port.ts'
 
 /** A port to a simulation or a recorded trace, with frames already decoded. */
-export type FrameSourcePort = WorkerPort<Ask, Reply>
+export type FrameSourcePort = WorkerPort<RequestEnvelope, ResponseEnvelope>
 
 /** Starts a worker that simulates one scenario at a time. */
 export const startSimulationWorker = (): FrameSourcePort =>
@@ -11,14 +11,14 @@ export const startSimulationWorker = (): FrameSourcePort =>
 
 /** Like `openWorkerPort`, but decodes delta-encoded frames. A reply that cannot be decoded goes to `onerror`. */
 export function connectFrameSource(create: () => Worker | MessagePort): FrameSourcePort {
-  const encoded = openWorkerPort<Ask, SentReply>(create)
-  const receiver = new Receiver()
+  const encoded = openWorkerPort<RequestEnvelope, EncodedResponse>(create)
+  const decoder = new ResponseDecoder()
   const port: FrameSourcePort = { ...encoded, onmessage: null, onerror: null }
   encoded.onerror = (event) => port.onerror?.(event)
   encoded.onmessage = ({ data }) => {
-    let reply: Reply
+    let reply: ResponseEnvelope
     try {
-      reply = receiver.unpack(data)
+      reply = decoder.decode(data)
     } catch (error) {
       return port.onerror?.({ message: `an answer of the simulation cannot be read (${error})` })
     }

@@ -6,11 +6,11 @@ import { openWorkerPort } from './worker-port.ts'
 type Job = { readonly first: number; readonly stride: number }
 
 let workers: FakeWorker<Job, string>[]
-let heard: string[]
+let reports: string[]
 let failed: string[]
 beforeEach(() => {
   workers = stubWorkers()
-  heard = []
+  reports = []
   failed = []
 })
 
@@ -18,17 +18,17 @@ const start = (size: number): WorkerPool<Job> =>
   startWorkerPool<Job, string>({
     startWorker: () => openWorkerPort(() => new Worker('fake')),
     size,
-    job: (who, stride) => ({ first: who, stride }),
-    onReport: (report, who) => heard.push(`${who} ${report}`),
-    onFail: (message, who, left) => failed.push(`${who} ${message} ${left} left`),
+    job: (index, stride) => ({ first: index, stride }),
+    onReport: (report, index) => reports.push(`${index} ${report}`),
+    onFail: (message, index, left) => failed.push(`${index} ${message} ${left} left`),
   })
-const worker = (who: number) => workers[who] as FakeWorker<Job, string>
+const worker = (index: number) => workers[index] as FakeWorker<Job, string>
 
 test('each worker gets its share, and is heard by its number', () => {
   start(3)
   expect(workers.map(({ requests }) => requests)).toEqual([0, 1, 2].map((first) => [{ first, stride: 3 }]))
   worker(2).onmessage?.({ data: 'hello' })
-  expect(heard).toEqual(['2 hello'])
+  expect(reports).toEqual(['2 hello'])
 })
 
 test('one of them is told more', () => {
@@ -50,7 +50,7 @@ test('one that dies is told of in a sentence, once, and the others go on', () =>
   pool.post(0, { first: 9, stride: 9 })
   expect(worker(0).requests).toHaveLength(1)
   worker(1).onmessage?.({ data: 'still here' })
-  expect(heard).toEqual(['0 at work', '1 still here'])
+  expect(reports).toEqual(['0 at work', '1 still here'])
 })
 
 test('one whose file does not come says nothing but that it failed', () => {
@@ -76,7 +76,7 @@ test('stopping ends them at once, and nothing that was on its way is heard', () 
   expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   worker(0).onmessage?.({ data: 'too late' })
   worker(1).onerror?.({ message: 'too late' })
-  expect(heard).toEqual([])
+  expect(reports).toEqual([])
   expect(failed).toEqual([])
 })
 

@@ -5,7 +5,7 @@ import { ALL_INTERVENTION_KINDS, buildIntervention } from '../../../core/simulat
 import type { Frame } from '../../protocol/protocol.ts'
 
 /** The draws of one random run, in their order. */
-export class Dice {
+export class SeededTestRandom {
   private readonly seed: number
   private n = 0
 
@@ -17,48 +17,48 @@ export class Dice {
     return randomUint32(this.seed, RandomPurpose.ClientChoice, 99, this.n++) % limit
   }
 
-  pick<T>(things: readonly T[]): T {
-    return things[this.below(things.length)] as T
+  pick<T>(items: readonly T[]): T {
+    return items[this.below(items.length)] as T
   }
 }
 
 const slow = { latencyMin: 1 as Micros, latencyMax: 3000 as Micros, loss: 0 }
 
 /** Some intervention that the page offers at a moment. */
-export function anyAct(dice: Dice, frame: Frame): Intervention {
-  const kind = dice.pick(ALL_INTERVENTION_KINDS)
+export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): Intervention {
+  const kind = random.pick(ALL_INTERVENTION_KINDS)
   const { flights, clients } = frame
-  const servers = serversFor(kind, dice, frame)
+  const servers = serversFor(kind, random, frame)
   const members = [[], servers.slice(0, 1)]
   // Much can go wrong with messages to servers that are paused or down.
   const away = flights.filter(({ name: { to } }) =>
     frame.servers.some(({ id, state }) => id === to && state !== 'up'),
   )
   const open = clients.flatMap(({ id, open: operations }) => operations.map(({ serial }) => ({ id, serial })))
-  const operation = open.length === 0 ? undefined : dice.pick(open)
+  const operation = open.length === 0 ? undefined : random.pick(open)
   const act = buildIntervention(kind, {
     server: () => servers.shift(),
-    anyServer: () => dice.pick([null, ...servers]),
+    anyServer: () => random.pick([null, ...servers]),
     servers: () => members.shift(),
-    groups: () => [servers.slice(0, 1 + dice.below(servers.length))],
+    groups: () => [servers.slice(0, 1 + random.below(servers.length))],
     client: () => operation?.id,
     serial: () => operation?.serial,
-    command: () => ({ kind: 'Put', key: 'x', value: `${dice.below(100)}` }),
-    message: () => (flights.length === 0 ? undefined : dice.pick(away.length > 0 ? away : flights).name),
-    time: () => (1 + dice.below(30_000)) as Micros,
-    clockRate: () => dice.pick([500, 777, 1000, 1333, 3000]),
-    diskLatency: () => dice.pick([null, 5000 as Micros]),
-    storage: () => dice.pick(['vote', 'disk']),
-    settings: () => ({ clientRate: 1 + dice.below(30), loss: dice.below(200_000) }),
-    linkSettings: () => dice.pick([null, { ...slow, duplicate: 100_000, reorder: 100_000 }]),
+    command: () => ({ kind: 'Put', key: 'x', value: `${random.below(100)}` }),
+    message: () => (flights.length === 0 ? undefined : random.pick(away.length > 0 ? away : flights).name),
+    time: () => (1 + random.below(30_000)) as Micros,
+    clockRate: () => random.pick([500, 777, 1000, 1333, 3000]),
+    diskLatency: () => random.pick([null, 5000 as Micros]),
+    storage: () => random.pick(['vote', 'disk']),
+    settings: () => ({ clientRate: 1 + random.below(30), loss: random.below(200_000) }),
+    linkSettings: () => random.pick([null, { ...slow, duplicate: 100_000, reorder: 100_000 }]),
   })
   return act ?? { kind: 'Heal' }
 }
 
 /** All servers, in turn from one that the intervention makes sense for. */
-function serversFor(kind: Intervention['kind'], dice: Dice, { servers }: Frame): ServerId[] {
+function serversFor(kind: Intervention['kind'], random: SeededTestRandom, { servers }: Frame): ServerId[] {
   const wanted = kind === 'Restart' ? 'down' : kind === 'Resume' ? 'paused' : null
   const fit = servers.filter(({ state }) => state === wanted)
-  const first = dice.pick(fit.length > 0 ? fit : servers).id
+  const first = random.pick(fit.length > 0 ? fit : servers).id
   return servers.map((_, i) => serverId(((first - 1 + i) % servers.length) + 1))
 }

@@ -1,9 +1,9 @@
 import { createStore } from 'zustand/vanilla'
 import type { Challenge } from '../../../content/lessons/challenges.ts'
-import { perRun, type Run } from '../../../engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
 import { setPlaying } from '../../../services/actions/navigate.ts'
-import { openAnother } from '../../../services/persistence/current.ts'
-import { finish } from '../../../services/persistence/progress.ts'
+import { openScenario } from '../../../services/persistence/current.ts'
+import { markCourseItemDone } from '../../../services/persistence/progress.ts'
 import { GOALS } from './goals.ts'
 
 /** The user's progress on the active challenge. `challenge` is `null` if there is none. */
@@ -20,25 +20,25 @@ const NONE: Attempt = { challenge: null, isSolved: false, hints: 0 }
  * Returns a run's challenge store, which checks the goal after every state change and records a solved
  * challenge.
  */
-export const attemptOf = perRun((run) => {
+export const attemptOf = memoizePerRun((run) => {
   const attempt = createStore<Attempt>()(() => NONE)
   run.state.subscribe(({ frame, scenario }) => {
     const { challenge, isSolved } = attempt.getState()
     if (challenge === null) return
     // Opening another scenario ends the challenge.
     if (scenario.name !== challenge.scenario.name) return attempt.setState(NONE)
-    if (isSolved || frame === null || !run.isPresent(frame)) return
+    if (isSolved || frame === null || !run.isCurrentFrame(frame)) return
     const isReached = GOALS[challenge.id]?.({ frame, facts: run.records.facts, script: scenario.script })
     if (isReached !== true) return
     attempt.setState({ isSolved: true })
-    finish(challenge.id)
+    markCourseItemDone(challenge.id)
   })
   return attempt
 })
 
 /** Opens a challenge's scenario and starts playback. Edits to the previous scenario stay saved. */
 export function tryChallenge(run: Run, challenge: Challenge): void {
-  void openAnother(run, challenge.scenario)
+  void openScenario(run, challenge.scenario)
   attemptOf(run).setState({ challenge, isSolved: false, hints: 0 })
   setPlaying(run, true)
 }

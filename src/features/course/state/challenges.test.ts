@@ -15,7 +15,7 @@ import {
 } from '../../../core/scenario/script-builders.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
+import { ManualWorkerPort } from '../../../engine/worker/testing/test-port.ts'
 import { GOALS } from './goals.ts'
 
 /**
@@ -84,12 +84,12 @@ test.each(CHALLENGES.map((one) => [one.title, one] as const))(
   '%s starts unsolved and can be solved',
   async (_, one) => {
     const { script, ms } = SOLUTIONS[one.id] ?? { script: [], ms: 0 }
-    const [run, port] = [new Run(), new SlowPort()]
+    const [run, port] = [new Run(), new ManualWorkerPort()]
     run.state.setState({ playing: false })
     run.start(() => port)
     const isSolvedAt = async (time: number) => {
       void run.open({ ...one.scenario, script, view: { ...one.scenario.view, at: millis(time) } })
-      await port.answerAll()
+      await port.respondToAll()
       const { frame } = run.state.getState()
       return frame !== null && GOALS[one.id]?.({ frame, facts: run.records.facts, script })
     }

@@ -1,8 +1,8 @@
 import { parseLectureFile } from '../../../core/scenario/lecture-file.ts'
 import { addLecture } from '../../../services/lectures/lectures.ts'
 import { navigate } from '../../../services/routing/navigation.ts'
-import { lectureAddress } from '../../../services/routing/routes.ts'
-import { say } from '../../../services/ui-state/page.ts'
+import { lectureEditorUrlFragment } from '../../../services/routing/routes.ts'
+import { showToast } from '../../../services/ui-state/page.ts'
 
 /**
  * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and
@@ -10,7 +10,7 @@ import { say } from '../../../services/ui-state/page.ts'
  */
 export function openLecture(text: string): boolean {
   const read = parseLectureFile(text)
-  if (read.ok) navigate(lectureAddress(addLecture(read.lecture)))
-  else say(read.sentence, 'bad')
+  if (read.ok) navigate(lectureEditorUrlFragment(addLecture(read.lecture)))
+  else showToast(read.sentence, 'bad')
   return read.ok
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../../engine/client/run/run.ts'
-import { pause } from '../../../services/actions/navigate.ts'
+import { pausePlayback } from '../../../services/actions/navigate.ts'
 import { ClusterStage } from '../../../ui/cluster/stage/Stage.tsx'
 import { Notice } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
@@ -22,7 +22,7 @@ export function SpeakerPage({ presentationId }: { presentationId: string }) {
   const [status, setStatus] = useState<PresentationStatus | null>(null)
   useEffect(() => {
     const mirror = new Run()
-    pause(mirror)
+    pausePlayback(mirror)
     mirror.player.start()
     mirror.start()
     let timeout = 0

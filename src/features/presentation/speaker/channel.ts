@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { Step } from '../../../engine/client/run/edits.ts'
+import type { EditOperation } from '../../../engine/client/run/edits.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 
@@ -34,7 +34,7 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: CommandId }
   | { readonly kind: 'stop'; readonly stop: number }
   /** What the speaker did to the cluster in their own window. */
-  | { readonly kind: 'edit'; readonly step: Step }
+  | { readonly kind: 'edit'; readonly step: EditOperation }
 
 type Side = 'hall' | 'speaker'
 type Envelope =

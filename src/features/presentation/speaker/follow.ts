@@ -37,7 +37,7 @@ export function mirrorPresentation(
 
 function applyStatus(run: Run, { scenario, position }: PresentationStatus): void {
   const isSame = scenario === null || historyKey(scenario) === historyKey(run.state.getState().scenario)
-  if (isSame) return void run.player.show(position)
+  if (isSame) return void run.player.seek(position)
   const { at, skip } = position
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }

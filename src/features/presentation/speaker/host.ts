@@ -1,27 +1,35 @@
 import type { Run } from '../../../engine/client/run/run.ts'
-import { takeStep } from '../../../services/actions/edit.ts'
-import { newId } from '../../../services/persistence/chance.ts'
-import { speakerAddress } from '../../../services/routing/routes.ts'
-import { lastingStore } from '../../../services/storage/safe-storage.ts'
-import { actIn, isAway, jumpTo, tourOf } from '../../../services/tour/tour.ts'
+import { replayEditOperation } from '../../../services/actions/edit.ts'
+import { createRandomId } from '../../../services/persistence/chance.ts'
+import { speakerUrlFragment } from '../../../services/routing/routes.ts'
+import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
+import {
+  getCurrentTourPart,
+  getTourStore,
+  isTourSuspended,
+  jumpToTourStep,
+} from '../../../services/tour/tour.ts'
 import { activeComparison, isScreenBlank } from '../../../services/ui-state/page.ts'
 import { executeCommand } from '../../../ui/extensions/command-table.ts'
 import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
 
 /** Outlives a reload of the hall, so that the speaker's window finds it again. */
-const tab = lastingStore(() => sessionStorage)
+const tab = createSafeStorage(() => sessionStorage)
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
 function getPresentationId(): string {
-  const id = tab.get(PRESENTATION_ID_KEY) ?? newId()
+  const id = tab.get(PRESENTATION_ID_KEY) ?? createRandomId()
   tab.set(PRESENTATION_ID_KEY, id)
   return id
 }
 
 /** Opens the speaker's window beside this one. False if the browser does not let it. */
 export const openSpeakerWindow = (): boolean =>
-  window.open(speakerAddress(getPresentationId()), 'whitewater-speaker', 'popup,width=1180,height=760') !==
-  null
+  window.open(
+    speakerUrlFragment(getPresentationId()),
+    'whitewater-speaker',
+    'popup,width=1180,height=760',
+  ) !== null
 
 /** How often it is told what the hall shows, in ms, and how often at least, so that it knows that the hall is there. */
 const POLL_INTERVAL_MS = 100
@@ -38,7 +46,7 @@ export function connectSpeakerWindow(run: Run, onConnect: () => void): () => voi
   const publish = () => {
     const { frame, scenario } = run.state.getState()
     if (!isConnected || frame === null) return
-    const status = getStatus(run, run.player.here(frame))
+    const status = getStatus(run, run.player.currentPosition(frame))
     const key = JSON.stringify(status)
     const now = performance.now()
     if (key === lastSent.key && scenario === lastSent.scenario && now - lastSent.at < HEARTBEAT_INTERVAL_MS)
@@ -52,8 +60,8 @@ export function connectSpeakerWindow(run: Run, onConnect: () => void): () => voi
       lastSent = { key: '', at: 0, scenario: null }
       onConnect()
     } else if (command.kind === 'command') executeCommand(run, command.id)
-    else if (command.kind === 'stop') void jumpTo(run, command.stop - 1)
-    else takeStep(run, command.step)
+    else if (command.kind === 'stop') void jumpToTourStep(run, command.stop - 1)
+    else replayEditOperation(run, command.step)
     publish()
   })
   // A speaker's window that was there before a reload of this one says hello again.
@@ -66,22 +74,22 @@ export function connectSpeakerWindow(run: Run, onConnect: () => void): () => voi
 }
 
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
-  const tour = tourOf(run).getState()
-  const { legs, index, isAnswered } = tour
-  const { text = '', question = null, notes = '' } = legs[index]?.stop ?? {}
-  const act = actIn(tour)
-  const next = legs[index + 1]
+  const tour = getTourStore(run).getState()
+  const { entries, index, isAnswered } = tour
+  const { text = '', question = null, notes = '' } = entries[index]?.step ?? {}
+  const act = getCurrentTourPart(tour)
+  const next = entries[index + 1]
   return {
     position,
     title: act.title,
     stop: index + 1,
-    stops: legs.length,
+    stops: entries.length,
     words: text,
     question: question === null || question.kind === 'do' ? '' : question.text,
     isAnswered,
     notes: [act.notes, notes].filter(Boolean).join('\n\n'),
-    next: next === undefined ? '' : next.act === act ? next.stop.text : `**${next.act.title}**`,
-    isAway: isAway(run, tour) || activeComparison() !== null,
+    next: next === undefined ? '' : next.part === act ? next.step.text : `**${next.part.title}**`,
+    isAway: isTourSuspended(run, tour) || activeComparison() !== null,
     isBlank: isScreenBlank(),
   }
 }

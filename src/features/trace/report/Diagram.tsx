@@ -2,7 +2,7 @@ import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import type { ServerFrame, TraceLine } from '../../../engine/protocol/protocol.ts'
+import type { ServerFrame, TraceSourceLine } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../../ui/components/format.ts'
 import type { LocatedTraceProblem, TraceCheckResult } from '../worker/trace-messages.ts'
 
@@ -22,7 +22,7 @@ export interface ReportStep {
   readonly event: number
   readonly at: Micros
   readonly sentences: readonly EventSentence[]
-  readonly line: TraceLine | null
+  readonly line: TraceSourceLine | null
 }
 
 const DIAGRAM_WIDTH_PX = 900

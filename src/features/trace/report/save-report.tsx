@@ -1,10 +1,10 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { causesOf } from '../../../engine/client/run/causes.ts'
+import { fetchCausalChain } from '../../../engine/client/run/causes.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { pause } from '../../../services/actions/navigate.ts'
-import { download } from '../../../services/persistence/files.ts'
-import { say } from '../../../services/ui-state/page.ts'
+import { pausePlayback } from '../../../services/actions/navigate.ts'
+import { downloadFile } from '../../../services/persistence/files.ts'
+import { showToast } from '../../../services/ui-state/page.ts'
 import type { LoadedTrace } from '../state/trace-check.ts'
 import type { LocatedTraceProblem } from '../worker/trace-messages.ts'
 import type { ReportData, ReportStep } from './Diagram.tsx'
@@ -18,10 +18,11 @@ export async function downloadTraceReport(
   problem: LocatedTraceProblem,
 ): Promise<void> {
   const data = await collectReportData(run, trace, problem)
-  if (data === null) return say('The report could not be written. Go to the problem and try again.', 'bad')
+  if (data === null)
+    return showToast('The report could not be written. Go to the problem and try again.', 'bad')
   const name = `${trace.name.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
-  download(name, renderReportHtml(data), 'text/html')
-  say(`Saved as ${name}`)
+  downloadFile(name, renderReportHtml(data), 'text/html')
+  showToast(`Saved as ${name}`)
 }
 
 /** Shows the problem, since what is known of the messages around is that of the moment in view. */
@@ -31,14 +32,14 @@ async function collectReportData(
   problem: LocatedTraceProblem,
 ): Promise<ReportData | null> {
   const { events } = problem
-  pause(run)
-  await run.player.show({ kind: 'events', events })
-  const links = await causesOf(run, events - 1)
+  pausePlayback(run)
+  await run.player.seek({ kind: 'events', events })
+  const links = await fetchCausalChain(run, events - 1)
   const { frame } = run.state.getState()
   if (links === null || result === null || frame?.events !== events) return null
   const steps = await Promise.all(
     links.map(async ({ event, at, sentences }): Promise<ReportStep> => {
-      const response = await run.ask({ kind: 'lines', events: event + 1, around: 0 })
+      const response = await run.request({ kind: 'lines', events: event + 1, around: 0 })
       return { event, at, sentences, line: response?.lines[0] ?? null }
     }),
   )

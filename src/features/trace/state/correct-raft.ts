@@ -1,21 +1,21 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { createState } from '../../../engine/client/run/create-state.ts'
+import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { typedName } from '../../../services/persistence/names.ts'
-import { say } from '../../../services/ui-state/page.ts'
+import { sanitizeNameInput } from '../../../services/persistence/names.ts'
+import { showToast } from '../../../services/ui-state/page.ts'
 
 /** The built-in Raft beside the one in the trace: it meets the same faults and commands, on the same clock. */
-export const referenceRunStore = createState<{ readonly run: Run | null }>({ run: null })
+export const referenceRunStore = createSafeStore<{ readonly run: Run | null }>({ run: null })
 
 export async function startReferenceRun(recorded: Run): Promise<void> {
-  const response = await recorded.ask({ kind: 'scenario' })
+  const response = await recorded.request({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
-  if (scenario === null) return say('This trace cannot be turned into a scenario.', 'bad')
+  if (scenario === null) return showToast('This trace cannot be turned into a scenario.', 'bad')
   stopReferenceRun()
   const run = new Run(withReferenceName(scenario, recorded.state.getState().scenario.name))
   run.player.follow({
-    moment: () => ({ now: recorded.player.now, skip: null }),
-    show: (position) => recorded.player.show(position),
+    getTime: () => ({ now: recorded.player.now, skip: null }),
+    seek: (position) => recorded.player.seek(position),
   })
   run.start()
   referenceRunStore.setState({ run })
@@ -25,12 +25,12 @@ export async function startReferenceRun(recorded: Run): Promise<void> {
       ? ['Members seem to change in the trace. Here, all servers are members throughout.']
       : []),
   ]
-  if (caveats.length > 0) say(caveats.join(' '))
+  if (caveats.length > 0) showToast(caveats.join(' '))
 }
 
 const withReferenceName = (scenario: Scenario, trace: string): Scenario => ({
   ...scenario,
-  name: typedName(`${trace}, with a correct Raft`),
+  name: sanitizeNameInput(`${trace}, with a correct Raft`),
 })
 
 export function stopReferenceRun(): void {

@@ -3,7 +3,7 @@ import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
-import { goToEvents, pause } from '../../../services/actions/navigate.ts'
+import { pausePlayback, seekToEvent } from '../../../services/actions/navigate.ts'
 import type { TraceCheckResult, TraceMetadata } from '../worker/trace-messages.ts'
 
 /** So long a message is mostly on its way on the screen, in real µs. */
@@ -19,10 +19,10 @@ export function createRecordedRun(
     PLAYBACK_SLOWDOWNS.find((one) => one * Math.max(1, latencyMicros) >= MIN_VISIBLE_LATENCY_MICROS) ?? 1000
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: latencyMicros === 0 ? 10 : slowdown }
   const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
-  pause(run)
+  pausePlayback(run)
   // Behind the last line nothing is known.
   run.state.subscribe(({ frame, playing }) => {
-    if (playing && frame !== null && frame.events >= events) pause(run)
+    if (playing && frame !== null && frame.events >= events) pausePlayback(run)
   })
   run.start(() => engine)
   return run
@@ -33,5 +33,5 @@ export function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): vo
   const [first] = problems
   // What happens first in a trace happens at time 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0
-  if (first !== undefined && isAtStart) goToEvents(run, first.events)
+  if (first !== undefined && isAtStart) seekToEvent(run, first.events)
 }

@@ -36,7 +36,7 @@ test('a trace can be looked at while it is judged; then its first problem is sho
     kind: 'judged',
     judged: { problems: [{ events: 7 }] } as unknown as TraceCheckResult,
   })
-  expect(run?.player.goal).toEqual({ kind: 'events', events: 7 })
+  expect(run?.player.seekTarget).toEqual({ kind: 'events', events: 7 })
   expect(workers[0]?.isTerminated).toBe(false)
   closeTrace()
   expect(workers[0]?.isTerminated).toBe(true)

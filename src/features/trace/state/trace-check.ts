@@ -1,8 +1,8 @@
-import { createState } from '../../../engine/client/run/create-state.ts'
+import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { connectFrameSource } from '../../../engine/client/workers/simulation-worker.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
-import { openPanel, sayMissing } from '../../../services/ui-state/page.ts'
+import { notifyChunkLoadError, openPanel } from '../../../services/ui-state/page.ts'
 import type {
   TraceCheckResult,
   TraceMetadata,
@@ -29,7 +29,9 @@ export interface LoadedTrace {
   readonly result: TraceCheckResult | null
 }
 
-export const traceCheckStore = createState<{ readonly check: TraceCheckState }>({ check: { kind: 'none' } })
+export const traceCheckStore = createSafeStore<{ readonly check: TraceCheckState }>({
+  check: { kind: 'none' },
+})
 
 type TracePort = WorkerPort<TraceWorkerRequest, TraceWorkerResponse>
 
@@ -42,7 +44,7 @@ export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
   closeTrace()
   const port: TracePort = openWorkerPort(
     () => new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' }),
-    sayMissing,
+    notifyChunkLoadError,
   )
   worker = port
   // Playback has a channel of its own, which speaks the same protocol as a simulation worker.

@@ -11,7 +11,7 @@ import {
 } from '../../../core/base/ids.ts'
 import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/log.ts'
 import type { LogWindow, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { tailOf } from '../../../engine/worker/server-frame.ts'
+import { getLogTailTerms } from '../../../engine/worker/server-frame.ts'
 
 const NONE: readonly never[] = []
 const ZERO = 0 as Micros
@@ -58,8 +58,8 @@ export function buildServerFrame(
     peers: NONE,
     store: NONE,
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: tailOf(log),
-    doomedFrom: null,
+    tail: getLogTailTerms(log),
+    pendingTruncationIndex: null,
     waiting: NONE,
     waitingCount: 0,
     snapshot: log.base === 0 ? null : snapshotUpTo(log.base, log.baseTerm, replay.ids),
@@ -69,7 +69,7 @@ export function buildServerFrame(
     heardAt: ZERO,
     diskLatency: null,
     writing: null,
-    office: null,
+    leaderState: null,
   }
 }
 

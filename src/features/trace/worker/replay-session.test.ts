@@ -67,7 +67,7 @@ test('a frame has what the trace says, and neither timers nor disks', () => {
 })
 
 test('of a message without a line for its arrival, half of the way is on record, and it is not called lost', () => {
-  const { messages } = frameAfter(replay.length).more
+  const { messages } = frameAfter(replay.length).recordDelta
   const unseen = messages.filter((message) => message.unseen === 'arrival')
   expect(unseen.length).toBeGreaterThan(0)
   expect(unseen.every(({ lost, place }) => !lost && Math.abs(place - 500_000) < 1000)).toBe(true)

@@ -10,16 +10,16 @@ import { factImportance } from '../../../core/simulation/notable.ts'
 import type { RunPosition } from '../../../core/simulation/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type {
-  Answers,
   Frame,
   Landmark,
   RecordedSource,
-  RequestParams,
   SafetyFrame,
-  TraceLine,
+  TraceSourceLine,
+  WorkerRequestParams,
+  WorkerResponseMap,
 } from '../../../engine/protocol/protocol.ts'
 import { RECORDED_EPOCH } from '../../../engine/protocol/protocol.ts'
-import { Telling } from '../../../engine/worker/telling.ts'
+import { RecordSync } from '../../../engine/worker/telling.ts'
 import { convertTraceToScenario } from './as-scenario.ts'
 import { describeTraceEventCauses } from './causes.ts'
 import type { LineIndexedFile } from './file-lines.ts'
@@ -36,7 +36,7 @@ const MAX_MESSAGES_PER_FRAME = 600
 export class TraceReplaySession implements RecordedSource {
   private readonly replay: TraceReplay
   private readonly flights: InFlightMessageIndex
-  private readonly sync = new Telling()
+  private readonly sync = new RecordSync()
   private readonly clock: () => number
   private records: ReplayRecordWindow
   private readonly file: LineIndexedFile
@@ -75,20 +75,20 @@ export class TraceReplaySession implements RecordedSource {
     })
   }
 
-  causes({ event }: RequestParams['causes']): Answers['causes'] {
+  causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
     return { links: describeTraceEventCauses(this.replay, event), stops: [] }
   }
 
-  scenario(): Answers['scenario'] {
+  scenario(): WorkerResponseMap['scenario'] {
     return convertTraceToScenario(this.replay)
   }
 
-  async lines({ events, around }: RequestParams['lines']): Promise<Answers['lines']> {
+  async lines({ events, around }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
     const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
     const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
     const texts = await this.file.readLines(near)
-    const lines = near.flatMap((one): TraceLine[] => {
+    const lines = near.flatMap((one): TraceSourceLine[] => {
       const text = texts.get(one)
       if (text === undefined) return []
       const eventCount = replay.stepsThroughLine(one)
@@ -100,7 +100,7 @@ export class TraceReplaySession implements RecordedSource {
     return { lines }
   }
 
-  frame({ position, window, have }: RequestParams['frame']): Frame {
+  frame({ position, window, have }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
     const { times } = replay.timeline
     const events = this.stepsAt(position)
@@ -146,7 +146,7 @@ export class TraceReplaySession implements RecordedSource {
       end: null,
       violation: this.violations.find(({ event }) => event === events - 1) ?? null,
       safety: this.safetyAt(events),
-      more: { ...delta, knownTo: end, unfinished: !isFilled || delta.upTo < this.records.end },
+      recordDelta: { ...delta, knownTo: end, unfinished: !isFilled || delta.upTo < this.records.end },
     }
   }
 
@@ -164,7 +164,7 @@ export class TraceReplaySession implements RecordedSource {
     return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
   }
 
-  find({ what, from, direction }: RequestParams['find']): Answers['find'] {
+  find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
     for (let step = direction === 1 ? from : from - 2; step >= 0 && step < replay.length; step += direction)
@@ -186,7 +186,7 @@ export class TraceReplaySession implements RecordedSource {
     }
   }
 
-  origin({ events, server, index }: RequestParams['origin']): Answers['origin'] {
+  origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
     const entryIn = ({ log }: TraceServerState) =>
       index > log.length ? undefined : log.buffer[index - 1 - log.base]

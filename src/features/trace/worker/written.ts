@@ -4,7 +4,7 @@ import { countWhile } from '../../../core/base/count-while.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { factImportance } from '../../../core/simulation/notable.ts'
 import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/records.ts'
-import type { Written } from '../../../engine/worker/telling.ts'
+import type { RecordSource } from '../../../engine/worker/telling.ts'
 import { replayMessageRecord } from './flights.ts'
 
 /** How many steps before a place are written down with it, and how many after it. */
@@ -13,7 +13,7 @@ const EVENTS_BEFORE = 3000
 const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
 /** What the page is told of a recorded run: what happened around one place in it. */
-export class ReplayRecordWindow extends RunRecords implements Written {
+export class ReplayRecordWindow extends RunRecords implements RecordSource {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay

@@ -55,7 +55,7 @@ export function trackRunDifferences(
     const upTo = Math.floor(own.player.now + LOOKAHEAD_MICROS) as Micros
     const { seed, servers, settings, initial, script } = own.state.getState().scenario
     const from = { seed, servers, settings, initial, script }
-    const found = await other.ask({ kind: 'differences', from, until: upTo })
+    const found = await other.request({ kind: 'differences', from, until: upTo })
     isSearching = false
     if (found !== null) compared.setState({ ...found, until: upTo })
   }
@@ -71,4 +71,4 @@ export function trackRunDifferences(
 }
 
 const isAtPlayhead = (run: Run, { at, until }: Frame): boolean =>
-  run.player.goal === null && at <= run.player.now && (run.player.now < until || run.player.now === at)
+  run.player.seekTarget === null && at <= run.player.now && (run.player.now < until || run.player.now === at)

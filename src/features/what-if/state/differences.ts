@@ -1,8 +1,8 @@
-import { goToTime, pause } from '../../../services/actions/navigate.ts'
+import { pausePlayback, seekToTime } from '../../../services/actions/navigate.ts'
 import type { RunComparison } from './pair.ts'
 
 /** Shows both runs at a moment at which they differ. */
 export function seekToDifference({ original }: RunComparison, at: number): void {
-  pause(original)
-  goToTime(original, at)
+  pausePlayback(original)
+  seekToTime(original, at)
 }

@@ -1,19 +1,19 @@
 import type { Draft } from 'immer'
 import { subtractScript } from '../../../analysis/compare/change.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { positionOf } from '../../../engine/client/run/run.ts'
-import { change, undo } from '../../../services/actions/edit.ts'
-import { pause } from '../../../services/actions/navigate.ts'
+import { toSeekPosition } from '../../../engine/client/run/run.ts'
+import { editScenario, undoEdit } from '../../../services/actions/edit.ts'
+import { pausePlayback } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
-import { endComparison, say } from '../../../services/ui-state/page.ts'
+import { endComparison, showToast } from '../../../services/ui-state/page.ts'
 import type { RunComparison } from './pair.ts'
 
 /** Back to the cluster as it was, at the moment from which something was tried. */
 export function cancelComparison({ original, begun }: RunComparison): void {
-  pause(original)
+  pausePlayback(original)
   setSelection(original, begun.selection)
   endComparison()
-  void original.player.show(positionOf(begun))
+  void original.player.seek(toSeekPosition(begun))
 }
 
 /** The viewer's scenario stays as it is, at the moment on the screen. */
@@ -26,11 +26,16 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   if (frame === null || there === null) return
   const { name, seed, servers, settings, initial, script } = scenario
   const divergesAt = subtractScript(scenario, original.state.getState().scenario)[0]?.at ?? 0
-  change(original, original.player.here(frame), variant.player.here(there), (draft: Draft<Scenario>) => {
-    Object.assign(draft, { name, seed, servers, settings, initial, script })
-    // Later stops tell what would have happened without the change.
-    draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
-  })
+  editScenario(
+    original,
+    original.player.currentPosition(frame),
+    variant.player.currentPosition(there),
+    (draft: Draft<Scenario>) => {
+      Object.assign(draft, { name, seed, servers, settings, initial, script })
+      // Later stops tell what would have happened without the change.
+      draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
+    },
+  )
   endComparison()
-  say('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undo(original) })
+  showToast('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undoEdit(original) })
 }

@@ -2,13 +2,20 @@ import { rescheduleScriptItem } from '../../../analysis/compare/change.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { change } from '../../../services/actions/edit.ts'
+import { editScenario } from '../../../services/actions/edit.ts'
 
 /** Has something done at another time. Where it `goesOn` with the move before, both are one step for undo. */
 export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
-  const here = run.player.here(frame)
+  const here = run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
-  change(run, here, here, (draft) => void Object.assign(draft, { script }), { ...here, skip: null }, coalesce)
+  editScenario(
+    run,
+    here,
+    here,
+    (draft) => void Object.assign(draft, { script }),
+    { ...here, skip: null },
+    coalesce,
+  )
 }

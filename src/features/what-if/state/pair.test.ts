@@ -12,9 +12,9 @@ import { atMillis, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test
 import { World } from '../../../core/simulation/world.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
-import { SlowPort } from '../../../engine/worker/testing/test-port.ts'
-import { undo } from '../../../services/actions/edit.ts'
-import { goToTime, togglePlay } from '../../../services/actions/navigate.ts'
+import { ManualWorkerPort } from '../../../engine/worker/testing/test-port.ts'
+import { undoEdit } from '../../../services/actions/edit.ts'
+import { seekToTime, togglePlayback } from '../../../services/actions/navigate.ts'
 import { activeComparison, endComparison } from '../../../services/ui-state/page.ts'
 import { keepWhatIfScenario } from './keep.ts'
 import { describeComparisonOutcomes } from './outcome.ts'
@@ -29,9 +29,9 @@ globalThis.requestAnimationFrame = (tick) => {
 }
 globalThis.cancelAnimationFrame = (id) => void ticks.delete(id)
 
-const ports: SlowPort[] = []
+const ports: ManualWorkerPort[] = []
 const port = () => {
-  const made = new SlowPort()
+  const made = new ManualWorkerPort()
   ports.push(made)
   return made
 }
@@ -43,7 +43,7 @@ async function settle(): Promise<void> {
     const now = [...ticks.values()]
     ticks.clear()
     for (const tick of now) tick(clock)
-    for (const one of ports) await one.answerAll()
+    for (const one of ports) await one.respondToAll()
   }
 }
 
@@ -59,8 +59,8 @@ async function runOf(scenario: Scenario): Promise<Run> {
 async function hashOf(run: Run, ms: number): Promise<unknown> {
   let hash: unknown = 'later'
   while (hash === 'later') {
-    const asked = run.ask({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
-    for (const one of ports) await one.answerAll()
+    const asked = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
+    for (const one of ports) await one.respondToAll()
     hash = (await asked)?.hash
   }
   return hash
@@ -96,7 +96,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
     const { original, variant } = await pairOf(scenario)
     expect(original.state.getState().scenario.script).toEqual(scenario.script)
     expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
-    goToTime(original, millis(1000))
+    seekToTime(original, millis(1000))
     await settle()
     expect(variant.player.now).toBe(original.player.now)
     expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
@@ -140,7 +140,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   async ([, scenario]) => {
     const { original, variant, compared } = await pairOf(scenario)
     for (const ms of [150, 170, 400, 1000]) {
-      goToTime(original, millis(ms))
+      seekToTime(original, millis(ms))
       await settle()
       // Where a promise is broken, the page ends a run that would go on.
       if (hasRunEnded(original) || hasRunEnded(variant)) continue
@@ -182,11 +182,11 @@ test('when one run ends, the clock goes on for the other', async () => {
   const own = await runOf(ends)
   open = startRunComparison(own, { scenario: goesOn }, port)
   await settle()
-  goToTime(own, millis(400))
+  seekToTime(own, millis(400))
   await settle()
   expect(own.state.getState().frame?.end?.at).toBeLessThan(millis(300))
   expect([own.player.now, open.variant.player.now]).toEqual([millis(400), millis(400)])
-  togglePlay(own)
+  togglePlayback(own)
   await settle()
   await settle()
   expect(own.state.getState().playing).toBe(true)
@@ -203,7 +203,7 @@ test('what is tried becomes the scenario in one step, which can be undone', asyn
   await settle()
   expect(original.state.getState().scenario.script).toEqual(variant.state.getState().scenario.script)
   expect(activeComparison()).toBeNull()
-  undo(original)
+  undoEdit(original)
   expect(original.state.getState().scenario).toEqual(before)
 })
 
@@ -215,7 +215,7 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   const [own, other] = [await runOf(original), await runOf(changed)]
   const shown = new Set<string>()
   for (let ms = 3; ms < 120; ms++) {
-    for (const run of [own, other]) goToTime(run, millis(ms))
+    for (const run of [own, other]) seekToTime(run, millis(ms))
     await settle()
     shown.add(describeComparisonOutcomes(own, other, times[0], lags).flat().join(' '))
   }

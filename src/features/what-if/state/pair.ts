@@ -1,16 +1,16 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { viewNow } from '../../../engine/client/run/current-view.ts'
-import type { Guide } from '../../../engine/client/run/player.ts'
-import { positionOf, Run } from '../../../engine/client/run/run.ts'
+import { getViewStateToSave } from '../../../engine/client/run/current-view.ts'
+import type { ExternalClock } from '../../../engine/client/run/player.ts'
+import { Run, toSeekPosition } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
-import { act } from '../../../services/actions/edit.ts'
-import { pause, setPlaying } from '../../../services/actions/navigate.ts'
-import { compactFile } from '../../../services/persistence/shelf.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { pausePlayback, setPlaying } from '../../../services/actions/navigate.ts'
+import { serializeScenarioCompact } from '../../../services/persistence/shelf.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
-import { type Comparison, endComparison } from '../../../services/ui-state/page.ts'
+import { type ComparisonOptions, endComparison } from '../../../services/ui-state/page.ts'
 import { type DifferenceState, trackRunDifferences } from './compared.ts'
 
 /** Two runs on one clock: the viewer's own, as it is, and another in which something is tried. */
@@ -28,23 +28,27 @@ export interface RunComparison {
 /** Has another run keep up with the viewer's, and does there what is to be tried. */
 export function startRunComparison(
   original: Run,
-  whatIf: Comparison,
+  whatIf: ComparisonOptions,
   makePort: () => FrameSourcePort,
 ): RunComparison {
-  const view = viewNow(original)
+  const view = getViewStateToSave(original)
   // There is little room: what is selected would cover others.
   setSelection(original, null)
   const { scenario, frame, playing, slowdown } = original.state.getState()
   const first = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const variant = new Run(first)
-  const { opened, edits, begun } = whatIf.before ?? { opened: compactFile(first), edits: null, begun: view }
+  const { opened, edits, begun } = whatIf.before ?? {
+    opened: serializeScenarioCompact(first),
+    edits: null,
+    begun: view,
+  }
   if (edits !== null) void variant.open(edits.scenario, edits)
-  variant.keepsLater = true
+  variant.keepsLaterInterventions = true
   // Until its own worker answers, it looks like the one that it is to be compared with.
-  const isSeen = frame !== null && edits === null && original.isPresent(frame)
+  const isSeen = frame !== null && edits === null && original.isCurrentFrame(frame)
   variant.state.setState({ playing, slowdown, ...(isSeen && { frame: { ...frame, epoch: 0 } }) })
   variant.player.follow(sharedClock(original, variant))
-  if (whatIf.act !== undefined) act(variant, whatIf.act)
+  if (whatIf.act !== undefined) addIntervention(variant, whatIf.act)
   variant.player.start()
   variant.start(makePort)
   const { compared, stop } = trackRunDifferences(original, variant)
@@ -58,7 +62,7 @@ export function startRunComparison(
   ]
   // A lesson opens at its stop.
   if (edits !== null && edits.scenario.view.at !== view.at)
-    void original.player.show(positionOf(edits.scenario.view))
+    void original.player.seek(toSeekPosition(edits.scenario.view))
   if (whatIf.plays === true) setPlaying(original, true)
   if (whatIf.until !== undefined)
     void original.player.playTo(positionAt(whatIf.until), playbackDurationMs(whatIf.until - view.at))
@@ -83,14 +87,15 @@ const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 /** How many real milliseconds it takes: slow enough that each message can be followed. */
 const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
 
-function sharedClock(original: Run, variant: Run): Guide {
+function sharedClock(original: Run, variant: Run): ExternalClock {
   return {
-    moment() {
+    getTime() {
       const { now } = original.player
-      const { frame, leadsTo } = original.state.getState()
+      const { frame, positionAfterEdit } = original.state.getState()
       // Another scenario is being opened.
-      if (frame === null || !original.isPresent(frame)) return { now: leadsTo.at, skip: leadsTo.skip }
-      const { at, skip } = original.player.here(frame)
+      if (frame === null || !original.isCurrentFrame(frame))
+        return { now: positionAfterEdit.at, skip: positionAfterEdit.skip }
+      const { at, skip } = original.player.currentPosition(frame)
       // What is tried at this very moment is one event more.
       return {
         now,
@@ -100,8 +105,8 @@ function sharedClock(original: Run, variant: Run): Guide {
             : skip + Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at)),
       }
     },
-    show: (position) =>
-      original.player.show(
+    seek: (position) =>
+      original.player.seek(
         position.kind === 'time'
           ? position
           : { kind: 'time', at: timeOf(variant, position.events), skip: null },
@@ -136,7 +141,7 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
     const stops = before.frame?.safety.stops.length ?? 0
     if (playing && frame !== null && frame.epoch === before.frame?.epoch && frame.safety.stops.length > stops)
-      pause(original)
+      pausePlayback(original)
   })
 
 /** With another scenario, or a change to this one, there is nothing to compare any more. */

@@ -1,11 +1,19 @@
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { viewNow } from '../../../engine/client/run/current-view.ts'
-import { readJournal } from '../../../services/persistence/journal.ts'
-import { journalOf } from '../../../services/persistence/shelf.ts'
-import { BESIDE, pageFragment, tab } from '../../../services/persistence/tab.ts'
-import { currentFragment, currentWorkId, replaceFragment } from '../../../services/routing/navigation.ts'
+import { getViewStateToSave } from '../../../engine/client/run/current-view.ts'
+import { parseEditJournal } from '../../../services/persistence/journal.ts'
+import { serializeEditJournal } from '../../../services/persistence/shelf.ts'
+import {
+  COMPARISON_STORAGE_KEY,
+  currentPageFragment,
+  safeSessionStorage,
+} from '../../../services/persistence/tab.ts'
+import {
+  currentFragment,
+  getHistoryEntryScenarioId,
+  replaceFragment,
+} from '../../../services/routing/navigation.ts'
 import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
-import { type Comparison, page, startComparison } from '../../../services/ui-state/page.ts'
+import { type ComparisonOptions, startComparison, uiStore } from '../../../services/ui-state/page.ts'
 import type { RunComparison } from './pair.ts'
 
 interface SavedComparison {
@@ -17,30 +25,30 @@ interface SavedComparison {
 }
 
 /** A lesson has an address of its own, with the stop. */
-const currentLocationKey = (): string => `${currentWorkId()} ${pageFragment()}`
+const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentPageFragment()}`
 
 /** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
 export function autosaveComparison(
   { variant, opened, begun }: RunComparison,
-  { title }: Comparison,
+  { title }: ComparisonOptions,
 ): () => void {
   const save = () => {
-    const journal = journalOf(opened, variant.state.getState().steps)
+    const journal = serializeEditJournal(opened, variant.state.getState().steps)
     const now: SavedComparison = {
       place: currentLocationKey(),
       journal,
-      view: viewNow(variant),
+      view: getViewStateToSave(variant),
       begun,
       title,
     }
-    tab.set(BESIDE, JSON.stringify(now))
+    safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(now))
   }
   save()
   const cleanups = [
     variant.state.subscribe(({ steps }, before) => {
       if (steps !== before.steps) save()
     }),
-    page.subscribe(({ mode }) => {
+    uiStore.subscribe(({ mode }) => {
       if (mode.comparison === null) clearSavedComparison()
     }),
   ]
@@ -53,7 +61,7 @@ export function autosaveComparison(
 
 /** Once it is left, neither a reload nor the address leads back to it. */
 function clearSavedComparison(): void {
-  tab.remove(BESIDE)
+  safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
   const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
   if (other !== undefined) replaceFragment(own)
 }
@@ -63,7 +71,7 @@ export function restoreComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false
   const { place, journal, view, begun, title } = saved
-  const read = readJournal(journal, view)
+  const read = parseEditJournal(journal, view)
   if (place !== currentLocationKey() || !read.ok) return false
   const [opened = ''] = journal.split('\n', 1)
   startComparison({ ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } })
@@ -72,7 +80,7 @@ export function restoreComparison(): boolean {
 
 function readSavedComparison(): SavedComparison | null {
   try {
-    const found = JSON.parse(tab.get(BESIDE) ?? 'null')
+    const found = JSON.parse(safeSessionStorage.get(COMPARISON_STORAGE_KEY) ?? 'null')
     return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null
   } catch {
     return null

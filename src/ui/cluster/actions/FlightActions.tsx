@@ -2,7 +2,7 @@ import { CopyPlus, FastForward, Hourglass, Trash2 } from 'lucide-react'
 import { memo } from 'react'
 import { millis } from '../../../core/base/ids.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
-import { act } from '../../../services/actions/edit.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { isSameMessageId } from '../selectors/is-selected.ts'
@@ -23,14 +23,22 @@ export const MessageActions = memo(function FlightActions({ message, showLabels 
   const { from, to, n, copy } = message
   const name: MessageId = { from, to, n, copy }
   const actions = [
-    { label: 'Deliver now', icon: <FastForward />, deed: () => act(run, { kind: 'Deliver', message: name }) },
+    {
+      label: 'Deliver now',
+      icon: <FastForward />,
+      deed: () => addIntervention(run, { kind: 'Deliver', message: name }),
+    },
     {
       label: 'Delay by 50 ms',
       icon: <Hourglass />,
-      deed: () => act(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
+      deed: () => addIntervention(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
     },
-    { label: 'Double', icon: <CopyPlus />, deed: () => act(run, { kind: 'Duplicate', message: name }) },
-    { label: 'Drop', icon: <Trash2 />, deed: () => act(run, { kind: 'Drop', message: name }) },
+    {
+      label: 'Double',
+      icon: <CopyPlus />,
+      deed: () => addIntervention(run, { kind: 'Duplicate', message: name }),
+    },
+    { label: 'Drop', icon: <Trash2 />, deed: () => addIntervention(run, { kind: 'Drop', message: name }) },
   ]
   return (
     <span className={showLabels ? 'panel-actions' : 'next-actions'}>

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { firstFrame } from '../../../engine/worker/testing/first-frame.ts'
+import { buildInitialFrame } from '../../../engine/worker/testing/first-frame.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 
 /** What can be done to S1, by kind, with S1 or the whole frame changed. */
 function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (kind: string) => ServerAction {
-  const all = { ...firstFrame({ ...DEFAULT_SCENARIO, servers: 3 }), ...frame }
+  const all = { ...buildInitialFrame({ ...DEFAULT_SCENARIO, servers: 3 }), ...frame }
   const [first] = all.servers
   if (first === undefined) throw new Error('there is no S1')
   const actions = listServerActions(new Run(), all, { ...first, ...server })

@@ -19,16 +19,16 @@ import { formatNodeName, type Micros, millis, type ServerId } from '../../../cor
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { act } from '../../../services/actions/edit.ts'
-import { changeMembers, whyNoChange } from '../../../services/actions/members.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { requestMembershipChange, whyCannotChangeMembers } from '../../../services/actions/members.ts'
 import {
-  crashOrRestart,
-  heirsOf,
-  isIsolated,
-  isolateOrHeal,
-  timeOut,
-  whyNoTimeout,
-  whyNoTransfer,
+  crashOrRestartServer,
+  forceElectionTimeout,
+  isServerIsolated,
+  listTransferTargets,
+  toggleServerIsolation,
+  whyCannotForceTimeout,
+  whyCannotTransferLeadership,
 } from '../../../services/actions/servers.ts'
 import { openCommandBox } from '../../../services/selection/tools.ts'
 import { durationText } from '../../components/format.ts'
@@ -45,7 +45,7 @@ export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'los
 export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
-  const isCutOff = isIsolated(frame, id)
+  const isCutOff = isServerIsolated(frame, id)
   const all: ServerAction[] = [
     {
       kind: 'crash',
@@ -53,22 +53,22 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: isDown ? RotateCcw : Power,
       hotkey: shortcutHint('tool.crash'),
       whyNot: null,
-      does: () => crashOrRestart(run, id),
+      does: () => crashOrRestartServer(run, id),
     },
     {
       kind: 'pause',
       label: state === 'paused' ? 'Resume' : 'Pause',
       icon: state === 'paused' ? CirclePlay : CirclePause,
       whyNot: isDown ? `${formatNodeName(id)} is down.` : null,
-      does: () => act(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
+      does: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
     },
     {
       kind: 'time out',
       label: 'Time out',
       icon: AlarmClock,
       hotkey: shortcutHint('tool.timeout'),
-      whyNot: whyNoTimeout(server),
-      does: () => timeOut(run, id),
+      whyNot: whyCannotForceTimeout(server),
+      does: () => forceElectionTimeout(run, id),
     },
     {
       kind: 'isolate',
@@ -77,7 +77,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: isCutOff ? Link2 : Unlink,
       hotkey: shortcutHint('cluster.isolate'),
       whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
-      does: () => isolateOrHeal(run, id),
+      does: () => toggleServerIsolation(run, id),
     },
     {
       kind: 'command',
@@ -92,11 +92,11 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'transfer',
       label: 'Transfer leadership to',
       icon: Crown,
-      whyNot: whyNoTransfer(server),
-      does: heirsOf(server).map((to) => ({
+      whyNot: whyCannotTransferLeadership(server),
+      does: listTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
         holds: null,
-        does: () => act(run, { kind: 'Transfer', server: id, to }),
+        does: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
       })),
     },
     membershipAction(run, frame, id),
@@ -109,7 +109,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       does: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
         holds: isCut,
-        does: () => act(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
+        does: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
       })),
     },
     {
@@ -121,7 +121,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
         label:
           latency === null ? `cluster’s, ${durationText(frame.settings.diskLatency)}` : durationText(latency),
         holds: latency === server.diskLatency,
-        does: () => act(run, { kind: 'SetDisk', server: id, latency }),
+        does: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
       })),
     },
     {
@@ -132,7 +132,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       does: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
         holds: rate === server.clockRate,
-        does: () => act(run, { kind: 'SetClock', server: id, rate }),
+        does: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
       })),
     },
     {
@@ -140,14 +140,14 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       label: 'Restart without its vote',
       icon: Eraser,
       whyNot: null,
-      does: () => act(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
+      does: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
     },
     {
       kind: 'lose disk',
       label: 'Restart with an empty disk',
       icon: Eraser,
       whyNot: null,
-      does: () => act(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
+      does: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
   return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
@@ -177,8 +177,8 @@ function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
     kind: 'membership',
     label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
     icon: isMember ? UserMinus : UserPlus,
-    whyNot: whyNoChange(wanted, members, frame),
-    does: () => changeMembers(run, wanted, members),
+    whyNot: whyCannotChangeMembers(wanted, members, frame),
+    does: () => requestMembershipChange(run, wanted, members),
   }
 }
 

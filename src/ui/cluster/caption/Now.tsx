@@ -1,6 +1,6 @@
 import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { Section } from '../../components/Section.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -11,7 +11,7 @@ import './now.css'
 export function EventCaption() {
   const run = useRun()
   const { record, text } = useCaption()
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
   const halted = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
@@ -46,7 +46,7 @@ export function EventCaption() {
       {record.cause >= 0 && !(presenting && playing) && (
         <Button
           title="Go to the event that led to this one"
-          onClick={() => goToEvents(run, record.cause + 1)}
+          onClick={() => seekToEvent(run, record.cause + 1)}
         >
           Why?
         </Button>

@@ -1,14 +1,14 @@
 import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { factImportance } from '../../../core/simulation/notable.ts'
-import type { Mirror } from '../../../engine/client/run/records.ts'
+import type { RecordCache } from '../../../engine/client/run/records.ts'
 
 /**
  * What to tell when `events` events are over: the weightiest fact of the last event that had a beat, and of others before
  * it from event `since` on.
  */
 export function findCaptionFact(
-  records: Pick<Mirror, 'facts' | 'factsUpTo'>,
+  records: Pick<RecordCache, 'facts' | 'factsUpTo'>,
   events: number,
   since: number = events,
 ): FactRecord | null {

@@ -17,9 +17,9 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import type { News } from '../../../engine/protocol/protocol.ts'
-import { frameOf } from '../../../engine/worker/frame.ts'
-import type { Judged } from '../../../engine/worker/safety-frame.ts'
+import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
+import { buildFrame } from '../../../engine/worker/frame.ts'
+import type { CheckedHistory } from '../../../engine/worker/safety-frame.ts'
 import { findCaptionFact } from './caption-at.ts'
 import { describeCaption } from './describe-caption.ts'
 
@@ -174,7 +174,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
   for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const trial = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
-    const history: Judged = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
+    const history: CheckedHistory = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
     const committed = new Map<number, number>()
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {
@@ -213,7 +213,7 @@ test('captions are true of the moment on screen, and event lines of their own mo
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.
       if (shown === null || random(1) % 5 === 0) shown = latest
-      const frame = frameOf(history, 0, world.now, true, { first: 'head', columns: 1 }, {} as News)
+      const frame = buildFrame(history, 0, world.now, true, { first: 'head', columns: 1 }, {} as RecordDelta)
       for (const record of new Set([latest, shown])) {
         const { headline, detail } = describeCaption(record, frame)
         if (!headline.startsWith('Earlier:')) check(CAPTION_ORACLES, `${headline} ${detail}`, record.fact)

@@ -12,9 +12,9 @@ import {
   ELECT_S1_SCRIPT,
   putIntervention,
 } from '../../../core/simulation/testing/test-kit.ts'
-import type { News } from '../../../engine/protocol/protocol.ts'
-import { frameOf } from '../../../engine/worker/frame.ts'
-import type { Judged } from '../../../engine/worker/safety-frame.ts'
+import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
+import { buildFrame } from '../../../engine/worker/frame.ts'
+import type { CheckedHistory } from '../../../engine/worker/safety-frame.ts'
 import { findCaptionFact } from './caption-at.ts'
 import { describeCaption } from './describe-caption.ts'
 
@@ -22,14 +22,21 @@ import { describeCaption } from './describe-caption.ts'
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   const script = [...ELECT_S1_SCRIPT, atMillis(100, putIntervention('1')), ...faults]
   const setup = createTestConfig({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
-  const history: Judged = new SimulationHistory(setup, (world) => new RunChecker(world))
+  const history: CheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
     for (const fact of history.happened?.facts ?? []) lines.push(toPlainText(describeFact(fact)))
   }
   const { facts } = history.recording
-  const frame = frameOf(history, 0, millis(untilMs), true, { first: 'head', columns: 1 }, {} as News)
+  const frame = buildFrame(
+    history,
+    0,
+    millis(untilMs),
+    true,
+    { first: 'head', columns: 1 },
+    {} as RecordDelta,
+  )
   const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
   const { headline, detail } = describeCaption(record, frame)
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }

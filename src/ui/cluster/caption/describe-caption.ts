@@ -97,7 +97,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
 
 /** `stillHolds` for a fact about a running server. */
 function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean | null {
-  const { id, role, currentTerm, lastIndex, members, office } = server
+  const { id, role, currentTerm, lastIndex, members, leaderState } = server
   const isSameTerm = 'term' in fact && fact.term === currentTerm
   switch (fact.kind) {
     case 'ServerResumed':
@@ -147,16 +147,16 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
     case 'EntriesErased':
       return server.leaderId === fact.leader || null
     case 'ReadHeld':
-      return office?.reads.some(({ client, index }) => client === fact.client && index === null) === true
+      return leaderState?.reads.some(({ client, index }) => client === fact.client && index === null) === true
     case 'ConfigurationAppended':
     case 'ConfigurationAdopted':
     case 'ConfigurationRolledBack':
       return isSameConfiguration(members, fact.configuration)
     case 'CatchUpStarted':
-      return fact.learners.every((learner) => office?.change?.learners.includes(learner))
+      return fact.learners.every((learner) => leaderState?.change?.learners.includes(learner))
     case 'TransferStarted':
     case 'TimeoutNowSent':
-      return office?.transfer?.to === fact.to
+      return leaderState?.transfer?.to === fact.to
     case 'TransferAbandoned':
       return leads(frame, id)
     case 'SnapshotTaken':

@@ -13,7 +13,7 @@ const NO_TARGETS: readonly HighlightTarget[] = []
  */
 export function useHighlightTargets(): readonly HighlightTarget[] {
   const run = useRun()
-  const targets = useTour(({ index, legs }) => legs[index]?.stop.targets ?? NO_TARGETS)
+  const targets = useTour(({ index, entries }) => entries[index]?.step.targets ?? NO_TARGETS)
   const stepTargets = useIsAtStop() ? targets : null
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || stepTargets !== null) return null

@@ -2,9 +2,9 @@ import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
-import { createState } from '../../../engine/client/run/create-state.ts'
-import { pacedOf } from '../../../engine/client/run/paced.ts'
-import { perRun } from '../../../engine/client/run/run.ts'
+import { createSafeStore } from '../../../engine/client/run/create-state.ts'
+import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
+import { memoizePerRun } from '../../../engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { findCaptionFact } from './caption-at.ts'
 import { type CaptionText, describeCaption } from './describe-caption.ts'
@@ -21,9 +21,9 @@ interface Caption {
 /** What is told of the run in one sentence: it keeps up with the clock, and yet it can be read. */
 export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
-export const getCaptionStore = perRun((run) => {
-  const { live } = pacedOf(run)
-  const caption = createState<Caption>({ record: null, text: null })
+export const getCaptionStore = memoizePerRun((run) => {
+  const { live } = getThrottledRunStores(run)
+  const caption = createSafeStore<Caption>({ record: null, text: null })
   /** What was looked at last, and when the sentence was told. */
   let [epoch, events, shownAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined

@@ -2,7 +2,7 @@ import { CornerDownLeft } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { parseClientCommand } from '../../../content/narration/parse-command.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
-import { act } from '../../../services/actions/edit.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import '../../components/kit.css'
 import './clients.css'
@@ -43,7 +43,7 @@ export function CommandBox({ server, name, submitLabel: sendText = 'Send', onEsc
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError('The run has ended. Go back to an earlier moment first.')
-    act(run, { kind: 'Command', server, command: parsed.command })
+    addIntervention(run, { kind: 'Command', server, command: parsed.command })
     if (commandHistory.at(-1) !== text) commandHistory.push(text)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
     historyOffset.current = 0

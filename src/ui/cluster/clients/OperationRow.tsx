@@ -3,8 +3,8 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { type ClientId, formatNodeName } from '../../../core/base/ids.ts'
 import { formatClientCommand, formatCommandResult } from '../../../core/raft/format-command.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
-import { act } from '../../../services/actions/edit.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { durationText } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
@@ -35,7 +35,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
           small
           look="quiet"
           title="Time out this request now"
-          onClick={() => act(run, { kind: 'ClientTimeOut', client, serial })}
+          onClick={() => addIntervention(run, { kind: 'ClientTimeOut', client, serial })}
         >
           {state === 'waiting' ? 'Time out' : 'Try now'}
         </Button>
@@ -44,7 +44,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
           small
           look="quiet"
           title="Go to the moment it finished"
-          onClick={() => goToEvents(run, cause + 1)}
+          onClick={() => seekToEvent(run, cause + 1)}
         >
           Show
         </Button>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { act } from '../../../services/actions/edit.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 const MAX_COMMANDS_PER_SECOND = 100
@@ -15,7 +15,7 @@ export function RateSlider({ rate }: { rate: number }) {
     if (input === null) return
     const onCommit = () => {
       setDragged(null)
-      act(run, { kind: 'Change', settings: { clientRate: Number(input.value) } })
+      addIntervention(run, { kind: 'Change', settings: { clientRate: Number(input.value) } })
     }
     input.addEventListener('change', onCommit)
     return () => input.removeEventListener('change', onCommit)

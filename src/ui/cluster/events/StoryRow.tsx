@@ -1,6 +1,6 @@
 import { type KeyboardEvent, memo } from 'react'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
 import { Telling } from '../../components/Telling.tsx'
@@ -45,7 +45,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
         type="button"
         className="story-go"
         tabIndex={latest ? 0 : -1}
-        onClick={() => goToEvents(run, event + 1)}
+        onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
       >
         <Telling sentence={sentence} />
@@ -55,7 +55,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
           type="button"
           className="story-why"
           title="Go to the event that led to this one"
-          onClick={() => goToEvents(run, cause + 1)}
+          onClick={() => seekToEvent(run, cause + 1)}
         >
           why?
         </button>

@@ -1,9 +1,9 @@
 import { type Dispatch, type SetStateAction, useLayoutEffect, useRef, useState } from 'react'
 import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
-import { pacedOf } from '../../../engine/client/run/paced.ts'
+import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
@@ -88,7 +88,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
   const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.forgotten.facts)
-  const pastRows = pacedOf(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
+  const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
   const story = buildEventListWindow(
     run.records.facts,
     upTo,
@@ -134,7 +134,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
   const last = cut ? undefined : rows[pastEnd - 1]
   // Where all lines change at once, those out of view would cost as much as the others, and new rows more than new words.
-  const recyclesRows = pacedOf(run).isCrowded() && !away
+  const recyclesRows = getThrottledRunStores(run).isCrowded() && !away
   const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
   const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
     <EventRow
@@ -211,7 +211,7 @@ function EmptyState({ frame }: { frame: Frame }) {
           <b>Nothing yet.</b>
           Each server waits for a random time. The first one to time out starts an election.
         </p>
-        <Button small onClick={() => goToEvents(run, frame.events + 1)}>
+        <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
           Go to the first event
         </Button>
       </div>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatNodeName, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { isVoter, majoritySize } from '../../../core/raft/configuration.ts'
-import type { Frame, OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { durationText, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { formatServerRanges } from '../selectors/members.ts'
@@ -77,13 +77,13 @@ export function PendingWriteSection({ server }: { server: ServerFrame }) {
 
 /** The cluster as this server knows it (§6); nothing as long as it is what the cluster was set up as. */
 export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
-  const { members, office, id } = server
+  const { members, leaderState, id } = server
   const { index, voters, next, committed } = members
   const catchUpLeader = findCatchUpLeader(frame, id)
   const isInitial = index === 0 && voters.length === frame.servers.length
-  if (isInitial && office?.change == null) return null
+  if (isInitial && leaderState?.change == null) return null
   const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
-  const change = office?.change ?? null
+  const change = leaderState?.change ?? null
   return (
     <section>
       <h3>
@@ -143,10 +143,10 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
 
 /** What a leader does beside replication: its lease, its look for a majority, the handing over, batches. */
 export function LeaderStateSection({ server }: { server: ServerFrame }) {
-  const { office } = server
-  if (office === null || server.state === 'down') return null
-  const fields = leaderFields(office, server)
-  if (fields.length === 0 && office.reads.length === 0) return null
+  const { leaderState } = server
+  if (leaderState === null || server.state === 'down') return null
+  const fields = leaderFields(leaderState, server)
+  if (fields.length === 0 && leaderState.reads.length === 0) return null
   return (
     <section>
       <h3>
@@ -158,7 +158,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
             {value}
           </Field>
         ))}
-        {office.reads.map(({ client, serial, key, index }) => (
+        {leaderState.reads.map(({ client, serial, key, index }) => (
           <Field key={`${client} ${serial}`} name={`get ${key}`}>
             {index === null ? 'held' : `readIndex ${index}`}
             <small>
@@ -177,7 +177,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
 const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
-function leaderFields(office: OfficeFrame, server: ServerFrame): [string, ReactNode][] {
+function leaderFields(office: LeaderStateFrame, server: ServerFrame): [string, ReactNode][] {
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = office
   const fields: [string, ReactNode][] = []
   const until = (at: Micros) => <Deadline at={at} server={server} />

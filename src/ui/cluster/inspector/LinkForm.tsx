@@ -1,7 +1,7 @@
 import { type FormEvent, useId } from 'react'
 import { micros, type ServerId } from '../../../core/base/ids.ts'
 import type { LinkSettings } from '../../../core/simulation/settings.ts'
-import { act } from '../../../services/actions/edit.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 
@@ -39,7 +39,7 @@ export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
   const settings = own ?? cluster
   const onSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    act(run, {
+    addIntervention(run, {
       kind: 'SetLink',
       from,
       to,
@@ -48,7 +48,7 @@ export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
     onDone()
   }
   const reset = () => {
-    act(run, { kind: 'SetLink', from, to, settings: null })
+    addIntervention(run, { kind: 'SetLink', from, to, settings: null })
     onDone()
   }
   return (

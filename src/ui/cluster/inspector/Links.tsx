@@ -4,7 +4,7 @@ import { describeLinkSettings } from '../../../content/narration/settings.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { LinkSettings } from '../../../core/simulation/settings.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { act } from '../../../services/actions/edit.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { listServerLinks } from '../actions/server-actions.ts'
@@ -71,7 +71,7 @@ function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowPro
       </span>
       <Button
         small
-        onClick={() => act(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
+        onClick={() => addIntervention(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
         aria-label={`${cut ? 'Repair' : 'Cut'} ${name}`}
       >
         {cut ? 'Repair' : 'Cut'}

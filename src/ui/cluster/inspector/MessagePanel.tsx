@@ -4,8 +4,8 @@ import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
-import type { Frame, Upcoming } from '../../../engine/protocol/protocol.ts'
-import { goToEvents, goToTime, pause } from '../../../services/actions/navigate.ts'
+import type { Frame, UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import { pausePlayback, seekToEvent, seekToTime } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
@@ -38,7 +38,7 @@ export function MessagePanel() {
       )}
       <div className="inspector-ways">
         {flight !== null && flight.cause >= 0 && (
-          <button type="button" className="panel-link" onClick={() => goToEvents(run, flight.cause + 1)}>
+          <button type="button" className="panel-link" onClick={() => seekToEvent(run, flight.cause + 1)}>
             Go to the moment it was sent
           </button>
         )}
@@ -135,13 +135,13 @@ function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: numb
 function SeekButtons({ record }: { record: MessageRecord }) {
   const run = useRun()
   const seekToDelivery = () => {
-    pause(run)
-    goToTime(run, record.endsAt)
+    pausePlayback(run)
+    seekToTime(run, record.endsAt)
   }
   return (
     <span className="panel-actions">
       {record.event >= 0 && (
-        <Button small onClick={() => goToEvents(run, record.event + 1)}>
+        <Button small onClick={() => seekToEvent(run, record.event + 1)}>
           Go to the moment it was sent
         </Button>
       )}
@@ -158,7 +158,7 @@ const formatEndpoints = ({ from, to }: MessageId): string =>
 function MessagePicker({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
   const messages = frame.upcoming.filter(
-    (next): next is Upcoming & { flight: InFlightMessage } => 'flight' in next,
+    (next): next is UpcomingEvent & { flight: InFlightMessage } => 'flight' in next,
   )
   if (messages.length === 0) {
     return (

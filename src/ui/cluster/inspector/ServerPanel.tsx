@@ -1,7 +1,7 @@
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { select } from '../../../services/selection/selection.ts'
+import { selectServer } from '../../../services/selection/selection.ts'
 import { openPanel } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
@@ -125,7 +125,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
         </p>
         <span className="panel-actions">
           {frame.servers.map(({ id }) => (
-            <Button key={id} small onClick={() => select(run, id)}>
+            <Button key={id} small onClick={() => selectServer(run, id)}>
               {formatNodeName(id)}
             </Button>
           ))}

@@ -13,10 +13,13 @@ export function findCatchUpLeader(
   learner: ServerId,
 ): CatchUpLeader | null {
   const leaders = servers
-    .filter(({ state, office }) => state !== 'down' && office?.change?.learners.includes(learner) === true)
+    .filter(
+      ({ state, leaderState }) =>
+        state !== 'down' && leaderState?.change?.learners.includes(learner) === true,
+    )
     .sort((a, b) => b.currentTerm - a.currentTerm)
   const [first] = leaders
-  const change = first?.office?.change
+  const change = first?.leaderState?.change
   return first === undefined || change == null
     ? null
     : { id: first.id, round: change.round, upTo: change.upTo }

@@ -117,8 +117,8 @@ function Matrix({ large, plain }: Required<Props>) {
 
   useEffect(() => {
     const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - OVERSCAN_COLUMNS))
-    run.player.setWindow({ first, columns: visible + OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
-  }, [isAtHead, firstShown, visible, run.player.setWindow])
+    run.player.setLogWindow({ first, columns: visible + OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
+  }, [isAtHead, firstShown, visible, run.player.setLogWindow])
 
   const reveal = ({ index }: LogCellPosition) => {
     const start = (index - 1) * sizes.column

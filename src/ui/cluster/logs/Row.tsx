@@ -35,7 +35,8 @@ export interface LogRowProps {
 export const LogRow = memo(function Row(props: LogRowProps) {
   const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
   const highlightedIndexes = highlighted.split(' ').map(Number)
-  const { id, state, commitIndex, doomedFrom, entries, lastIndex, snapshot, incoming, writing } = server
+  const { id, state, commitIndex, pendingTruncationIndex, entries, lastIndex, snapshot, incoming, writing } =
+    server
   const durable = writing?.durableIndex ?? lastIndex
   return (
     <tr
@@ -60,7 +61,13 @@ export const LogRow = memo(function Row(props: LogRowProps) {
           text={payloadText(entry.command)}
           kind={entry.command.kind}
           isWritten={entry.index <= durable}
-          status={entry.index <= commitIndex ? 'committed' : isDoomed(entry, doomedFrom) ? 'doomed' : 'open'}
+          status={
+            entry.index <= commitIndex
+              ? 'committed'
+              : isDoomed(entry, pendingTruncationIndex)
+                ? 'doomed'
+                : 'open'
+          }
           column={column}
           isLow={isLow}
           isActive={active === entry.index}
@@ -96,7 +103,7 @@ function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
     a.server.writing?.durableIndex === b.server.writing?.durableIndex &&
     a.server.state === b.server.state &&
     a.server.commitIndex === b.server.commitIndex &&
-    a.server.doomedFrom === b.server.doomedFrom &&
+    a.server.pendingTruncationIndex === b.server.pendingTruncationIndex &&
     a.server.lastIndex === b.server.lastIndex &&
     a.peer?.nextIndex === b.peer?.nextIndex &&
     a.peer?.mode === b.peer?.mode &&

@@ -2,7 +2,7 @@ import { Crown } from 'lucide-react'
 import { memo } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { inspect } from '../../../services/selection/selection.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
 import { serverName, termColor } from '../../components/format.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import type { MembershipStatus } from '../selectors/members.ts'
@@ -38,7 +38,7 @@ export const RowHeader = memo(function RowName({
       aria-pressed={isSelected}
       title={label}
       style={term > 0 ? { color: termColor(term) } : undefined}
-      onClick={() => inspect(run, { kind: 'server', server: id })}
+      onClick={() => selectAndInspect(run, { kind: 'server', server: id })}
     >
       {serverName(id)}
       {term > 0 && <Crown fill="currentColor" />}

@@ -2,8 +2,8 @@ import type { CSSProperties, MouseEvent } from 'react'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { goToOrigin } from '../../../services/actions/navigate.ts'
-import { pointAt } from '../../../services/tour/stops.ts'
+import { seekToEntryOrigin } from '../../../services/actions/navigate.ts'
+import { toggleStepHighlight } from '../../../services/tour/stops.ts'
 import { registeredFeatures } from '../../extensions/registry.ts'
 
 /** One server's entry at one index. */
@@ -32,13 +32,13 @@ export function activateLogCell(
   { server, index }: LogCellPosition,
 ): void {
   if (run.state.getState().tool === 'point')
-    return pointAt(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+    return toggleStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((one) => one.index === index)
   if (entry !== undefined && registeredFeatures().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
   const what = isSnapshot ? 'its snapshot' : `entry ${index}`
-  void goToOrigin(run, serverId(server), logIndex(index), what)
+  void seekToEntryOrigin(run, serverId(server), logIndex(index), what)
 }
 
 /** Where a key takes the keyboard's place; the first key only brings it there. `null` for other keys. */

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { perRun, type Run } from '../../../engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
 import { msText } from '../../components/format.ts'
 import { setText } from '../../components/set-text.ts'
 import { useRun } from '../../hooks/run-context.ts'
@@ -45,7 +45,7 @@ const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 
 /** All digits of a run are written in one turn. */
-const writersOf = perRun((run) => {
+const writersOf = memoizePerRun((run) => {
   const writers = new Set<Write>()
   let writtenAt = 0
   run.player.onTick((now) => {

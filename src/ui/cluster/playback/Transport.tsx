@@ -13,8 +13,8 @@ import {
 import type { CSSProperties } from 'react'
 import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
-import { canEdit } from '../../../services/actions/edit.ts'
-import { jump, setSlowdown } from '../../../services/actions/navigate.ts'
+import { canEditRun } from '../../../services/actions/edit.ts'
+import { seekToLandmark, setSlowdown } from '../../../services/actions/navigate.ts'
 import { Clock } from '../../components/Clock.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { speedText } from '../../components/format.ts'
@@ -37,11 +37,11 @@ export function PlaybackBar() {
       <div className="transport-more">
         <SpeedSlider />
         <span className="transport-gap" />
-        {canEdit(run) && <Slot name="playbackToolbar" />}
+        {canEditRun(run) && <Slot name="playbackToolbar" />}
         <JumpButtons what="election" name="Election" />
         <JumpButtons what="commit" name="Commit" />
         <JumpButtons what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
-        {canEdit(run) && <UndoRedoButtons />}
+        {canEditRun(run) && <UndoRedoButtons />}
         <ZoomButtons />
       </div>
     </section>
@@ -123,7 +123,7 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
         type="button"
         aria-label={`Previous ${lower}`}
         title={`Previous ${lower}`}
-        onClick={() => void jump(run, what, -1)}
+        onClick={() => void seekToLandmark(run, what, -1)}
       >
         <ChevronLeft />
       </button>
@@ -132,7 +132,7 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
         type="button"
         aria-label={`Next ${lower}`}
         title={`Next ${lower}`}
-        onClick={() => void jump(run, what, 1)}
+        onClick={() => void seekToLandmark(run, what, 1)}
       >
         <ChevronRight />
       </button>

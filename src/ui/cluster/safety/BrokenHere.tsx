@@ -7,10 +7,10 @@ import {
 import { describeHaltReason, formatHaltTitle } from '../../../content/narration/safety/status.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { undo } from '../../../services/actions/edit.ts'
-import { goToEvents, play } from '../../../services/actions/navigate.ts'
-import { brokenNow } from '../../../services/actions/unsafe.ts'
-import { isPromisedIn, lastBreachBefore } from '../../../services/tour/broken.ts'
+import { undoEdit } from '../../../services/actions/edit.ts'
+import { seekToEvent, startPlayback } from '../../../services/actions/navigate.ts'
+import { describeActiveUnsafeVariants } from '../../../services/actions/unsafe.ts'
+import { findLastBrokenRuleFact, isGuaranteeViolatedAt } from '../../../services/tour/broken.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { Telling } from '../../components/Telling.tsx'
@@ -31,7 +31,7 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const canUndo = useCalm((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isHere = events === frame.events
-  const isGuaranteed = isPromisedIn(frame)
+  const isGuaranteed = isGuaranteeViolatedAt(frame)
   const name =
     violation === null
       ? formatHaltTitle(end?.fact ?? null)
@@ -50,21 +50,21 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       <span className="panel-actions">
         <Slot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isHere ? (
-          <Button small onClick={() => goToEvents(run, events - 1)}>
+          <Button small onClick={() => seekToEvent(run, events - 1)}>
             Go back before it
           </Button>
         ) : (
-          <Button small onClick={() => goToEvents(run, frame.events)}>
+          <Button small onClick={() => seekToEvent(run, frame.events)}>
             Forward to it
           </Button>
         )}
         {isHere && canUndo && (
-          <Button small onClick={() => undo(run)}>
+          <Button small onClick={() => undoEdit(run)}>
             Undo the last change
           </Button>
         )}
         {isHere && end === null && (
-          <Button small onClick={() => play(run)}>
+          <Button small onClick={() => startPlayback(run)}>
             {isGuaranteed ? 'Go on all the same' : 'Go on'}
           </Button>
         )}
@@ -86,7 +86,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   const { violation, end } = frame
   if (violation !== null) {
     const [what, why] = describeViolation(violation)
-    const breach = lastBreachBefore(run, frame)
+    const breach = findLastBrokenRuleFact(run, frame)
     return (
       <>
         <p>{what}</p>
@@ -110,7 +110,7 @@ function ViolationText({ frame }: { frame: Frame }) {
 
 /** What the cluster did against the rules at that moment. */
 function BrokenRules({ frame }: { frame: Frame }) {
-  const broken = useCalm((state) => brokenNow({ ...state, frame }))
+  const broken = useCalm((state) => describeActiveUnsafeVariants({ ...state, frame }))
   if (broken === '') return null
   const names = broken.split('\n')
   return (
@@ -137,7 +137,7 @@ function Evidence({ violation }: Pick<Frame, 'violation'>) {
           const { event } = answered ?? invoked
           return (
             <li key={`${client} ${serial}`}>
-              <button type="button" onClick={() => goToEvents(run, event + 1)}>
+              <button type="button" onClick={() => seekToEvent(run, event + 1)}>
                 {describeClientOperation(operation)}
               </button>
             </li>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { causesOf, type Causes as Links } from '../../../engine/client/run/causes.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import { fetchCausalChain, type CausalChain as Links } from '../../../engine/client/run/causes.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { Telling } from '../../components/Telling.tsx'
@@ -19,7 +19,7 @@ export function CausalChainList({ event, events }: Props) {
   const [showAll, setShowAll] = useState(false)
   useEffect(() => {
     let isCurrent = true
-    void causesOf(run, event).then((found) => {
+    void fetchCausalChain(run, event).then((found) => {
       if (isCurrent) setLinks(found)
     })
     return () => {
@@ -65,7 +65,7 @@ function ChainNavigation({ links, events }: { links: Links; events: number }) {
   const earlier = links[isOn ? index - 1 : index]
   const later = links[index + 1]
   const go = (link: Links[number] | undefined) => () => {
-    if (link !== undefined) goToEvents(run, link.event + 1)
+    if (link !== undefined) seekToEvent(run, link.event + 1)
   }
   return (
     <span className="safety-walk">
@@ -93,7 +93,7 @@ function ChainItem({ link: { event, at, sentences }, isHere }: { link: Links[num
       <button
         type="button"
         aria-current={isHere ? 'step' : undefined}
-        onClick={() => goToEvents(run, event + 1)}
+        onClick={() => seekToEvent(run, event + 1)}
       >
         <time>{msText(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (

@@ -3,11 +3,15 @@ import { describeViolation } from '../../../content/narration/safety/safety.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { undo } from '../../../services/actions/edit.ts'
-import { goToEvents, play } from '../../../services/actions/navigate.ts'
-import { setDivergenceWarning } from '../../../services/sharing/strayed.ts'
-import { isPromisedIn, isTold, lastBreachBefore } from '../../../services/tour/broken.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { undoEdit } from '../../../services/actions/edit.ts'
+import { seekToEvent, startPlayback } from '../../../services/actions/navigate.ts'
+import { setReplayMismatchWarning } from '../../../services/sharing/strayed.ts'
+import {
+  findLastBrokenRuleFact,
+  isGuaranteeViolatedAt,
+  shouldShowViolation,
+} from '../../../services/tour/broken.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { msText } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -23,21 +27,21 @@ export function ViolationBanner() {
   const tour = useTour((now) => now)
   const canUndo = useRunState((state) => state.undoable.length > 0)
   const replayMismatch = useRunState((state) => state.strayed)
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
   if (frame === null || (frame.end === null && frame.violation === null)) {
     if (replayMismatch === null) return null
     return (
       <div className="ending strayed" role="status">
         <p>{replayMismatch}</p>
-        <Button small onClick={() => setDivergenceWarning(run, null)}>
+        <Button small onClick={() => setReplayMismatchWarning(run, null)}>
           Understood
         </Button>
       </div>
     )
   }
-  if (!isTold(frame, tour)) return null
-  const stopsPlayback = isPromisedIn(frame)
+  if (!shouldShowViolation(frame, tour)) return null
+  const stopsPlayback = isGuaranteeViolatedAt(frame)
   // Play does not stop at everything: a setting may allow it, the viewer may have gone on, or something worse may follow.
   if (frame.end === null && playing) return null
   return (
@@ -48,16 +52,16 @@ export function ViolationBanner() {
         {bannerSentences(run, frame).join(' ')}
       </p>
       <div className="failure-ways">
-        <Button small onClick={() => goToEvents(run, frame.events - 1)}>
+        <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
           Previous event
         </Button>
         {canUndo && (
-          <Button small onClick={() => undo(run)}>
+          <Button small onClick={() => undoEdit(run)}>
             Undo the last intervention
           </Button>
         )}
         {frame.end === null && (
-          <Button small onClick={() => play(run)}>
+          <Button small onClick={() => startPlayback(run)}>
             Go on
           </Button>
         )}
@@ -76,7 +80,7 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
     const [what, why] = describeViolation(violation)
-    const breach = lastBreachBefore(run, frame)
+    const breach = findLastBrokenRuleFact(run, frame)
     return [
       what,
       breach === null ? why : `At ${msText(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,

@@ -6,8 +6,8 @@ import {
 } from '../../../content/narration/safety/status.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
-import { brokenOnes } from '../../../services/tour/broken.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { listViolationFrames } from '../../../services/tour/broken.ts'
 import { msText } from '../../components/format.ts'
 import { Section } from '../../components/Section.tsx'
 import { Slot } from '../../extensions/registry.ts'
@@ -30,7 +30,7 @@ export function SafetyPanel() {
   const { safety } = frame
   return (
     <div className="panel">
-      {brokenOnes(run, frame).map((broken) => (
+      {listViolationFrames(run, frame).map((broken) => (
         <ViolationDetails key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
       ))}
       {!run.isRecorded && <Slot name="safetyActions" />}
@@ -105,7 +105,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
           {statement}
         </p>
         {state.kind === 'broken' && (
-          <button type="button" className="safety-when" onClick={() => goToEvents(run, state.event + 1)}>
+          <button type="button" className="safety-when" onClick={() => seekToEvent(run, state.event + 1)}>
             at {msText(state.at)} ms
           </button>
         )}

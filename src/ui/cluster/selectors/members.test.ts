@@ -37,7 +37,7 @@ const server = (
   lastIndex: logIndex(1),
   lastTerm: term(1),
   members: configuration,
-  office: role === 'leader' ? IDLE_LEADER_STATE : null,
+  leaderState: role === 'leader' ? IDLE_LEADER_STATE : null,
   ...more,
 })
 
@@ -89,7 +89,7 @@ describe('what a server is to the cluster', () => {
     ['in joint consensus', server(1, 'leader', 1, joint), ['old', 'both', 'both', 'new', 'outside']],
     [
       'while one learns',
-      server(1, 'leader', 1, first, { office: { ...IDLE_LEADER_STATE, change } }),
+      server(1, 'leader', 1, first, { leaderState: { ...IDLE_LEADER_STATE, change } }),
       ['voter', 'voter', 'voter', 'outside', 'learner'],
     ],
   ])('%s', ([, observer, expected]) => {

@@ -5,7 +5,7 @@ import {
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { type Configuration, majoritySize } from '../../../core/raft/configuration.ts'
-import type { MembersFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { MembershipFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../components/format.ts'
 
 /** What a server is to the cluster: in joint consensus, a voter of the `old` set, of the `new` one, or of `both` (§6). */
@@ -17,13 +17,16 @@ type ServerView = Pick<
 >
 
 /** What one server counts another as, by its own configuration. */
-function statusSeenBy({ members: { voters, next }, office }: ServerView, id: ServerId): MembershipStatus {
+function statusSeenBy(
+  { members: { voters, next }, leaderState }: ServerView,
+  id: ServerId,
+): MembershipStatus {
   const isOld = voters.includes(id)
   const isNew = next?.includes(id) === true
   if (isOld && next === null) return 'voter'
   if (isOld && isNew) return 'both'
   if (isOld || isNew) return isOld ? 'old' : 'new'
-  return office?.change?.learners.includes(id) === true ? 'learner' : 'outside'
+  return leaderState?.change?.learners.includes(id) === true ? 'learner' : 'outside'
 }
 
 /**
@@ -67,7 +70,7 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   return isInitial ? '' : formatQuorum(source.members)
 }
 
-const formatQuorum = ({ voters, next }: MembersFrame): string =>
+const formatQuorum = ({ voters, next }: MembershipFrame): string =>
   next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
 
 const formatMajority = (set: readonly ServerId[]): string =>

@@ -48,7 +48,7 @@ export function ClusterDiagram({
   const highlightedIds = highlighted.split(' ').filter(Boolean).map(Number)
   const tail = layout.tail
   const source = findConfigurationSource(servers)
-  const round = source?.office?.change?.round ?? 0
+  const round = source?.leaderState?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (
     <svg className="stage-picture" width={layout.width} height={layout.height}>

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { heal } from '../../../services/actions/servers.ts'
+import { healNetwork } from '../../../services/actions/servers.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** While links are cut: how many, and the way back where something can be done to the cluster. */
@@ -11,7 +11,7 @@ export function CutLinksChip({ isOpen }: { isOpen: boolean }) {
     <span className="chip cuts">
       {text}
       {isOpen && (
-        <button type="button" onClick={() => heal(run)} title="Heal all links (H)">
+        <button type="button" onClick={() => healNetwork(run)} title="Heal all links (H)">
           Heal all
         </button>
       )}

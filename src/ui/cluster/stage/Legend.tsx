@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { memo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { isWideWindow } from './has-room.ts'
 import { BASIC_ITEMS, EXTENSION_ITEMS, type Extension, type LegendItem } from './legend-marks.tsx'
@@ -12,7 +12,7 @@ import './legend.css'
 function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
   const { preVote, snapshotAt, reads, checkQuorum, diskLatency } = settings
   const isTransferring =
-    servers.some(({ office }) => office?.transfer != null) ||
+    servers.some(({ leaderState }) => leaderState?.transfer != null) ||
     upcoming.some((next) => 'flight' in next && next.flight.message.kind === 'TimeoutNow')
   const shown: Readonly<Record<Extension, boolean>> = {
     preVote,
@@ -27,7 +27,7 @@ function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
 
 /** What the shapes mean. For an audience, only of those that are there. */
 export const StageLegend = memo(function Legend() {
-  return usePage(isPresenting) ? <PresentationLegend /> : <FullLegend />
+  return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend />
 })
 
 function PresentationLegend() {

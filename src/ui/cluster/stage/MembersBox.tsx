@@ -3,7 +3,12 @@ import { useEffect, useRef, useState } from 'react'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { addServer, changeMembers, newcomer, whyNoChange } from '../../../services/actions/members.ts'
+import {
+  addServerToCluster,
+  getNextServerId,
+  requestMembershipChange,
+  whyCannotChangeMembers,
+} from '../../../services/actions/members.ts'
 import { openDialog } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
@@ -26,8 +31,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
     setSeen(members)
     setWanted(members)
   }
-  const next = newcomer(frame)
-  const why = whyNoChange(wanted, members, frame)
+  const next = getNextServerId(frame)
+  const why = whyCannotChangeMembers(wanted, members, frame)
   const changed = wanted.join() !== members.join()
   const toggle = (id: ServerId) =>
     setWanted(
@@ -58,7 +63,7 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         small
         look={changed && why === null ? 'primary' : 'plain'}
         whyNot={why}
-        onClick={() => changeMembers(run, wanted, members)}
+        onClick={() => requestMembershipChange(run, wanted, members)}
       >
         Change
       </Button>
@@ -92,6 +97,6 @@ function useAddServer(servers: number): () => void {
   }, [servers, run.player.onTick])
   return () => {
     before.current = servers
-    addServer(run)
+    addServerToCluster(run)
   }
 }

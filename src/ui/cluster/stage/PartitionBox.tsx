@@ -1,5 +1,5 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
-import { applyPartition, chosenGroups } from '../../../services/selection/tools.ts'
+import { applyDraftPartition, toPartitionGroups } from '../../../services/selection/tools.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
@@ -7,7 +7,7 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 export function PartitionControls() {
   const run = useRun()
   const groups = useRunState((state) => state.groups)
-  const chosen = chosenGroups(groups)
+  const chosen = toPartitionGroups(groups)
   const text =
     chosen === null
       ? 'Click the servers on one side.'
@@ -15,7 +15,7 @@ export function PartitionControls() {
   return (
     <>
       <span>{text}</span>
-      <Button look="primary" small disabled={chosen === null} onClick={() => applyPartition(run)}>
+      <Button look="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
         Partition
       </Button>
     </>

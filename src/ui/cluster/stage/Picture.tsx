@@ -1,9 +1,13 @@
 import type { ReactNode } from 'react'
 import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { pickServer } from '../../../services/selection/tools.ts'
-import { asksForServer, choose, isServerQuestion } from '../../../services/tour/questions.ts'
-import { isAtStop, tourOf } from '../../../services/tour/tour.ts'
+import { applyToolToServer } from '../../../services/selection/tools.ts'
+import {
+  chooseTourAnswer,
+  isServerQuestion,
+  isTourAwaitingServerClick,
+} from '../../../services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '../../../services/tour/tour.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { serializeHighlightedServers, useHighlightTargets } from '../caption/spotlight.ts'
@@ -56,13 +60,15 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
       chosen={chosen}
       highlighted={serializeHighlightedServers(highlights)}
       stageId={beside?.name}
-      onPick={(id) => (isLesson || isAwaitingServerAnswer(run) ? choose(run, id) : pickServer(run, id))}
+      onPick={(id) =>
+        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyToolToServer(run, id)
+      }
     >
       <HighlightedLinks layout={layout} targets={highlights} />
       <HighlightedMessages layout={layout} targets={highlights} />
       {beside?.marks(layout)}
-      {source?.office?.transfer != null && (
-        <LeadershipTransferArrow leader={source} transfer={source.office.transfer} layout={layout} />
+      {source?.leaderState?.transfer != null && (
+        <LeadershipTransferArrow leader={source} transfer={source.leaderState.transfer} layout={layout} />
       )}
       <LiveClientGlyphs layout={layout} />
     </ClusterDiagram>
@@ -71,8 +77,8 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
 
 /** Whether a click on a server is an answer just now. A server that has not changed is not drawn anew to know it. */
 function isAwaitingServerAnswer(run: Run): boolean {
-  const tour = tourOf(run).getState()
-  return asksForServer(tour) && isAtStop(run, tour) && run.state.getState().tool === 'select'
+  const tour = getTourStore(run).getState()
+  return isTourAwaitingServerClick(tour) && isAtTourStep(run, tour) && run.state.getState().tool === 'select'
 }
 
 const NO_SERVERS: readonly number[] = []

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
-import { stopSimulating } from '../../../services/actions/navigate.ts'
+import { cancelSeekAndPause } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { grouped } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -13,7 +13,8 @@ const PROGRESS_DELAY_MS = 300
 export function SeekProgressOverlay() {
   const run = useRun()
   const isSeeking = useRunState(
-    ({ status, frame }) => status.kind === 'ready' && frame?.reached === false && run.player.goal !== null,
+    ({ status, frame }) =>
+      status.kind === 'ready' && frame?.reached === false && run.player.seekTarget !== null,
   )
   const [isLong, setLong] = useState(false)
   useEffect(() => {
@@ -29,13 +30,13 @@ export function SeekProgressOverlay() {
 
 function Progress() {
   const run = useRun()
-  const text = useRunState(({ frame }) => progressText(run.player.goal, frame))
+  const text = useRunState(({ frame }) => progressText(run.player.seekTarget, frame))
   return (
     <div className="simulating">
       <p>
         <b role="status">Simulating …</b> <span className="tabular">{text}</span>
       </p>
-      <Button small look="primary" onClick={() => stopSimulating(run)}>
+      <Button small look="primary" onClick={() => cancelSeekAndPause(run)}>
         Stop
       </Button>
     </div>

@@ -2,13 +2,13 @@ import { type CSSProperties, type PointerEvent, useLayoutEffect, useMemo, useRef
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { canEdit } from '../../../services/actions/edit.ts'
-import { hold } from '../../../services/actions/hold.ts'
-import { unsafeCount } from '../../../services/actions/unsafe.ts'
-import { inspect, setSelection } from '../../../services/selection/selection.ts'
-import { pointAt } from '../../../services/tour/stops.ts'
-import { messageOf } from '../../../services/ui-state/faults.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { canEditRun } from '../../../services/actions/edit.ts'
+import { pauseUntilNextEdit } from '../../../services/actions/hold.ts'
+import { countUnsafeSettings } from '../../../services/actions/unsafe.ts'
+import { selectAndInspect, setSelection } from '../../../services/selection/selection.ts'
+import { toggleStepHighlight } from '../../../services/tour/stops.ts'
+import { getErrorMessage } from '../../../services/ui-state/faults.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Failure } from '../../errors/Failure.tsx'
 import { Guard } from '../../errors/Guard.tsx'
 import { Part } from '../../errors/Part.tsx'
@@ -49,7 +49,7 @@ export function ClusterStage({ isLesson = false, beside = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
     <>
-      <Guard broken={(error) => <Failure message={messageOf(error)} />}>
+      <Guard broken={(error) => <Failure message={getErrorMessage(error)} />}>
         <StageContent isLesson={isLesson} beside={beside} />
       </Guard>
       {failure !== null && <Failure message={failure} />}
@@ -63,7 +63,7 @@ function StageContent({ isLesson, beside }: Required<Props>) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, {})
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
   const narrow = size.width < NARROW_STAGE_WIDTH_PX
@@ -73,7 +73,7 @@ function StageContent({ isLesson, beside }: Required<Props>) {
     if (frame === null) return 0
     const isDisputed = describeRequiredMajority(frame.servers) !== ''
     const isBroken = frame.end !== null || frame.safety.broken.length > 0
-    const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || unsafeCount(state) > 0
+    const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
     // A row of chips is 2.5 em high, including the gap.
     if (presenting)
       return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
@@ -81,8 +81,8 @@ function StageContent({ isLesson, beside }: Required<Props>) {
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
   const isBeside = beside !== null
-  const isEditable = beside?.isOpen !== false && canEdit(run)
-  const hidesToolbar = hasEnded || isLesson || isBeside || !canEdit(run)
+  const isEditable = beside?.isOpen !== false && canEditRun(run)
+  const hidesToolbar = hasEnded || isLesson || isBeside || !canEditRun(run)
   // A phone has room for the servers of two runs, and for no more; before an audience, both rings are equally large.
   const showsChips = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
   const target = useMemo(() => {
@@ -220,12 +220,12 @@ function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): 
   const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
   if (flight !== null && !onServer) {
     // Before an audience there is no panel in which it could be found again.
-    if (isPresenting()) hold(run)
-    inspect(run, { kind: 'message', message: flight.name })
+    if (isPresenting()) pauseUntilNextEdit(run)
+    selectAndInspect(run, { kind: 'message', message: flight.name })
   } else if (isOnDiagram(event) && !onServer) {
     const link = run.state.getState().tool === 'point' ? linkUnderPointer(event, layout) : null
     if (link === null) setSelection(run, null)
-    else pointAt(run, link)
+    else toggleStepHighlight(run, link)
   }
 }
 

@@ -1,9 +1,9 @@
 import { MousePointer2, Network, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { Tool } from '../../../engine/client/run/state.ts'
-import { putToolAway } from '../../../services/selection/tools.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import type { StageTool } from '../../../engine/client/run/state.ts'
+import { resetStageTool } from '../../../services/selection/tools.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { Part } from '../../errors/Part.tsx'
@@ -14,7 +14,7 @@ import { PartitionControls } from './PartitionBox.tsx'
 import { SelectedMessage } from './SelectedMessage.tsx'
 import './tools.css'
 
-const TOOLS: readonly { tool: Exclude<Tool, 'point'>; name: string; icon: typeof Power }[] = [
+const TOOLS: readonly { tool: Exclude<StageTool, 'point'>; name: string; icon: typeof Power }[] = [
   { tool: 'select', name: 'Select', icon: MousePointer2 },
   { tool: 'crash', name: 'Crash', icon: Power },
   { tool: 'timeout', name: 'Time out', icon: TimerOff },
@@ -32,7 +32,7 @@ interface Props {
 /** The bar of tools, and with it what the tool in hand needs. It tells how much of the stage they take. */
 export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   const tool = useRunState((state) => state.tool)
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const container = useRef<HTMLDivElement>(null)
   useReportHeight(container, onHeight)
   const bar = (
@@ -68,7 +68,7 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
 }
 
 /** Says what the tool in hand does, or has its controls, and puts it away. */
-function ActiveToolControls({ tool, hasPanel }: { tool: Tool; hasPanel: boolean }) {
+function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boolean }) {
   const run = useRun()
   const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
   if (tool === 'select') {
@@ -81,15 +81,15 @@ function ActiveToolControls({ tool, hasPanel }: { tool: Tool; hasPanel: boolean 
   }
   return (
     <div className="tools-help">
-      <Part onMissing={() => putToolAway(run)}>{TOOL_CONTENT[tool]}</Part>
-      <Button small look="quiet" label="Put the tool away" hotkey="Esc" onClick={() => putToolAway(run)}>
+      <Part onMissing={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</Part>
+      <Button small look="quiet" label="Put the tool away" hotkey="Esc" onClick={() => resetStageTool(run)}>
         <X aria-hidden="true" />
       </Button>
     </div>
   )
 }
 
-const TOOL_CONTENT: Readonly<Record<Exclude<Tool, 'select'>, ReactNode>> = {
+const TOOL_CONTENT: Readonly<Record<Exclude<StageTool, 'select'>, ReactNode>> = {
   crash: <p>Click a server to crash or restart it.</p>,
   timeout: <p>Click a server to make it start an election now.</p>,
   point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,
@@ -108,7 +108,7 @@ function ClientCommand() {
       server={server}
       name="Command"
       submitLabel={`Send to ${to}`}
-      onEscape={() => putToolAway(run)}
+      onEscape={() => resetStageTool(run)}
     />
   )
 }

@@ -1,4 +1,4 @@
-import type { OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { termColor } from '../../components/format.ts'
 import { getNodePosition, type StageLayout } from './geometry.ts'
 import { MIN_FONT_SIZE_PX, roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS } from './glyph-size.ts'
@@ -6,7 +6,7 @@ import { CROWN_SVG_PATH } from './ServerGlyph.tsx'
 
 interface TransferArrowProps {
   readonly leader: ServerFrame
-  readonly transfer: NonNullable<OfficeFrame['transfer']>
+  readonly transfer: NonNullable<LeaderStateFrame['transfer']>
   readonly layout: StageLayout
 }
 

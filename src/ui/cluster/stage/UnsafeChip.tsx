@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { brokenNow } from '../../../services/actions/unsafe.ts'
+import { describeActiveUnsafeVariants } from '../../../services/actions/unsafe.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
 /** So many names are read at a glance. */
@@ -7,7 +7,7 @@ const MAX_RULE_NAMES = 2
 
 /** Says which rules are broken, as the header does outside present mode. */
 export function BrokenRulesChip() {
-  const names = useRunState(brokenNow).split('\n')
+  const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const isMany = names.length > MAX_RULE_NAMES
   return (
     <span className="chip unsafe" title={names.join('\n')}>

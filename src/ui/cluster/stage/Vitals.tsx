@@ -2,8 +2,8 @@ import { Check, X } from 'lucide-react'
 import { useCallback } from 'react'
 import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { unsafeCount } from '../../../services/actions/unsafe.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import { countUnsafeSettings } from '../../../services/actions/unsafe.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { serverName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
@@ -43,8 +43,8 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   const hasStopped = hasEnded && held === SAFETY_PROPERTY_COUNT && others === 0
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   // In present mode there is no header to say so.
-  const presenting = usePage(isPresenting)
-  const isUnsafe = useRunState(unsafeCount) > 0 && presenting
+  const presenting = useUiState(isPresenting)
+  const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
   const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (
     <div className="vitals" ref={observeHeight}>

@@ -1,16 +1,16 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Message } from '../../../core/raft/messages.ts'
-import { createState } from '../../../engine/client/run/create-state.ts'
-import { pacedOf } from '../../../engine/client/run/paced.ts'
-import { perRun } from '../../../engine/client/run/run.ts'
+import { createSafeStore } from '../../../engine/client/run/create-state.ts'
+import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
+import { memoizePerRun } from '../../../engine/client/run/run.ts'
 
 /** How long a mark stays in the legend once the last message that has it is gone, in real ms: else the list would flicker. */
 const LINGER_MS = 2500
 
 /** The names of the marks that messages on the stage have, in the legend's words. While time runs, of late. */
-export const getVisibleItemsStore = perRun((run) => {
-  const { throttled } = pacedOf(run)
-  const store = createState({ names: '' })
+export const getVisibleItemsStore = memoizePerRun((run) => {
+  const { throttled } = getThrottledRunStores(run)
+  const store = createSafeStore({ names: '' })
   const seen = new Map<string, number>()
   const update = (): void => {
     const { frame, playing } = throttled.getState()

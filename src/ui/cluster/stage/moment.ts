@@ -49,7 +49,7 @@ export function packServerTimers(
 ): PackedStageScene['timers'] {
   const numbers: number[] = []
   for (const server of servers) {
-    const { id, state, currentTerm, electionSetAt, electionDue, clockRate, office, writing } = server
+    const { id, state, currentTerm, electionSetAt, electionDue, clockRate, leaderState, writing } = server
     if (state === 'down') continue
     const put = (kind: (typeof STAGE_TIMER_KINDS)[number], from: number, to: number) => {
       if (to < Infinity && to > from)
@@ -57,8 +57,9 @@ export function packServerTimers(
     }
     put('election', electionSetAt, electionDue)
     const timeout = (settings.electionTimeoutMin * 1000) / clockRate
-    if (office?.leaseUntil != null) put('lease', office.leaseUntil - timeout, office.leaseUntil)
-    if (office !== null) put('quorum', office.quorumDue - timeout, office.quorumDue)
+    if (leaderState?.leaseUntil != null)
+      put('lease', leaderState.leaseUntil - timeout, leaderState.leaseUntil)
+    if (leaderState !== null) put('quorum', leaderState.quorumDue - timeout, leaderState.quorumDue)
     const latency = server.diskLatency ?? settings.diskLatency
     if (writing !== null) put('write', writing.until - latency, writing.until)
   }

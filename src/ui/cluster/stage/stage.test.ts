@@ -4,7 +4,7 @@ import type { LogEntry } from '../../../core/raft/log.ts'
 import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import type { OfficeFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { findVoteInOpenElection } from './Cluster.tsx'
 import { candidateOfVoteMessage, encodeGlyphData, GLYPH_DATA_RADIX } from './cells.ts'
 import { getMessageGlyphKind } from './flights.ts'
@@ -170,7 +170,7 @@ test('a follower shows whom it voted for until that election is decided (§5.2)'
 })
 
 describe('timers', () => {
-  const office: OfficeFrame = {
+  const leaderState: LeaderStateFrame = {
     transfer: null,
     change: null,
     reads: [],
@@ -193,7 +193,7 @@ describe('timers', () => {
       electionSetAt: 0 as Micros,
       electionDue: NEVER,
       clockRate: 1000,
-      office: null,
+      leaderState: null,
       writing: null,
       diskLatency: null,
       ...more,
@@ -210,14 +210,14 @@ describe('timers', () => {
   }
 
   test('a leader’s lease and its look for a majority run for the shortest election timeout', () => {
-    expect(told(server({ office }))).toEqual([
+    expect(told(server({ leaderState }))).toEqual([
       ['lease', 250_000, 400_000],
       ['quorum', 300_000, 450_000],
     ])
   })
 
   test('with a clock at half speed, they run twice as long', () => {
-    expect(told(server({ office, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
+    expect(told(server({ leaderState, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
   })
 
   test('a write runs for its disk’s latency, and not at all on a server that stands still', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../core/base/ids.ts'
-import type { OfficeFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderStateFrame } from '../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../testing/test-kit.ts'
 import { describePendingWork } from './waits.ts'
 
@@ -8,7 +8,7 @@ const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
 const writing = { until: micros(5), durableIndex: logIndex(3), durableTerm: term(1), held: 2 }
 
-test.for<[string, Partial<OfficeFrame>, typeof writing | null, string[]]>([
+test.for<[string, Partial<LeaderStateFrame>, typeof writing | null, string[]]>([
   ['nothing waits', {}, null, []],
   [
     'commands that are collected, with those added since',
@@ -27,6 +27,10 @@ test.for<[string, Partial<OfficeFrame>, typeof writing | null, string[]]>([
   ],
 ])('%s', ([, more, its, texts]) => {
   expect(
-    describePendingWork({ lastIndex: logIndex(5), office: { ...IDLE_LEADER_STATE, ...more }, writing: its }),
+    describePendingWork({
+      lastIndex: logIndex(5),
+      leaderState: { ...IDLE_LEADER_STATE, ...more },
+      writing: its,
+    }),
   ).toEqual(texts)
 })

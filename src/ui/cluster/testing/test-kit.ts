@@ -1,8 +1,8 @@
 import { logIndex, NEVER } from '../../../core/base/ids.ts'
-import type { OfficeFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderStateFrame } from '../../../engine/protocol/protocol.ts'
 
 /** A leader that has nothing to do but to lead. */
-export const IDLE_LEADER_STATE: OfficeFrame = {
+export const IDLE_LEADER_STATE: LeaderStateFrame = {
   transfer: null,
   change: null,
   reads: [],

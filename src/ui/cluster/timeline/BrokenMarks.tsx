@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import type { CheckerNote } from '../../../core/check/properties.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import { serversInViolation } from '../safety/blame.ts'
@@ -44,7 +44,7 @@ export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkers
             onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {
               showPanel('safety')
-              goToEvents(run, note.event + 1)
+              seekToEvent(run, note.event + 1)
             }}
           >
             {serversInViolation(note).map((id) => (

@@ -1,7 +1,13 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { goToEnd, goToStart, jump, stepEvent, stepTime } from '../../../services/actions/navigate.ts'
-import { isPresenting, usePage } from '../../../services/ui-state/page.ts'
+import {
+  seekToEnd,
+  seekToLandmark,
+  seekToStart,
+  stepByEvent,
+  stepByTime,
+} from '../../../services/actions/navigate.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { usePainterGeneration } from '../../canvas/painter.ts'
 import { Button } from '../../components/Button.tsx'
 import { serverName } from '../../components/format.ts'
@@ -27,7 +33,7 @@ interface Props {
 export function Timeline({ label = 'Timeline', children }: Props) {
   const [height, setHeight] = useState(190)
   const [servers, setServers] = useState<number | null>(null)
-  const presenting = usePage(isPresenting)
+  const presenting = useUiState(isPresenting)
   const noteCount = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
   useFitWholeRun(presenting)
   return (
@@ -171,18 +177,18 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () => (notableOnly ? void jump(run, 'beat', -1) : stepEvent(run, -1))
+      return () => (notableOnly ? void seekToLandmark(run, 'beat', -1) : stepByEvent(run, -1))
     case 'ArrowRight':
     case 'ArrowUp':
-      return () => (notableOnly ? void jump(run, 'beat', 1) : stepEvent(run, 1))
+      return () => (notableOnly ? void seekToLandmark(run, 'beat', 1) : stepByEvent(run, 1))
     case 'PageUp':
-      return () => stepTime(run, PAGE_STEP_MICROS)
+      return () => stepByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
-      return () => stepTime(run, -PAGE_STEP_MICROS)
+      return () => stepByTime(run, -PAGE_STEP_MICROS)
     case 'Home':
-      return () => goToStart(run)
+      return () => seekToStart(run)
     case 'End':
-      return () => goToEnd(run, run.records.knownTo)
+      return () => seekToEnd(run, run.records.knownTo)
     default:
       return undefined
   }

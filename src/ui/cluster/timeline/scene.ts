@@ -1,8 +1,8 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { goToEvents, goToTime, pause, play } from '../../../services/actions/navigate.ts'
-import { inspect } from '../../../services/selection/selection.ts'
+import { pausePlayback, seekToEvent, seekToTime, startPlayback } from '../../../services/actions/navigate.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
 import { isPresenting } from '../../../services/ui-state/page.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { isMessageSelected } from '../selectors/is-selected.ts'
@@ -115,13 +115,13 @@ export class TimelineController {
         this.dragX = x
         this.pointer = null
         requestRedraw()
-        goToTime(this.run, timelineCamera.timeAt(x))
+        seekToTime(this.run, timelineCamera.timeAt(x))
       },
       letGo: () => {
         this.dragX = null
         timelineCamera.isScrubbing = false
         timelineCamera.follow(true)
-        if (this.wasPlaying) play(this.run)
+        if (this.wasPlaying) startPlayback(this.run)
       },
       pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
       zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
@@ -131,7 +131,7 @@ export class TimelineController {
   private startScrubbing(): void {
     this.wasPlaying = this.run.state.getState().playing
     timelineCamera.isScrubbing = true
-    pause(this.run)
+    pausePlayback(this.run)
     this.elements.playhead.focus({ preventScroll: true })
   }
 
@@ -140,7 +140,7 @@ export class TimelineController {
     const message = marker === null ? this.messageNear(x, y) : -1
     if (message >= 0) return this.activateMessage(message)
     timelineCamera.follow(true)
-    goToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
+    seekToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
   }
 
   /** A message that is on its way now is selected; any other takes to the moment it was sent. */
@@ -148,9 +148,10 @@ export class TimelineController {
     const { frame } = this.run.state.getState()
     const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
     const flight = [...(frame?.flights ?? []), ...waiting].find(({ serial }) => serial === message)
-    if (flight === undefined) return goToEvents(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
+    if (flight === undefined)
+      return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
     this.selected = message
-    inspect(this.run, { kind: 'message', message: flight.name })
+    selectAndInspect(this.run, { kind: 'message', message: flight.name })
   }
 
   private messageNear(x: number, y: number): number {
@@ -189,7 +190,7 @@ export class TimelineController {
         Math.max(-AUTO_PAN_MARGIN_PX, Math.min(AUTO_PAN_MARGIN_PX, beyond)) * (elapsed / 40),
         this.run.records.knownTo + timelineCamera.span,
       )
-      goToTime(this.run, timelineCamera.timeAt(Math.max(0, Math.min(timelineCamera.width, x))))
+      seekToTime(this.run, timelineCamera.timeAt(Math.max(0, Math.min(timelineCamera.width, x))))
     }
     const { start } = timelineCamera
     timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)

@@ -13,9 +13,9 @@ import { memo, type ReactNode } from 'react'
 import { formatUpcomingEventLine } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
-import type { Upcoming } from '../../../engine/protocol/protocol.ts'
-import { act } from '../../../services/actions/edit.ts'
-import { inspect } from '../../../services/selection/selection.ts'
+import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/FlightActions.tsx'
@@ -24,7 +24,7 @@ import { isSameUpcomingEvent, resolveUpcomingEvent } from './ahead.ts'
 import { MessageIcon } from './MessageIcon.tsx'
 
 interface Props {
-  readonly next: Upcoming
+  readonly next: UpcomingEvent
   readonly script: readonly ScriptItem[]
   readonly selected: boolean
 }
@@ -52,7 +52,7 @@ export const UpcomingEventRow = memo(function NextRow({ next, script, selected }
           type="button"
           className="next-words"
           title="Select this message"
-          onClick={() => inspect(run, { kind: 'message', message: flight.name })}
+          onClick={() => selectAndInspect(run, { kind: 'message', message: flight.name })}
         >
           {description}
         </button>
@@ -67,13 +67,13 @@ function arePropsEqual(a: Props, b: Props): boolean {
   return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
 }
 
-function NowButton({ next }: { next: Upcoming }) {
+function NowButton({ next }: { next: UpcomingEvent }) {
   const run = useRun()
   const intervention = triggerIntervention(next)
   if (intervention === null) return null
   return (
     <span className="next-actions">
-      <Button small look="quiet" title="Let it happen now" onClick={() => act(run, intervention)}>
+      <Button small look="quiet" title="Let it happen now" onClick={() => addIntervention(run, intervention)}>
         Now
       </Button>
     </span>
@@ -81,7 +81,7 @@ function NowButton({ next }: { next: Upcoming }) {
 }
 
 /** How to make it happen at once; `null` for what cannot be. */
-function triggerIntervention(next: Upcoming): Intervention | null {
+function triggerIntervention(next: UpcomingEvent): Intervention | null {
   switch (next.kind) {
     case 'Election':
       return { kind: 'TimeOut', server: next.server }
@@ -107,7 +107,7 @@ function triggerIntervention(next: Upcoming): Intervention | null {
   }
 }
 
-function iconOf(next: Upcoming): ReactNode {
+function iconOf(next: UpcomingEvent): ReactNode {
   switch (next.kind) {
     case 'Arrival':
     case 'Loss':

@@ -1,6 +1,6 @@
 import { describeHaltReason } from '../../../content/narration/safety/status.ts'
-import type { Upcoming } from '../../../engine/protocol/protocol.ts'
-import { goToEvents } from '../../../services/actions/navigate.ts'
+import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { isMessageSelected } from '../selectors/is-selected.ts'
@@ -41,7 +41,7 @@ function OverflowNote() {
   )
 }
 
-const NO_EVENTS: readonly Upcoming[] = []
+const NO_EVENTS: readonly UpcomingEvent[] = []
 
 function EmptyState() {
   const run = useRun()
@@ -61,7 +61,7 @@ function EmptyState() {
             <b>The run ends here.</b>
             {describeHaltReason(end.fact)}
           </p>
-          <Button small onClick={() => goToEvents(run, end.event)}>
+          <Button small onClick={() => seekToEvent(run, end.event)}>
             Go back before it
           </Button>
         </div>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { Upcoming } from '../../../engine/protocol/protocol.ts'
+import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 import { isSameUpcomingEvent, resolveUpcomingEvent, upcomingEventKey } from './ahead.ts'
 
-const arrival = (serial: number, at: number): Upcoming => ({
+const arrival = (serial: number, at: number): UpcomingEvent => ({
   kind: 'Arrival',
   at: at as Micros,
   cause: 1,
@@ -54,7 +54,7 @@ test('two timers of one server have different keys', () => {
 
 test('a line of the script that is gone is not foretold', () => {
   const act = { kind: 'Crash', server: serverId(4) } as const
-  const next: Upcoming = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
+  const next: UpcomingEvent = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
   expect(resolveUpcomingEvent(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
   expect(resolveUpcomingEvent(next, [])).toBeNull()
 })

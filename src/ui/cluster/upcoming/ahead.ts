@@ -2,11 +2,11 @@ import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import type { Upcoming } from '../../../engine/protocol/protocol.ts'
+import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 
 /** What words need of something that is due. `null` where the script has just lost the line that was due. */
 export function resolveUpcomingEvent(
-  next: Upcoming,
+  next: UpcomingEvent,
   script: readonly ScriptItem[],
 ): UpcomingEventInfo | null {
   if (next.kind !== 'Act') return next
@@ -15,7 +15,7 @@ export function resolveUpcomingEvent(
 }
 
 /** The same for the same thing as long as it is due, so that its row stays. */
-export function upcomingEventKey(next: Upcoming): string {
+export function upcomingEventKey(next: UpcomingEvent): string {
   switch (next.kind) {
     case 'Arrival':
     case 'Loss':
@@ -45,7 +45,7 @@ export function upcomingEventKey(next: Upcoming): string {
 }
 
 /** Whether two are the same thing, due at the same time: one of the same name may have been changed meanwhile. */
-export function isSameUpcomingEvent(a: Upcoming, b: Upcoming): boolean {
+export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean {
   if (a.kind !== b.kind || a.at !== b.at || upcomingEventKey(a) !== upcomingEventKey(b)) return false
   if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
   if ('flight' in a && 'flight' in b) return isSameDelivery(a.flight, b.flight)

@@ -2,7 +2,7 @@ let nextTick: (time: number) => void = () => undefined
 let clock = 0
 
 /** From here on, the browser's pictures come when the test says so. */
-export function holdFrames(): void {
+export function stubAnimationFrames(): void {
   globalThis.requestAnimationFrame = (tick) => {
     nextTick = tick
     return 0
@@ -10,7 +10,7 @@ export function holdFrames(): void {
 }
 
 /** Lets the browser draw so many pictures, 16 ms apart. */
-export function tick(times = 1): void {
+export function runAnimationFrames(times = 1): void {
   for (let i = 0; i < times; i++) {
     clock += 16
     nextTick(clock)
