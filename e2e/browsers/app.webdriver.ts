@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
-import { COURSE } from '../../src/content/lessons/course/course.ts'
+import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
 import { generateExampleTrace } from '../../src/features/trace/worker/example-trace.ts'
 import { runNpm } from '../../src/tooling/testing/npm.ts'
 import { serve } from '../serve.mjs'
@@ -131,7 +131,7 @@ test('opens a link after an edit and a visit to another site', async () => {
   await expect.poll(pageText).not.toContain('not responding')
 })
 
-test.for(COURSE)('simulates every step of the lesson $id', async ({ id, scenes }) => {
+test.for(COURSE_LESSONS)('simulates every step of the lesson $id', async ({ id, scenes }) => {
   const steps = scenes.flatMap(({ scenario }) => scenario.stops).length
   await open(`${site}#/learn/${id}/${steps}`)
   // A worker can die after its first answer, so one step is not enough. Going backward skips the questions.

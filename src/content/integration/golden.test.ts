@@ -19,8 +19,8 @@ import { parseClientCommand } from '../narration/parse-command.ts'
 import { toPlainText } from '../narration/sentence.ts'
 
 /*
- * Each file of testing/golden/ is a scenario and what comes of it, in words. `npx vitest run golden --update`
- * writes the words anew: read every changed line against the paper before you keep it.
+ * Each file in testing/golden/ holds a scenario interleaved with its narration, as below. Regenerate the
+ * narration with `npx vitest run golden --update`, and check every changed line against the paper.
  *
  *   # What it shows.
  *   seed 7; servers 5; heartbeatInterval 60ms

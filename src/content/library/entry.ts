@@ -112,23 +112,25 @@ type StepDefinition = readonly [ms: number, text: string, ...points: readonly Ta
 type Targets = readonly HighlightTarget[]
 
 /** Returns the scenario with a tour: an introduction at its opening position, followed by `steps`. */
-export function withTour(
+function withTour(
   scenario: Scenario,
   { description, watchFor, targets = [], steps }: TourDefinition,
 ): Scenario {
-  const begin = stepAt(scenario.view.at / 1000, `${description} **${watchFor}**`, [
+  const intro = stepAt(scenario.view.at / 1000, `${description} **${watchFor}**`, [
     serversMentionedIn(watchFor),
     ...targets,
   ])
-  const later = steps.map(([ms, text, ...points]) => stepAt(ms, text, [serversMentionedIn(text), ...points]))
-  return { ...scenario, stops: [begin, ...later] }
+  const later = steps.map(([ms, text, ...extraTargets]) =>
+    stepAt(ms, text, [serversMentionedIn(text), ...extraTargets]),
+  )
+  return { ...scenario, stops: [intro, ...later] }
 }
 
-const stepAt = (ms: number, text: string, points: readonly Targets[]): TourStep => ({
+const stepAt = (ms: number, text: string, extraTargets: readonly Targets[]): TourStep => ({
   at: millis(ms),
   skip: null,
   text,
-  targets: points.flat(),
+  targets: extraTargets.flat(),
   shows: [],
   question: null,
   notes: '',

@@ -128,7 +128,7 @@ export const figure8Cluster = {
 }
 
 /** Figure 8 (e): S1 commits the old entry by replicating an entry from its own term. */
-export const figure8eScenario = buildScenario({
+const figure8eScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but not committed',
   script: [

@@ -35,7 +35,7 @@ class LibraryRun {
 
   first<K extends FactKind>(kind: K, from = 0): TimedFact<K> {
     const [fact] = this.facts(kind, from)
-    if (fact === undefined) throw new Error(`nothing tells ${kind}`)
+    if (fact === undefined) throw new Error(`no ${kind} fact`)
     return fact
   }
 

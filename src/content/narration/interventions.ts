@@ -19,7 +19,7 @@ export const describeIntervention = (intervention: Intervention): string => text
 const textsFor = (intervention: Intervention): InterventionTexts =>
   (FORMATTERS[intervention.kind] as (intervention: Intervention) => InterventionTexts)(intervention)
 
-type InterventionTexts = readonly [done: string, ahead: string]
+type InterventionTexts = readonly [label: string, presentTense: string]
 
 const FORMATTERS: {
   readonly [Kind in Intervention['kind']]: (

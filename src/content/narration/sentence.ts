@@ -25,7 +25,11 @@ export interface EventSentence {
 }
 
 /** Renders the technical sentence and its citation as one line without markup: `S1 stepped down: …. §5.1` */
-export function toPlainText({ subject, parts, rule }: Pick<EventSentence, 'who' | 'parts' | 'rule'>): string {
+export function toPlainText({
+  subject,
+  parts,
+  rule,
+}: Pick<EventSentence, 'subject' | 'parts' | 'rule'>): string {
   const text = parts.map((part) => part.text).join('')
   const ended = /[.!?]$/.test(text) ? text : `${text}.`
   return [subject, ended, rule].filter(Boolean).join(' ')

@@ -2,7 +2,7 @@ import { Check, Printer, Search } from 'lucide-react'
 import { useId, useState } from 'react'
 import { useStore } from 'zustand'
 import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
-import { COURSE } from '../../content/lessons/course/course.ts'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
@@ -56,7 +56,7 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
 function Lessons({ done }: { done: readonly string[] }) {
   const [wanted, setWanted] = useState('')
   const field = useId()
-  const [first, ...others] = COURSE
+  const [first, ...others] = COURSE_LESSONS
   return (
     <>
       <p className="learn-about">
@@ -148,7 +148,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
 function Answers({ wanted }: { wanted: string }) {
   const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
   const found = RAFT_FAQ.filter(({ text, lesson }) => {
-    const all = `${text} ${COURSE.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
+    const all = `${text} ${COURSE_LESSONS.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
     return words.every((word) => all.includes(word))
   })
   return (

@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { COURSE } from '../../content/lessons/course/course.ts'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { findLesson, lessonToTourPart } from '../../services/lectures/programme.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
@@ -30,7 +30,7 @@ function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
     },
     [lesson],
   )
-  const next = COURSE[COURSE.indexOf(lesson) + 1]
+  const next = COURSE_LESSONS[COURSE_LESSONS.indexOf(lesson) + 1]
   return (
     <TourPage
       acts={acts}

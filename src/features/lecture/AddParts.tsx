@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { COURSE } from '../../content/lessons/course/course.ts'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
 import { addLecturePart } from '../../services/lectures/lectures.ts'
 import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
@@ -47,7 +47,7 @@ export function AddParts({ lecture, parts }: Props) {
   )
 }
 
-const LESSONS = COURSE.map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
+const LESSONS = COURSE_LESSONS.map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
 const SCENARIOS = LIBRARY_GROUPS.flatMap(({ entries }) =>
   entries
     .filter(({ scenario }) => scenario.stops.length > 0)

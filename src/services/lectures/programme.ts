@@ -1,4 +1,4 @@
-import { COURSE } from '../../content/lessons/course/course.ts'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
@@ -36,14 +36,15 @@ export function resolveLecturePart(part: LecturePart): ResolvedLecturePart | nul
 
 /** Returns a lesson as a tour, titled with its number in the course. The introduction has no number. */
 export function lessonToTourPart(lesson: Lesson): TourPartWithScenes {
-  const number = COURSE.indexOf(lesson)
+  const number = COURSE_LESSONS.indexOf(lesson)
   const title = number > 0 ? `${number} · ${lesson.title}` : lesson.title
   const scenes = lesson.scenes.map(({ scenario }) => scenario)
   return { title, notes: '', fragment: lessonUrlFragment(lesson.id), scenes }
 }
 
 /** Returns the lesson with this id, if the course has one. */
-export const findLesson = (id: string): Lesson | undefined => COURSE.find((lesson) => lesson.id === id)
+export const findLesson = (id: string): Lesson | undefined =>
+  COURSE_LESSONS.find((lesson) => lesson.id === id)
 
 /** All that there is to tell. */
 export const resolveLectureParts = ({ parts }: Lecture): readonly ResolvedLecturePart[] =>

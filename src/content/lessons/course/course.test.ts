@@ -8,22 +8,23 @@ import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import type { LessonScene, StepClaims } from '../lesson.ts'
-import { COURSE } from './course.ts'
+import { COURSE_LESSONS } from './course.ts'
 
 /** Runs a scene up to a step. Returns the world and the safety properties violated so far. */
-function runToStep({ scenario }: LessonScene, stop: TourStep): { world: World; broken: string[] } {
+function runToStep({ scenario }: LessonScene, step: TourStep): { world: World; broken: string[] } {
   const world = new World(scenario)
   const checker = new RunChecker(world)
-  const broken = new Set<string>()
+  const violations = new Set<string>()
   const advance = world.advance.bind(world)
   world.advance = () => {
     const isOn = advance()
     const violation = checker.afterEvent(world)
-    for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.notes]) broken.add(kind)
+    for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.notes])
+      violations.add(kind)
     return isOn
   }
-  advanceWorldTo(world, stop.at, stop.skip)
-  return { world, broken: [...broken] }
+  advanceWorldTo(world, step.at, step.skip)
+  return { world, broken: [...violations] }
 }
 
 const termsOf = (world: World, id: number): string => {
@@ -43,7 +44,7 @@ const hasEntry = (world: World, id: number, index: number, term?: number): boole
 function findFalseClaims(
   claims: StepClaims,
   world: World,
-  broken: readonly string[],
+  violations: readonly string[],
   scene: LessonScene,
 ): object {
   const { hosts } = world
@@ -63,7 +64,7 @@ function findFalseClaims(
         wins ? [server] : [],
       ),
     data: () => claims.data?.map(([id, key]) => [id, key, hosts[id - 1]?.server.store.get(key) ?? null]),
-    violations: () => broken,
+    violations: () => violations,
     // Checked separately against the what-if run.
     afterWhatIf: () => claims.afterWhatIf,
   }
@@ -94,43 +95,41 @@ function targetExists(target: HighlightTarget, world: World): boolean {
 }
 
 test('lesson IDs are unique', () => {
-  expect(new Set(COURSE.map(({ id }) => id)).size).toBe(COURSE.length)
+  expect(new Set(COURSE_LESSONS.map(({ id }) => id)).size).toBe(COURSE_LESSONS.length)
 })
 
 test('every FAQ entry refers to an existing step', () => {
   const countSteps = (id: string) =>
-    COURSE.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops).length ?? 0
+    COURSE_LESSONS.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops)
+      .length ?? 0
   expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
   expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
 })
 
-describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
-  const stops = scenes.flatMap((scene) =>
-    scene.scenario.stops.map((stop, i) => ({ scene, stop, claims: scene.claims[i] ?? {} })),
+describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
+  const steps = scenes.flatMap((scene) =>
+    scene.scenario.stops.map((step, i) => ({ scene, stop: step, claims: scene.claims[i] ?? {} })),
   )
 
   test('has 5 to 9 steps and a question', () => {
-    expect(stops.length).toBeGreaterThanOrEqual(5)
-    expect(stops.length).toBeLessThanOrEqual(9)
-    expect(stops.some(({ stop }) => stop.question !== null)).toBe(true)
-    const answers = stops.filter(({ stop: { question } }) => question !== null && question.kind !== 'do')
-    expect(
-      stops.length - 1 + answers.length,
-      'presses of the one button to the last stop',
-    ).toBeLessThanOrEqual(9)
+    expect(steps.length).toBeGreaterThanOrEqual(5)
+    expect(steps.length).toBeLessThanOrEqual(9)
+    expect(steps.some(({ stop: step }) => step.question !== null)).toBe(true)
+    const answers = steps.filter(({ stop: { question } }) => question !== null && question.kind !== 'do')
+    expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(9)
   })
 
-  test.each(stops.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop, claims }) => {
-    const { world, broken } = runToStep(scene, stop)
-    const before = scene.scenario.stops[scene.scenario.stops.indexOf(stop) - 1]
-    expect(stop.at, 'comes after the stop before it').toBeGreaterThan(before?.at ?? -1)
-    expect(world.halted?.at ?? stop.at, 'is reached').toBeGreaterThanOrEqual(stop.at)
+  test.each(steps.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop: step, claims }) => {
+    const { world, broken: violations } = runToStep(scene, step)
+    const before = scene.scenario.stops[scene.scenario.stops.indexOf(step) - 1]
+    expect(step.at, 'comes after the previous step').toBeGreaterThan(before?.at ?? -1)
+    expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
     expect(
-      stop.targets.filter((target) => !targetExists(target, world)),
-      'points at what is there',
+      step.targets.filter((target) => !targetExists(target, world)),
+      'highlight targets exist',
     ).toEqual([])
-    expect(findFalseClaims(claims, world, broken, scene), 'claims what is so').toEqual({})
-    const { question } = stop
+    expect(findFalseClaims(claims, world, violations, scene), 'claims hold').toEqual({})
+    const { question } = step
     if (question?.kind === 'servers') {
       const isThere = (id: ServerId) => id <= world.hosts.length
       expect(question.right.every(isThere)).toBe(true)
@@ -138,21 +137,20 @@ describe.each(COURSE.map((lesson) => [lesson.title, lesson] as const))('%s', (_,
     if (question?.kind === 'what if') {
       const { act, until } = question
       const { script } = scene.scenario
-      const isPast = (item: (typeof script)[number]) => item.at <= stop.at
+      const isPast = (item: (typeof script)[number]) => item.at <= step.at
       const other = [
         ...script.filter(isPast),
-        { at: stop.at, skip: 0, act },
+        { at: step.at, skip: 0, act },
         ...script.filter((item) => !isPast(item)),
       ]
       const tried = { ...scene, scenario: { ...scene.scenario, script: other } }
-      const end = runToStep(tried, { ...stop, at: until, skip: null })
-      expect(claims.afterWhatIf, 'a claim for what is tried').toBeDefined()
+      const end = runToStep(tried, { ...step, at: until, skip: null })
+      expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
       expect(
         findFalseClaims(claims.afterWhatIf ?? {}, end.world, end.broken, tried),
-        'is so where it is tried',
+        'claims hold in the what-if run',
       ).toEqual({})
     }
-    if (question?.kind === 'winners')
-      expect(claims.winners, 'a claim for what the cluster answers').toBeDefined()
+    if (question?.kind === 'winners') expect(claims.winners, 'a winners question needs a claim').toBeDefined()
   })
 })

@@ -23,7 +23,7 @@ import { newEmptyServerLesson } from './operations/new-empty-server.ts'
 import { raftInThreeMinutesLesson } from './raft-in-three-minutes.ts'
 
 /** All lessons of the course, in recommended order. */
-export const COURSE: readonly Lesson[] = [
+export const COURSE_LESSONS: readonly Lesson[] = [
   raftInThreeMinutesLesson,
   whoDecidesWhoLeadsLesson,
   splitVoteLesson,

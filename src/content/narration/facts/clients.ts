@@ -63,7 +63,7 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
       `: leadership is moving to ${formatNodeName(to)}`,
     ),
   CommandSkipped: ({ server, client, index, serial, why }) => {
-    const [plain, technical] =
+    const [summary, technical] =
       why === 'Repeated'
         ? [
             'It has carried out that command before.',
@@ -74,7 +74,7 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
             `the session of ${possessive(client)} request ${serial} is over`,
           ]
     return descriptionWithSummary(
-      [`${formatNodeName(server)} skips entry ${index}.`, plain],
+      [`${formatNodeName(server)} skips entry ${index}.`, summary],
       emphasize(`did not apply entry ${index}`),
       `: ${technical}`,
     )
@@ -209,9 +209,9 @@ export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
     ),
   ReadAnswered: ({ server, client, key, value, index, way }) => {
     const found = value === null ? `there is no ${key}` : `${key} is ${value}`
-    const [plain, technical] = explainRead(way)
+    const [summary, technical] = explainRead(way)
     return descriptionWithSummary(
-      [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, plain],
+      [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, summary],
       emphasize(`answered ${formatNodeName(client)}: ${found}`),
       `, as of entry ${index}; ${technical}`,
     )

@@ -32,9 +32,9 @@ import {
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
-    const [plain, why] = explainCandidacy(fact)
+    const [summary, why] = explainCandidacy(fact)
     return descriptionWithSummary(
-      [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, plain],
+      [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
       emphasize(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${why}`,
       fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
@@ -54,9 +54,9 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
         ),
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
-    const [plain, why] = explainVoteRefusal(fact.why, fact)
+    const [summary, why] = explainVoteRefusal(fact.why, fact)
     return descriptionWithSummary(
-      [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, plain],
+      [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
       emphasize(`refused ${possessive(fact.candidate)} vote request`),
       `: ${why}`,
       describePendingReply(fact),
@@ -156,13 +156,10 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
 }
 
 /** Returns a clause saying that the candidate's log is up to date (§5.4.1), or none if that rule was broken. */
-export const explainLogCheck = (
-  candidate: ServerId,
-  broke: readonly BreakableRule[] = [],
-): readonly string[] =>
+const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
   broke.some((rule) => rule !== 'voteTwice') ? [] : [`${possessive(candidate)} log is at least as up to date`]
 
-export function explainVoteRefusal(
+function explainVoteRefusal(
   why: VoteRefusal,
   { server, candidate, term }: Pick<FactOfKind<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
 ): Reason {
@@ -206,7 +203,7 @@ function explainLogBehind(
 }
 
 /** Formats a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
-export function formatVoteTally({ votes, needed, joint }: VoteTally): string {
+function formatVoteTally({ votes, needed, joint }: VoteTally): string {
   if (joint === null) return `${votes} of the ${needed} it needs`
   return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`
 }
@@ -267,10 +264,10 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
     )
   },
   PreVoteRefused: (fact) => {
-    const [plain, why] = explainVoteRefusal(fact.why, fact)
+    const [summary, why] = explainVoteRefusal(fact.why, fact)
     const candidate = formatNodeName(fact.candidate)
     return descriptionWithSummary(
-      [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, plain],
+      [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
       emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
       `: ${why}`,
     )
@@ -280,9 +277,9 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
   PreVoteDenied: ({ voter, term }) =>
     factDescription(`did not get ${possessive(voter)} pre-vote for term ${term}`),
   SteppedDown: ({ server, why }) => {
-    const [plain, technical] = explainStepDown(why)
+    const [summary, technical] = explainStepDown(why)
     return descriptionWithSummary(
-      [`${formatNodeName(server)} no longer leads.`, plain],
+      [`${formatNodeName(server)} no longer leads.`, summary],
       emphasize('stepped down'),
       `: ${technical}`,
     )

@@ -32,9 +32,9 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       `: entry ${index} is no longer in its log`,
     ),
   ChangeHeld: ({ server, why }) => {
-    const [plain, technical] = POSTPONED_CHANGE_REASONS[why]
+    const [summary, technical] = POSTPONED_CHANGE_REASONS[why]
     return descriptionWithSummary(
-      [`${formatNodeName(server)} postpones the change.`, plain],
+      [`${formatNodeName(server)} postpones the change.`, summary],
       emphasize('postponed the membership change'),
       `: ${technical}`,
     )

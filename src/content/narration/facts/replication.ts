@@ -40,16 +40,16 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     factDescription(`got ${possessive(leader)} heartbeat: their logs agree up to entry ${upTo}`),
   EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
     const erased = formatEntryRange(first, last)
-    const plain = `${formatNodeName(server)} erases ${erased}.`
+    const summary = `${formatNodeName(server)} erases ${erased}.`
     if (theirs === null)
       return descriptionWithSummary(
-        [plain, `${possessive(leader)} message ends before them.`],
+        [summary, `${possessive(leader)} message ends before them.`],
         emphasize(`erased ${erased}`),
         `: ${possessive(leader)} message ends before them`,
       )
     const why = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
     return descriptionWithSummary(
-      [plain, 'The leader’s log differs there.'],
+      [summary, 'The leader’s log differs there.'],
       emphasize(`erased ${erased}`),
       why,
     )

@@ -150,15 +150,19 @@ function describeCrash({
   diskIncomplete,
 }: FactOfKind<'ServerCrashed'>): FactDescription {
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
-  const plain = `${formatNodeName(server)} has crashed.`
+  const summary = `${formatNodeName(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
-    return descriptionWithSummary([plain], emphasize('crashed'))
+    return descriptionWithSummary([summary], emphasize('crashed'))
   if (unwritten === 0)
-    return descriptionWithSummary([plain, 'Its log, term and vote stay on disk.'], emphasize('crashed'), kept)
+    return descriptionWithSummary(
+      [summary, 'Its log, term and vote stay on disk.'],
+      emphasize('crashed'),
+      kept,
+    )
   const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
     ...descriptionWithSummary(
-      [plain, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
+      [summary, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
       emphasize('crashed'),
       `: ${lost}`,
     ),

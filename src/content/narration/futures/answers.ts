@@ -221,7 +221,7 @@ const explained = (answer: string, reasons: readonly string[], rule: string | nu
   rule,
 })
 
-export const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
+const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
 
 /** Formats the number of simulated continuations of a run, as in `4 futures tried`. */
 export const formatFuturesTried = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`

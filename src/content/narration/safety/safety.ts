@@ -219,7 +219,7 @@ const formatKeyValue = (key: string, value: string | null): string =>
   value === null ? `no ${key}` : `${key} = ${value}`
 
 /** Returns two sentences about a non-linearizable reply. `who` names the server that sent it. */
-export function describeLinearizabilityViolation(
+function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: LinearizabilityEvidence,
   who: string,
 ): [string, string] {

@@ -339,7 +339,7 @@ export const describeInconclusiveProblem = (problem: TraceProblem, names: readon
   'But this trace has lost lines, and one of them may explain it. Write the whole state in each line to be sure.'
 
 /** Prefixes a numeric server name with `S`, and leaves other names unchanged. */
-export const formatTraceServerName = (name: string): string => (/^\d+$/.test(name) ? `S${name}` : name)
+const formatTraceServerName = (name: string): string => (/^\d+$/.test(name) ? `S${name}` : name)
 
 /** Replaces the positional names S1, S2, … in `text` with the names that the trace uses. */
 export function substituteServerNames(text: string, names: readonly string[]): string {

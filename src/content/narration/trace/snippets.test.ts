@@ -127,7 +127,7 @@ const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERN
 for (const [name, language] of Object.entries(languages)) {
   const missing = language.needs.filter((need) => !isInstalled(need))
   const isSkipped = missing.length > 0
-  const title = `the function for ${name} writes a trace that is read and judged`
+  const title = `the ${name} snippet writes a trace that the checker can read`
   test.skipIf(isSkipped)(
     isSkipped ? `NOT TESTED, for lack of ${missing.join(', ')}: ${title}` : title,
     () => {
