@@ -8,16 +8,15 @@ import { useRun } from '../../hooks/run-context.ts'
 import { isSameMessageId } from '../selectors/is-selected.ts'
 import './flight-actions.css'
 
-/** How much later a delayed message arrives. */
 const MESSAGE_DELAY = millis(50)
 
 interface Props {
   readonly message: MessageId
-  /** With words beside the icons. */
+  /** Shows a text label next to each icon. */
   readonly showLabels?: boolean
 }
 
-/** What can be done to a message on its way. */
+/** Buttons that deliver, delay, duplicate or drop an in-flight message. */
 export const MessageActions = memo(function FlightActions({ message, showLabels = false }: Props) {
   const run = useRun()
   const { from, to, n, copy } = message

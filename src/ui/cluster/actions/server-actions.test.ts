@@ -6,7 +6,7 @@ import { buildInitialFrame } from '../../../engine/worker/testing/first-frame.ts
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 
-/** What can be done to S1, by kind, with S1 or the whole frame changed. */
+/** Returns a lookup of S1's actions by kind, after applying overrides to S1 and to the frame. */
 function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (kind: string) => ServerAction {
   const all = { ...buildInitialFrame({ ...DEFAULT_SCENARIO, servers: 3 }), ...frame }
   const [first] = all.servers
@@ -21,15 +21,15 @@ function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (k
 
 const labels = ({ does }: ServerAction) => (typeof does === 'function' ? [] : does.map(({ label }) => label))
 
-describe('the actions on a server', () => {
-  test('are called by what they do now', () => {
+describe('server actions', () => {
+  test('are labeled according to the server state', () => {
     expect(actionsOn({})('crash').label).toBe('Crash')
     expect(actionsOn({ state: 'down' })('crash').label).toBe('Restart')
     expect(actionsOn({ state: 'paused' })('pause').label).toBe('Resume')
     expect(actionsOn({})('membership').label).toBe('Remove from the cluster')
   })
 
-  test('say why they are impossible', () => {
+  test('give a reason when disabled', () => {
     expect(actionsOn({})('time out').whyNot).toBeNull()
     expect(actionsOn({ role: 'leader' })('time out').whyNot).toBe(
       'S1 is the leader: a leader has no election timer.',
@@ -39,11 +39,11 @@ describe('the actions on a server', () => {
     expect(actionsOn({}, { end: {} as Frame['end'] })('crash').whyNot).toBe('The run has ended.')
   })
 
-  test('cut each direction of each link', () => {
+  test('list both directions of each link', () => {
     expect(labels(actionsOn({})('links'))).toEqual(['S1 → S2', 'S2 → S1', 'S1 → S3', 'S3 → S1'])
   })
 
-  test('offer a value that a scenario brought along', () => {
+  test('include a nonstandard value set by the scenario', () => {
     expect(labels(actionsOn({ clockRate: 900 })('clock'))).toContain('90 %')
   })
 })

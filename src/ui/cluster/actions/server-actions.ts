@@ -36,12 +36,16 @@ import { shortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
 import { getLatestMembers } from '../selectors/members.ts'
 
-/** So many, the first ones, are used most: on the stage they have buttons, and the rest are in a menu. */
+/** How many of the server actions get a toolbar button on the stage. The rest go in the overflow menu. */
 export const QUICK_ACTION_COUNT = 5
 
-/** These break what Raft assumes of servers. */
+/** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose disk']
 
+/**
+ * Lists the user's actions on a server, most frequently used first, including those that features register.
+ * An unavailable action is still listed, with the reason.
+ */
 export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
@@ -153,7 +157,10 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
   return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
 }
 
-/** What can befall a server now, and how that is said of it. */
+/**
+ * Lists the interventions that apply to a server in its current state, each with a verb phrase such as
+ * "crashes".
+ */
 export function listPossibleServerInterventions({
   id: server,
   state,
@@ -182,7 +189,7 @@ function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
   }
 }
 
-/** Both directions of every link of a server. */
+/** Lists both directions of every link between server `id` and the other servers, and whether each is cut. */
 export function listServerLinks({ servers, cuts }: Frame, id: ServerId) {
   const others = servers.map((server) => server.id).filter((other) => other !== id)
   return others
@@ -193,7 +200,7 @@ export function listServerLinks({ servers, cuts }: Frame, id: ServerId) {
     .map(({ from, to }) => ({ from, to, isCut: cuts.some((cut) => cut[0] === from && cut[1] === to) }))
 }
 
-/** What one server's disk may take; `null` is what the cluster's disks take. */
+/** `null` means the cluster-wide disk latency. */
 const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
   null,
   ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis),
@@ -202,6 +209,6 @@ const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
 /** In thousandths of real speed. */
 const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
 
-/** A scenario may bring a value that is not among the choices. */
+/** Appends the current value if it is not a standard choice, since a scenario can set any value. */
 const withCurrentValue = <T>(choices: readonly T[], current: T): readonly T[] =>
   choices.includes(current) ? choices : [...choices, current]

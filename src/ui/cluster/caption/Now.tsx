@@ -7,7 +7,10 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
 import './now.css'
 
-/** The current sentence. */
+/**
+ * The caption below the stage. Describes the latest notable event and offers a button that seeks to its
+ * cause.
+ */
 export function EventCaption() {
   const run = useRun()
   const { record, text } = useCaption()
@@ -42,7 +45,7 @@ export function EventCaption() {
           )}
         </p>
       </div>
-      {/* Before an audience nothing comes and goes beside a sentence that is being read. */}
+      {/* Hidden while a presentation plays, where a flickering button would distract. */}
       {record.cause >= 0 && !(presenting && playing) && (
         <Button
           title="Go to the event that led to this one"

@@ -4,8 +4,9 @@ import { factImportance } from '../../../core/simulation/notable.ts'
 import type { RecordCache } from '../../../engine/client/run/records.ts'
 
 /**
- * What to tell when `events` events are over: the weightiest fact of the last event that had a beat, and of others before
- * it from event `since` on.
+ * Picks the fact to caption once `events` events have run: the most important fact of the latest notable
+ * event. Earlier events, from number `since` on, are also considered. Returns `null` if nothing notable has
+ * happened.
  */
 export function findCaptionFact(
   records: Pick<RecordCache, 'facts' | 'factsUpTo'>,

@@ -1,5 +1,5 @@
-// Checks the words of captions against the simulator's raw state. The oracles read only the text and the world, and
-// share no code with the cluster queries or with the annotation of facts.
+// Checks caption text against the simulator's raw state. The oracles read only the text and the world, and
+// share no code with the cluster queries or with fact annotation.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
@@ -38,7 +38,7 @@ interface OracleContext {
   readonly sentTo: readonly number[]
 }
 
-/** A claim's wording, and its test, which gets the numbers that the pattern captured. */
+/** A pattern that matches a claim, and a predicate that verifies it using the captured numbers. */
 type Oracle = readonly [RegExp, (context: OracleContext, a: number, b: number) => boolean]
 
 const runs = ({ up, paused }: Host) => up && !paused
@@ -142,7 +142,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
 const isHeld = ({ self }: OracleContext, to: number) =>
   self.writing.held.some(({ message }) => message.to === to)
 
-/** For the lines of the event list, which describe the moment just after their event. */
+/** Oracles for event list rows, which describe the state just after their event. */
 const EVENT_ORACLES: readonly Oracle[] = [
   [/sent (?:new )?(?:entr\S+ \S+|heartbeats) to S(\d)/, (m, to) => m.sentTo.includes(to)],
   [/(?:asked|sent|told) S(\d) /, (m, to) => m.sentTo.includes(to)],
@@ -167,7 +167,7 @@ const diskFaultPlans = safeFuzzPlans.map(
 )
 const plans = fc.oneof(safeFuzzPlans, diskFaultPlans, crashFuzzPlans)
 
-test('captions are true of the moment on screen, and event lines of their own moment', () => {
+test('captions match the displayed state, and event rows match the state after their event', () => {
   const falseClaims = new Map<RegExp, string>()
   const exercised = new Set<RegExp>()
   let samples = 0

@@ -1,2 +1,2 @@
-// Registers the caption property test, which checks 100,000 moments here.
+// Runs the caption property test with 100,000 samples.
 import './caption-properties.test.ts'

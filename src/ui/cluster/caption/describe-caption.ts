@@ -14,13 +14,13 @@ import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
-/** The words under the stage. */
+/** The text of the caption below the stage. */
 export interface CaptionText {
-  /** True of the frame, unless it begins with "Earlier:". */
+  /** A sentence about the current frame, or about the past if it begins with "Earlier:". */
   readonly headline: string
-  /** A second sentence that is true of the frame, or empty. */
+  /** A second sentence about the current frame. May be empty. */
   readonly detail: string
-  /** The event in Raft's terms, with its time. It describes that time, not the frame. */
+  /** The timestamped event in Raft terminology. It may no longer hold in the current frame. */
   readonly event: string
   /** The section of the paper or thesis. */
   readonly rule: string | null
@@ -38,7 +38,7 @@ export function describeCaption({ fact, at, event: number }: FactRecord, frame: 
   const [headline, detail = ''] = meaning
   if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
     return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
-  // With a subject, what follows the colon is the reason, which the event line gives.
+  // If the sentence has a subject, the text after the colon is a reason, which the event line already gives.
   const summary = subject === '' ? text : text.split(': ')[0]
   return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
 }
@@ -49,7 +49,7 @@ const leads = ({ servers }: Frame, id: ServerId): boolean => currentLeader(serve
 const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
   cuts.some(([a, b]) => a === from && b === to)
 
-/** Whether a fact's plain-language sentences are true of the frame; `null` if the frame cannot tell. */
+/** Whether a fact's summary is still true in `frame`, or `null` if the frame lacks the data to decide. */
 function stillHolds(fact: Fact, frame: Frame): boolean | null {
   const ids = frame.servers.map(({ id }) => id)
   const isConnected = () => ids.every((from) => ids.every((to) => canSendMessage(frame, from, to)))
@@ -208,7 +208,7 @@ function rejectionHolds(
   )
 }
 
-/** A second sentence that depends on the frame; `null` to keep the fact's own. */
+/** Returns a detail sentence updated for `frame`, or `null` to use the fact's original one. */
 function currentDetail(fact: Fact, frame: Frame): string | null {
   switch (fact.kind) {
     case 'CommandAppended':
@@ -227,7 +227,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
   }
 }
 
-/** How far an entry has got. Its server must still be the leader of the entry's term. */
+/** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): string {
   const { index, term } = entry
   const { id, commitIndex, members, writing } = serverIn(frame, entry.server) as ServerFrame

@@ -8,8 +8,8 @@ import { findCaptionFact } from './caption-at.ts'
 const NO_TARGETS: readonly HighlightTarget[] = []
 
 /**
- * What the words on the page speak of just now: those of a lesson's stop, or of the event that the viewer has paused at.
- * Nothing while time runs, since everything moves then.
+ * Returns the servers, links, messages and entries to highlight: the targets of the current tour step, or
+ * else those involved in the event at which playback is paused. Empty during playback.
  */
 export function useHighlightTargets(): readonly HighlightTarget[] {
   const run = useRun()
@@ -27,11 +27,17 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
   return stepTargets ?? eventTargets
 }
 
-/** The servers among them, as text: it changes only if they do. */
+/**
+ * Returns the server IDs among `targets` as a space-separated string, which memoized components compare by
+ * value.
+ */
 export const serializeHighlightedServers = (targets: readonly HighlightTarget[]): string =>
   targets.map((target) => (target.kind === 'server' ? target.server : '')).join(' ')
 
-/** The indexes of the entries among them that one server has, as text. */
+/**
+ * Returns the log indexes that `targets` highlights on `server`, as a space-separated string for use as a
+ * memoized prop.
+ */
 export const serializeHighlightedEntries = (targets: readonly HighlightTarget[], server: number): string =>
   targets
     .map((target) => (target.kind === 'entry' && (target.server ?? server) === server ? target.index : ''))

@@ -12,13 +12,13 @@ const elected = { ...common, kind: 'BecameLeader', voters: [3], servers: 1 } as 
 
 let run: Run
 
-// One clock for all tests: the page remembers when it last let a frame through.
+// All tests share one fake clock, because the throttle remembers the time of its last update.
 beforeAll(() => {
   vi.useFakeTimers()
 })
 beforeEach(() => {
   run = new Run()
-  // Longer than any part of the page waits for another.
+  // Longer than any throttle interval.
   vi.advanceTimersByTime(1000)
   getCaptionStore(run)
 })
@@ -26,7 +26,7 @@ afterAll(() => {
   vi.useRealTimers()
 })
 
-/** The next event of a run that plays. */
+/** Records an event and publishes its frame, as playback would. */
 function playEvent(event: number, fact: Unbranded<Fact>): void {
   run.records.facts.push({ event, at: event, cause: -1, fact } as unknown as FactRecord)
   run.state.setState({ frame: { events: event + 1, epoch: 0, servers: [] } as unknown as Frame })
@@ -34,14 +34,14 @@ function playEvent(event: number, fact: Unbranded<Fact>): void {
 }
 const captionedEvent = () => getCaptionStore(run).getState().record?.event
 
-test('while time runs, a sentence stands until it can be read, and then the latest is told', () => {
+test('during playback, a caption stays for the minimum time and then skips to the latest event', () => {
   for (const event of [0, 1, 2]) playEvent(event, voted)
   expect(captionedEvent()).toBe(0)
   vi.advanceTimersByTime(700)
   expect(captionedEvent()).toBe(2)
 })
 
-test('a new leader is told at once, and the votes that still arrive do not displace it', () => {
+test('an election replaces the caption immediately, and late votes do not displace it', () => {
   playEvent(0, voted)
   playEvent(1, elected)
   expect(captionedEvent()).toBe(1)
@@ -49,7 +49,7 @@ test('a new leader is told at once, and the votes that still arrive do not displ
   expect(captionedEvent()).toBe(1)
 })
 
-test('at rest every moment has its own sentence', () => {
+test('while paused, the caption updates on every event', () => {
   run.state.setState({ playing: false })
   for (const event of [0, 1]) {
     playEvent(event, voted)

@@ -9,22 +9,25 @@ import { useRun } from '../../hooks/run-context.ts'
 import { findCaptionFact } from './caption-at.ts'
 import { type CaptionText, describeCaption } from './describe-caption.ts'
 
-/** How long a sentence stands while time runs, in real ms, unless a leader is elected or a rule is broken. */
+/**
+ * Minimum wall-clock time that a caption stays up during playback. Elections and rule breaches replace it
+ * sooner.
+ */
 const MIN_DISPLAY_MS = 700
 
-/** The fact on screen, and its words for the current frame. Both are `null` before the first notable event. */
+/** The captioned fact and its text for the current frame. Both are `null` before the first notable event. */
 interface Caption {
   readonly record: FactRecord | null
   readonly text: CaptionText | null
 }
 
-/** What is told of the run in one sentence: it keeps up with the clock, and yet it can be read. */
+/** Returns the current run's caption, throttled during playback so that it stays readable. */
 export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
+/** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const { live } = getThrottledRunStores(run)
   const caption = createSafeStore<Caption>({ record: null, text: null })
-  /** What was looked at last, and when the sentence was told. */
   let [epoch, events, shownAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
 

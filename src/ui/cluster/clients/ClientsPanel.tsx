@@ -7,10 +7,12 @@ import './clients.css'
 import { OperationRow } from './OperationRow.tsx'
 import { RateSlider } from './SteadyRate.tsx'
 
-/** How many finished commands are listed. */
 const MAX_FINISHED_SHOWN = 6
 
-/** The two clients: what they are asked to send, what they wait for, and what became of it (§8). */
+/**
+ * Side panel with the controls and recent commands of the manual client C1 and the steady-rate client C2
+ * (Raft §8).
+ */
 export function ClientsPanel() {
   const frame = useCalm((state) => state.frame)
   if (frame === null) return null

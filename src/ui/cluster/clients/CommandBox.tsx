@@ -7,31 +7,32 @@ import { useRun } from '../../hooks/run-context.ts'
 import '../../components/kit.css'
 import './clients.css'
 
-/** What was sent from any command box, oldest first: the up arrow brings it back. */
+/** Shared by all command boxes, oldest first. */
 const commandHistory: string[] = []
 const MAX_HISTORY_LENGTH = 50
 
 interface Props {
-  /** The receiver; `null` for the server that the client believes to lead. */
+  /** The recipient, or `null` for the server that the client believes is the leader. */
   readonly server: ServerId | null
-  /** What it is called. */
+  /** The input's accessible name. */
   readonly name: string
-  /** What its button says. */
   readonly submitLabel?: string
-  /** Where it opens to be typed in at once: what Escape does. */
+  /** Called on Escape. Passing it also focuses the input on mount. */
   readonly onEscape?: () => void
-  /** So that the focus can be put there. */
+  /** The input's element ID. */
   readonly id?: string
 }
 
-/** Where commands for the cluster are typed. */
+/**
+ * Text input that parses a client command such as `put x 3` and sends it. The arrow keys recall earlier
+ * commands.
+ */
 export function CommandBox({ server, name, submitLabel: sendText = 'Send', onEscape, id }: Props) {
   const run = useRun()
   const ownId = useId()
   const inputId = id ?? ownId
   const [text, setText] = useState('')
   const [error, setError] = useState<string | null>(null)
-  /** How many commands back the up arrow has gone. */
   const historyOffset = useRef(0)
   const input = useRef<HTMLInputElement>(null)
   const autoFocus = onEscape !== undefined

@@ -16,7 +16,7 @@ interface OperationRowProps {
   readonly operation: ClientOperation
 }
 
-/** One command of a client, from its first try to its answer. */
+/** A client command with its status or result. */
 export const OperationRow = memo(function OperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { command, state, serial, cause } = operation
@@ -53,7 +53,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
   )
 }, arePropsEqual)
 
-/** An operation changes only through events, and each frame brings a copy of it. */
+/** Compares by value, because every frame carries a new copy of the operation. */
 function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
   const [old, now] = [a.operation, b.operation]
   return (

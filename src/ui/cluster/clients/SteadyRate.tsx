@@ -4,12 +4,12 @@ import { useRun } from '../../hooks/run-context.ts'
 
 const MAX_COMMANDS_PER_SECOND = 100
 
-/** How many commands a second the steady client sends. While the slider is dragged nothing is done yet. */
+/** Sets the steady client's commands per second. The change applies when the slider is released. */
 export function RateSlider({ rate }: { rate: number }) {
   const run = useRun()
   const [dragged, setDragged] = useState<number | null>(null)
   const slider = useRef<HTMLInputElement>(null)
-  // React's onChange is the browser's input event; an intervention is made by its change event, at the end of a drag.
+  // React's onChange fires throughout a drag. The native change event fires once, on release.
   useEffect(() => {
     const input = slider.current
     if (input === null) return

@@ -3,7 +3,7 @@ import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 
-/** Whether a get missed a write that had been answered before the get was sent. */
+/** Whether an operation is a read that missed a write acknowledged before the read was sent. */
 export function isStaleRead(run: Run, client: ClientId, { cause, command }: ClientOperation): boolean {
   if (command.kind !== 'Get') return false
   for (let i = run.records.factsUpTo(cause); run.records.facts[i]?.event === cause; i++) {

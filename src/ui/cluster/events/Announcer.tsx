@@ -4,12 +4,12 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useCalm } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'
 
-/** Slower than this, sentences can be read out while time runs. */
+/** Playback faster than this is not announced. */
 const MIN_SLOWDOWN = 100
-/** A screen reader needs about this long for a sentence. */
+/** Roughly the time that a screen reader needs for one sentence. */
 const MIN_INTERVAL_MS = 1500
 
-/** Reads the story out to those who cannot see it: each step by hand, and the beats while time runs slowly. */
+/** An ARIA live region that announces each manual step, and notable events during slow playback. */
 export function ScreenReaderAnnouncer() {
   const frame = useCalm((state) => (state.playing && state.slowdown < MIN_SLOWDOWN ? null : state.frame))
   const playing = useCalm((state) => state.playing)

@@ -13,16 +13,16 @@ export interface EventRowProps {
   readonly at: number
   readonly cause: number
   readonly sentence: EventSentence
-  /** The colour of the term that its server leads; `null` if it does not lead. */
+  /** The term color if the row's server was a leader at the time, otherwise `null`. */
   readonly color: string | null
   readonly tense: EventListRow['tense']
-  /** The last of what has happened. */
+  /** Whether this is the last row at or before the playhead. */
   readonly latest: boolean
-  /** Where to ask why: at the first line of the last event. */
+  /** Shows the "why?" button, which seeks to the event's cause. */
   readonly showCauseLink: boolean
 }
 
-/** One thing that happened: when, who, what and why, and where the paper says so. A click goes there. */
+/** A recorded fact with its time, subject and paper reference. Clicking it seeks to the event. */
 export const EventRow = memo(function StoryRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
@@ -67,7 +67,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
   )
 })
 
-/** Something that is due, if nobody interferes. */
+/** A scheduled event with a countdown. */
 export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
     <li className="story-row" data-tense="ahead">
@@ -83,7 +83,7 @@ export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number
   )
 })
 
-/** Up and down move between the rows; the Tab key goes past them. */
+/** Moves focus between rows with the arrow keys, so that Tab can skip the list. */
 function moveRowFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
   const lists = event.currentTarget.closest('.story-lists')

@@ -20,14 +20,14 @@ import { EventRow, PreviewRow } from './StoryRow.tsx'
 import './story.css'
 import { useAutoScroll } from './use-following.ts'
 
-/** How many pending events are foretold below the last line. */
+/** Number of scheduled events shown after the last recorded one. */
 const PREVIEW_ROW_COUNT = 3
-/** How many more lines of the past are shown at a time. */
+/** Number of facts that "Show earlier" adds. */
 const PAGE_SIZE = 40
-/** From this slowdown on there is time to read the quiet lines too. */
+/** At this slowdown or more, playback also shows routine facts and scheduled events. */
 const READABLE_SLOWDOWN = 50
 
-/** What happened as a list of sentences, with the present event marked and what is known to follow below. */
+/** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
 export function EventListPanel() {
   const frame = useCalm((state) => state.frame)
   const [filter, setFilter] = useState<EventListFilter>('all')
@@ -83,7 +83,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const playing = useCalm((state) => state.playing)
   const slow = useCalm((state) => state.slowdown >= READABLE_SLOWDOWN)
   const expandCurrent = !playing || (filter === 'all' && slow)
-  /** The number of the first fact to show while the viewer reads elsewhere; `null` while the list follows the present. */
+  /** Absolute index of the first fact shown while the user has scrolled away; `null` while auto-scrolling. */
   const [pinnedAt, setHeld] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
@@ -120,7 +120,7 @@ interface ScrollingRowsProps {
   readonly setPinnedAt: Dispatch<SetStateAction<number | null>>
 }
 
-/** The past, and after it what follows: two lists that scroll as one. */
+/** The past and future rows, as two lists in one scroll container. */
 function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { forgotten } = run.records
@@ -133,7 +133,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
   )
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
   const last = cut ? undefined : rows[pastEnd - 1]
-  // Where all lines change at once, those out of view would cost as much as the others, and new rows more than new words.
+  // Under load every row changes on each update, so render only the visible ones and reuse their elements.
   const recyclesRows = getThrottledRunStores(run).isCrowded() && !away
   const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
   const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
@@ -192,10 +192,9 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
 
 function UpcomingPreview({ frame }: { frame: Frame }) {
   const script = useCalm((state) => state.scenario.script)
-  // It would be over before anybody has read it.
   const isTooFast = useCalm(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
   if (isTooFast) return <li className="story-more story-hint">Pause or slow down to see what comes next.</li>
-  // The rows stay and get other words: that costs less than new rows, ten times a second.
+  // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
     const ahead = resolveUpcomingEvent(next, script)
     return ahead && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(ahead)} />

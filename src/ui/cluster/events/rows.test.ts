@@ -36,7 +36,7 @@ const record = (event: number, fact: Fact): FactRecord => ({
   cause: event - 1,
   fact,
 })
-/** Every tenth a beat, the others minor. */
+/** Every tenth fact is notable. */
 const facts = Array.from({ length: 300 }, (_, i) => record(i, i % 10 === 0 ? crashed(1) : moved(2)))
 
 const at = (events: number, own: readonly Fact[] = []) => {
@@ -47,7 +47,7 @@ const at = (events: number, own: readonly Fact[] = []) => {
   }
 }
 
-test('the past ends with the present event, and what is known to follow comes after it', () => {
+test('lists past rows, the current event, then recorded future rows', () => {
   const { rows, more, cut } = buildEventListWindow(facts, 100, at(100), 'all', false, null)
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
@@ -55,20 +55,20 @@ test('the past ends with the present event, and what is known to follow comes af
   expect({ more, cut }).toEqual({ more: true, cut: false })
 })
 
-test('the main story has beats alone', () => {
+test('the main filter keeps only notable facts', () => {
   const { rows } = buildEventListWindow(facts, 100, at(100), 'main', false, null)
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
-test('a whole event is told with its quiet parts, and once', () => {
+test('expanding the current event adds its routine facts without duplicates', () => {
   const { rows } = buildEventListWindow(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
 })
 
-test('an event that did nothing is told in a line, so that the present is marked', () => {
+test('a current event without facts still gets a row', () => {
   const idle = {
     ...at(100),
     happened: { ...at(100).happened, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
@@ -81,7 +81,7 @@ test('an event that did nothing is told in a line, so that the present is marked
   ])
 })
 
-test('while the records before the present are still on their way, no others stand in their place', () => {
+test('shows a gap instead of older rows while the preceding facts are loading', () => {
   const known = facts.slice(0, 50)
   const { rows, more, gap, cut } = buildEventListWindow(
     known,
@@ -101,7 +101,7 @@ test('while the records before the present are still on their way, no others sta
   expect([held.rows.length, held.rows.at(-1)?.event, held.gap, held.cut]).toEqual([30, 49, false, true])
 })
 
-test('a list that is held begins where it did, and ends before the present if that is far', () => {
+test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
   const near = buildEventListWindow(facts, 100, at(100), 'all', false, 30)
   expect([near.rows[0]?.event, near.first, near.cut]).toEqual([30, 30, false])
   const far = buildEventListWindow(facts, 300, at(300), 'all', true, 0)
@@ -109,7 +109,7 @@ test('a list that is held begins where it did, and ends before the present if th
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
 
-test('a server leads from the event that made it leader to the next change of its condition', () => {
+test('a server counts as leader from its election until its next status change', () => {
   const condition = (
     event: number,
     server: number,

@@ -6,51 +6,54 @@ import type { FactRecord, ServerStatusChange } from '../../../core/simulation/co
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
+/** Whether the event list shows only notable facts (`main`) or all recorded facts. */
 export type EventListFilter = 'main' | 'all'
 
-/** One line of the story. */
+/** One row of the event list. An event with several facts has several rows. */
 export interface EventListRow {
   readonly key: string
-  /** Which event it tells of. */
+  /** Zero-based event number. */
   readonly event: number
   readonly at: Micros
-  /** The event that led to this one; −1 for the start of the run. */
+  /** Number of the event that caused this one, or −1 for the start of the run. */
   readonly cause: number
   readonly sentence: EventSentence
-  /** The server it is about. */
+  /** The subject of the sentence, if it is a server. */
   readonly server: ServerId | null
   readonly tense: 'past' | 'now' | 'ahead'
 }
 
-/** How many lines of the past and of the known future are shown. */
 const PAST_ROWS = 40
 const FUTURE_ROWS = 8
-/** As many of the past are shown while they come faster than anybody reads: enough to fill the view. */
+/** Number of past rows in the event list when events arrive too fast to read: just enough to fill the panel. */
 export const PAST_ROWS_UNDER_LOAD = 14
-/** The first line changes only after so many facts: until then, all lines keep their place while more are added. */
+/** The list starts at a multiple of this fact index, so that rows do not shift with every new fact. */
 const START_ALIGNMENT = 20
-/** How many facts are looked at for those that pass the filter. */
+/** Limits the search for facts that pass the filter. */
 const MAX_FACTS_SCANNED = 1000
 
-/** How many facts a list goes on for that the viewer has scrolled back to. */
+/** Limits the list's length while the user has scrolled away from the current event. */
 const MAX_PINNED_FACTS = 240
 
+/** The slice of the event list that is rendered. */
 export interface EventListWindow {
   readonly rows: readonly EventListRow[]
-  /** The first fact shown, as an index: to hold it, or to show more before it. */
+  /** Index of the fact at which the window starts. */
   readonly first: number
-  /** There is more before it. */
+  /** Whether earlier facts exist. */
   readonly more: boolean
-  /** What comes right before the present is not known yet, so nothing stands there as if it did. */
+  /** Whether the facts just before the current event are still loading. */
   readonly gap: boolean
-  /** The list ends before the present. */
+  /** Whether the window ends before the current event. */
   readonly cut: boolean
 }
 
 /**
- * The lines around the present: those of the past from fact `from` on, or so many as are worth showing; what the
- * present event did, with its quiet parts if `whole`; and what is known to follow. `lacking` facts are those that
- * should be the last of the `upTo`. Of the past there are about `most` lines.
+ * Builds the event list's rows around the current event.
+ * @param upTo Number of `facts` at or before the current event.
+ * @param expandCurrent Lists every fact of the current event, regardless of the filter.
+ * @param from Index of the first fact to show, or `null` to show about `pastRows` past rows.
+ * @param isLoading Whether the facts just before the current event are still missing from `facts`.
  */
 export function buildEventListWindow(
   facts: readonly FactRecord[],
@@ -112,7 +115,7 @@ function rowOf(
   return { key: `f${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense }
 }
 
-/** All that the present event did, the quiet parts too; where that is nothing, that. */
+/** Returns a row for every fact of the current event, or one row saying that it had no effect. */
 function currentEventRows({ happened }: Pick<Frame, 'happened'>): EventListRow[] {
   if (happened === null) return []
   const { event, at, cause, facts, what } = happened
@@ -125,7 +128,7 @@ function currentEventRows({ happened }: Pick<Frame, 'happened'>): EventListRow[]
 
 const sentenceCache = new WeakMap<Fact, EventSentence>()
 
-/** Facts never change, so each is told once. */
+/** Returns the sentence for a fact, memoized by object identity. Facts are immutable. */
 export function describeFactCached(fact: Fact): EventSentence {
   let sentence = sentenceCache.get(fact)
   if (sentence === undefined) {
@@ -135,12 +138,14 @@ export function describeFactCached(fact: Fact): EventSentence {
   return sentence
 }
 
-/** Who the sentence is about, if that is a server. */
 function subjectOf({ subject }: EventSentence): ServerId | null {
   return subject.startsWith('S') ? serverId(Number(subject.slice(1))) : null
 }
 
-/** The term that a server led in when an event was over; `null` if it did not lead. */
+/**
+ * Returns the term in which `server` was leader just after event number `event`, or `null` if it was not a
+ * leader.
+ */
 export function findLeaderTermAt(
   changes: readonly ServerStatusChange[],
   server: ServerId,

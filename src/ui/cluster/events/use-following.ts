@@ -1,19 +1,21 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react'
 
-/** How far above the lower edge the present stands, so that some of what follows is seen. */
+/** Space below the current event, for the rows that follow it. */
 const SPACE_BELOW_PX = 104
-/** The least height of a line. */
 const MIN_ROW_HEIGHT_PX = 29
-/** A scroll position may be off by fractions of a pixel. */
+/** Scroll positions are subject to subpixel rounding. */
 const SCROLL_TOLERANCE_PX = 6
-/** A scroll so soon after input is the viewer's: the list also scrolls as lines come and go. */
+/**
+ * A scroll this soon after an input event is attributed to the user, rather than to rows being added or
+ * removed.
+ */
 const USER_SCROLL_WINDOW_MS = 1000
 const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
 
 /**
- * Keeps the end of the scroller's first part, the past, in view and always at the same place, until the viewer
- * scrolls away. It follows again when they scroll back, or go to another moment while time stands. A past that is
- * `cut` ends before the present.
+ * Auto-scrolls the event list so that the end of the scroller's first child (the past rows) stays at a fixed
+ * position. Stops when the user scrolls away, and resumes when they scroll back or seek while paused.
+ * @param cut Whether the rows end before the current event, in which case scrolling back does not resume.
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,
@@ -31,8 +33,8 @@ export function useAutoScroll(
     before.current = { events, playing }
     if (moved) setAway(false)
   }, [events, playing])
-  // The place depends on the sizes of the parts alone. An observer of them is called when they have been laid out
-  // for the next picture; to measure after each rendering would force a layout of its own.
+  // The target depends only on element sizes. A ResizeObserver runs after layout, whereas measuring after
+  // each render would force an extra one.
   useLayoutEffect(() => {
     const element = scroller.current
     if (element === null || away) return
@@ -46,7 +48,7 @@ export function useAutoScroll(
     for (const each of [element, ...element.children]) observer.observe(each)
     return () => observer.disconnect()
   }, [scroller, away])
-  /** How high the past was when the viewer scrolled away. */
+  /** Height of the past rows when the user scrolled away. */
   const pastHeight = useRef<number | null>(null)
   const inputAt = useRef(-USER_SCROLL_WINDOW_MS)
   useLayoutEffect(() => {
@@ -64,7 +66,7 @@ export function useAutoScroll(
     const wasSet = isOwnScroll.current
     isOwnScroll.current = false
     if (element === null) return
-    // The viewer may have scrolled within the same frame of the screen.
+    // The user may also have scrolled during the same animation frame.
     if (wasSet && Math.abs(element.scrollTop - target.current) <= SCROLL_TOLERANCE_PX) return
     if (!away && performance.now() - inputAt.current > USER_SCROLL_WINDOW_MS) return
     const expected = away ? targetScrollTop(element) : target.current
@@ -72,7 +74,7 @@ export function useAutoScroll(
     if (isAway && !away) pastHeight.current = heightOfPast(element)
     setAway(isAway)
   }, [scroller, away, cut])
-  // Lines that were left out come back above the ones that the viewer sees.
+  // Compensate for rows that were skipped during auto-scroll and now reappear above the viewport.
   useLayoutEffect(() => {
     const element = scroller.current
     if (!away || element === null || pastHeight.current === null) return
@@ -80,7 +82,7 @@ export function useAutoScroll(
     pastHeight.current = null
   }, [scroller, away])
   const below = spaceBelow(height)
-  /** How many lines fill the view, of the past and of what follows. */
+  /** Number of past and future rows that fill the viewport. */
   const inView = {
     past: Math.ceil((height - below) / MIN_ROW_HEIGHT_PX),
     ahead: Math.ceil(below / MIN_ROW_HEIGHT_PX),
@@ -93,7 +95,6 @@ const spaceBelow = (height: number): number => Math.min(SPACE_BELOW_PX, height /
 const heightOfPast = (scroller: HTMLElement): number =>
   (scroller.firstElementChild as HTMLElement | null)?.offsetHeight ?? 0
 
-/** Where to scroll to. */
 function targetScrollTop(scroller: HTMLElement): number {
   const past = scroller.firstElementChild as HTMLElement | null
   if (past === null) return 0

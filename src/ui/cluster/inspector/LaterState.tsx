@@ -8,7 +8,7 @@ import { formatServerRanges } from '../selectors/members.ts'
 import { Field } from './Field.tsx'
 import { findCatchUpLeader } from './teacher.ts'
 
-/** What the log stands on, and what is on its way to its place (§7). Nothing where there is neither. */
+/** Shows the server's snapshot and any snapshot that it is receiving (Raft §7). */
 export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerFrame }) {
   if (snapshot === null && incoming === null) return null
   return (
@@ -49,7 +49,7 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
   )
 }
 
-/** What is in memory and not on the disk (D 10.2.1). */
+/** Shows the disk write in progress, if any (Thesis §10.2.1). */
 export function PendingWriteSection({ server }: { server: ServerFrame }) {
   const { writing, state, lastIndex } = server
   if (writing === null) return null
@@ -75,7 +75,7 @@ export function PendingWriteSection({ server }: { server: ServerFrame }) {
   )
 }
 
-/** The cluster as this server knows it (§6); nothing as long as it is what the cluster was set up as. */
+/** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
 export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { members, leaderState, id } = server
   const { index, voters, next, committed } = members
@@ -141,7 +141,7 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
   </Field>
 )
 
-/** What a leader does beside replication: its lease, its look for a majority, the handing over, batches. */
+/** Shows a leader's lease, CheckQuorum timer, batch, leadership transfer and pending reads, if any. */
 export function LeaderStateSection({ server }: { server: ServerFrame }) {
   const { leaderState } = server
   if (leaderState === null || server.state === 'down') return null
@@ -173,7 +173,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
   )
 }
 
-/** In joint consensus it takes a majority of either set (§6). */
+/** Joint consensus requires a majority of both sets (Raft §6). */
 const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
@@ -212,7 +212,10 @@ function leaderFields(office: LeaderStateFrame, server: ServerFrame): [string, R
 const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }) =>
   state === 'up' ? <Countdown at={at} /> : 'stopped'
 
-/** When it last heard from a leader: for an election timeout after that it refuses other candidates (D 4.2.3, 9.6). */
+/**
+ * Time since the server heard from a leader. It rejects candidates for one election timeout afterward (Thesis
+ * §4.2.3, §9.6).
+ */
 export function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
@@ -226,7 +229,7 @@ export function LeaderHeardField({ frame, server }: { frame: Frame; server: Serv
   )
 }
 
-/** Client sessions, a part of the replicated state (D 6.3). */
+/** Shows the client sessions in the server's state machine (Thesis §6.3). */
 export function SessionsSection({ server: { sessions } }: { server: ServerFrame }) {
   if (sessions.length === 0) return null
   return (

@@ -15,7 +15,7 @@ interface LinkFormProps {
 
 type Key = keyof LinkSettings
 
-/** People see milliseconds and per cent; a link has microseconds and parts per million. */
+/** `scale` converts display units (ms, percent) to stored units (µs, parts per million). */
 const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; min: number; max: number }[] =
   [
     { key: 'latencyMin', label: 'Shortest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
@@ -32,7 +32,7 @@ const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; m
     },
   ]
 
-/** Settings of one direction of one link, put in force together. */
+/** Edits the settings for one direction of a link and applies them as one intervention. */
 export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
   const run = useRun()
   const id = useId()

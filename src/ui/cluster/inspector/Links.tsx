@@ -15,7 +15,7 @@ interface Props {
   readonly server: ServerId
 }
 
-/** Both directions of every link of a server: to cut, to repair, and to give settings of their own. */
+/** Lists a server's links in both directions, with controls to cut, restore or configure each. */
 export function ServerLinksSection({ frame, server }: Props) {
   const [open, setOpen] = useState<string | null>(null)
   const links = listServerLinks(frame, server)
@@ -54,7 +54,7 @@ interface LinkRowProps {
   readonly from: ServerId
   readonly to: ServerId
   readonly cut: boolean
-  /** Settings of this link alone; `null` if the cluster's hold. */
+  /** This link's overrides, or `null` if it uses the cluster's settings. */
   readonly own: LinkSettings | null
   readonly cluster: LinkSettings
   readonly open: boolean

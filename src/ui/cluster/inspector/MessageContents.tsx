@@ -6,7 +6,6 @@ import { termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { listMessageFields } from './message-fields.ts'
 
-/** What a message carries, by the paper's names. */
 export const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
   return (
     <section>

@@ -20,7 +20,10 @@ import './inspector.css'
 import { MessageContents } from './MessageContents.tsx'
 import { MessageProgress } from './MessageProgress.tsx'
 
-/** All there is to know about the selected message, and what can be done to it. */
+/**
+ * Side panel with the selected message's progress, fields and actions. Without a selection, it lists the
+ * in-flight messages.
+ */
 export function MessagePanel() {
   const run = useRun()
   const frame = useCalm((state) => state.frame)
@@ -55,7 +58,7 @@ function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMess
   return [...flights, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
 }
 
-/** The selected message as it last was on its way, so that it can still be read when it has arrived. */
+/** Remembers the selected message, so that its contents stay visible after delivery. */
 function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
   const last = useRef<InFlightMessage | null>(null)
   const [known, setKnown] = useState<InFlightMessage | null>(null)

@@ -6,7 +6,7 @@ import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { messageProgressAt } from '../stage/flights.ts'
 
-/** How far a message has come, as a bar from sender to receiver. */
+/** A progress bar from sender to receiver, updated outside React on every animation frame. */
 export function MessageProgress({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
   const bar = useRef<HTMLDivElement>(null)

@@ -15,7 +15,10 @@ interface Column {
   readonly render: (peer: PeerFrame) => ReactNode
 }
 
-/** What a leader or a candidate keeps about each other server. */
+/**
+ * Table of per-peer state: replication progress for a leader, votes for a candidate. Renders nothing for a
+ * follower.
+ */
 export function PeersTable({ server, settings }: Props) {
   const { role, peers } = server
   if (role === 'follower' || peers.length === 0) return null
@@ -53,7 +56,7 @@ export function PeersTable({ server, settings }: Props) {
   )
 }
 
-/** The columns that the settings give a meaning to. */
+/** Omits the columns for features that are disabled. */
 function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Settings): Column[] {
   const runs = state === 'up'
   const columns: Column[] = [
@@ -91,11 +94,14 @@ const candidateColumns = ({ state }: ServerFrame): Column[] => [
 
 const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
 
-/** `probe`, `replicate`, `snapshot 40 of 116 B` */
+/** Formats a follower's replication mode, such as `probe`, `replicate` or `snapshot 40 of 116 B`. */
 export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrame, 'mode' | 'sending'>): string =>
   sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
 
-/** `2 of the 3 it needs, its own included`; in joint consensus, of either set. */
+/**
+ * Formats a candidate's votes, such as `2 of the 3 it needs, its own included`. In joint consensus, it counts
+ * each set.
+ */
 export function formatVoteTally({
   id,
   peers,

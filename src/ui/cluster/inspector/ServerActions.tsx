@@ -5,10 +5,9 @@ import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { listServerActions, STORAGE_LOSS_ACTION_KINDS } from '../actions/server-actions.ts'
 
-/** The panel has parts of their own for these. */
+/** These actions have their own sections in the panel. */
 const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
 
-/** What can be done to a server, in words. */
 export function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const actions = listServerActions(useRun(), frame, server).filter(
     ({ kind }) => !OMITTED_ACTIONS.includes(kind),
@@ -50,7 +49,7 @@ function ActionControl({ action }: { action: ServerAction }) {
   )
 }
 
-/** A list where one of them holds, else a button for each. */
+/** Renders a dropdown if one choice is currently selected, otherwise a button per choice. */
 function Choices({ label, choices }: { label: string; choices: Exclude<ServerAction['does'], () => void> }) {
   const id = useId()
   const selectedIndex = choices.findIndex(({ holds }) => holds)

@@ -22,7 +22,10 @@ import { PeersTable } from './PeersTable.tsx'
 import { ActionButtons } from './ServerActions.tsx'
 import { KeyValueStoreSection, PersistentStateSection, VolatileStateSection } from './ServerState.tsx'
 
-/** The exact state of the selected server, by the paper's names, and what can be done to it. */
+/**
+ * Side panel with the selected server's full state and actions. Without a selection, it offers a server
+ * picker.
+ */
 export function ServerPanel() {
   const frame = useCalm((state) => state.frame)
   const selection = useCalm((state) => state.selection)
@@ -63,7 +66,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
   )
 }
 
-/** The server is one of those that the promise broken here is about. */
+/** Shown if the server is involved in a violation at the current event. */
 function ViolationNote({ violation, server }: { violation: Frame['violation']; server: number }) {
   if (violation === null || !serversInViolation(violation).includes(server)) return null
   const indexes = logIndexesInViolation(violation)
@@ -103,7 +106,7 @@ const ROLE_LABELS = {
   leader: 'Leader',
 } as const
 
-/** Its role, and whether its vote counts, and with whom. */
+/** Combines the server's role and membership status into one label. */
 function describeRole(
   role: ServerFrame['role'],
   { standing, to }: { readonly standing: MembershipStatus; readonly to: string },

@@ -6,7 +6,7 @@ import { Countdown } from '../panels/Countdown.tsx'
 import { Field } from './Field.tsx'
 import { LeaderHeardField } from './LaterState.tsx'
 
-/** Figure 2, "Persistent state on all servers". */
+/** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
 export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing } = server
   const latency = diskLatency ?? frame.settings.diskLatency
@@ -40,7 +40,10 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
   )
 }
 
-/** Figure 2, "Volatile state on all servers", and what else a server keeps in memory. */
+/**
+ * Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock
+ * rate.
+ */
 export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const lost = state === 'down' ? 'lost in the crash; this is what it restarts with' : 'lost in a crash'
@@ -76,7 +79,7 @@ function ElectionTimer({ server: { state, role, electionDue } }: { server: Serve
   )
 }
 
-/** The state machine's contents. */
+/** Shows the contents of the server's state machine. */
 export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerFrame }) {
   return (
     <section>

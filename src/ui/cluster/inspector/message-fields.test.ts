@@ -9,7 +9,7 @@ const textOf = (message: Message): string =>
     .map(({ name, value }) => `${name} ${value}`)
     .join(', ')
 
-test('a vote request has the four fields of Figure 2, and the leader its sender knows', () => {
+test('RequestVote lists the four fields of Figure 2 and the leader hint', () => {
   const request: Message = {
     kind: 'RequestVote',
     from: s1,
@@ -24,7 +24,7 @@ test('a vote request has the four fields of Figure 2, and the leader its sender 
   expect(textOf(request)).toBe('term 3, candidateId S1, lastLogIndex 5, lastLogTerm 2, leader none known')
 })
 
-test('a refusal says where the logs part, an acceptance how far they agree (§5.3)', () => {
+test('AppendEntriesReply lists the conflict on failure and the matched index on success (§5.3)', () => {
   const reply = {
     kind: 'AppendEntriesReply',
     from: s2,
@@ -47,7 +47,7 @@ test('a refusal says where the logs part, an acceptance how far they agree (§5.
   expect(textOf({ ...reply, success: true, conflict: null })).toContain('lastVouchedIndex 8')
 })
 
-test('a client that asked a follower is told whom to ask', () => {
+test('a follower’s ClientReply names the leader', () => {
   const reply: Message = {
     kind: 'ClientReply',
     from: s2,
@@ -62,7 +62,7 @@ test('a client that asked a follower is told whom to ask', () => {
 
 const peer = { from: s1, to: s2, leader: s1, term: term(3) } as const
 
-test('an InstallSnapshot has the fields of Figure 13, and what its bytes are of', () => {
+test('InstallSnapshot lists the fields of Figure 13 and the snapshot contents', () => {
   const text = textOf({
     ...peer,
     kind: 'InstallSnapshot',
@@ -88,7 +88,7 @@ test('an InstallSnapshot has the fields of Figure 13, and what its bytes are of'
   expect(text).toContain('store x = 3, sessions 0, members S1,2')
 })
 
-test('a request for a vote tells if the leader itself asked for the election (D 3.10)', () => {
+test('RequestVote lists the leadership transfer flag (Thesis §3.10)', () => {
   const request = {
     ...peer,
     kind: 'RequestVote',
@@ -99,7 +99,7 @@ test('a request for a vote tells if the leader itself asked for the election (D 
   expect(textOf({ ...request, transfer: true })).toContain('transfer true')
 })
 
-test('a command under a session tells which, and what it no longer needs (D 6.3)', () => {
+test('ClientRequest lists session and firstOpen only if it has a session (Thesis §6.3)', () => {
   const request = {
     kind: 'ClientRequest',
     from: clientId(11),
@@ -115,7 +115,7 @@ test('a command under a session tells which, and what it no longer needs (D 6.3)
   expect(textOf({ ...request, session: null })).not.toContain('firstOpen')
 })
 
-test('a leader that cannot take a command now does not say that it is not the leader', () => {
+test('a busy leader’s ClientReply is not described as a redirect', () => {
   const reply = {
     kind: 'ClientReply',
     from: s1,

@@ -5,14 +5,14 @@ import type { ClientReply, Message } from '../../../core/raft/messages.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 
-/** One field of a message. Those that are not the paper's say what they are for. */
+/** A message field formatted for display. `note` explains fields that are not in the paper. */
 export interface MessageField {
   readonly name: string
   readonly value: string
   readonly note?: string
 }
 
-/** The fields of a message but for the entries, with the paper's names. */
+/** Formats all fields of a message except `entries`, using the paper's names. */
 export function listMessageFields(message: Message): readonly MessageField[] {
   return [...kindSpecificFields(message), leaderField(message)]
 }
@@ -132,7 +132,6 @@ function field(name: string, value: string | number | boolean, note?: string): M
 
 const formatLeader = (id: ServerId | null): string => (id === null ? 'none known' : formatNodeName(id))
 
-/** What the bytes of a snapshot are of. */
 const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageField[] => [
   field(
     'store',

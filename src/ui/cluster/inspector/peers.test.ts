@@ -15,7 +15,7 @@ const members = (voters: number[], next: number[] | null) => ({
   committed: true,
 })
 
-test('votes are counted among the voters only, in joint consensus in either set (§6)', () => {
+test('the tally counts only voters, and each set separately in joint consensus (§6)', () => {
   const id = serverId(1)
   const peers = votes([2, 5]).filter((peer) => peer.id !== id)
   expect(formatVoteTally({ id, peers, members: members([1, 2, 3, 4], null) })).toBe(
@@ -27,7 +27,7 @@ test('votes are counted among the voters only, in joint consensus in either set 
   expect(formatVoteTally({ id, peers, members: members([2, 3, 4], null) })).toBe('1 of the 2 it needs')
 })
 
-test('the mode tells how much of a snapshot is out', () => {
+test('the replication mode includes snapshot progress', () => {
   expect(formatReplicationMode({ mode: 'replicate', sending: null })).toBe('replicate')
   expect(formatReplicationMode({ mode: 'snapshot', sending: { offset: 40, bytes: 116 } })).toBe(
     'snapshot 40 of 116 B',

@@ -11,7 +11,7 @@ const leader = (id: number, in_: number, learner: number, state: ServerFrame['st
     office: { change: { learners: [serverId(learner)], round: in_, upTo: logIndex(7) } },
   }) as unknown as ServerFrame
 
-test('a learner learns from the latest leader that brings it up to date (D 4.2.1)', () => {
+test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {
   const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]
   expect(findCatchUpLeader({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
   expect(findCatchUpLeader({ servers }, serverId(5))).toBe(null)

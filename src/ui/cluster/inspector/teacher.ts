@@ -7,7 +7,9 @@ interface CatchUpLeader {
   readonly upTo: LogIndex
 }
 
-/** The leader that brings a server up to date before it gets a vote (D 4.2.1); `null` where none does. */
+/**
+ * Returns the highest-term leader that is catching up `learner` (Thesis §4.2.1), or `null` if there is none.
+ */
 export function findCatchUpLeader(
   { servers }: Pick<Frame, 'servers'>,
   learner: ServerId,

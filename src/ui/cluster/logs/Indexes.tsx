@@ -9,7 +9,7 @@ interface IndexHeaderProps {
   readonly last: number
 }
 
-/** The numbers over the columns, and a faint guide below each. */
+/** The header row of log indexes. */
 export const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
   const from = Math.max(1, first - OVERSCAN_COLUMNS)
   const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)

@@ -29,13 +29,13 @@ import './large.css'
 import './low.css'
 
 interface Props {
-  /** For a projector. */
+  /** Scales the matrix up for presentation mode. */
   readonly large?: boolean
-  /** For a lesson: the whole log is in view, without the marks that a newcomer cannot read. */
+  /** Simplified for lessons: fits the whole log and hides the commitIndex, nextIndex and matchIndex markers. */
   readonly plain?: boolean
 }
 
-/** The log matrix: a row per server, a column per index, as in Figure 7 of the paper. */
+/** Shows all logs with a row per server and a column per index, as in Figure 7 of the Raft paper. */
 export function LogMatrix({ large = false, plain = false }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
@@ -68,7 +68,7 @@ function Heading({ children }: { children?: ReactNode }) {
   )
 }
 
-/** What the leader's marks below the rows mean. */
+/** Explains the nextIndex and matchIndex markers. */
 function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   return (
     <span className="logs-key" title="What the leader keeps of each follower: nextIndex and matchIndex">
@@ -83,7 +83,7 @@ function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   )
 }
 
-/** What makes a table one that takes the keyboard: the arrows move about in it. */
+/** Makes the table a focusable ARIA grid. */
 const gridAttributes = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
@@ -99,7 +99,7 @@ function Matrix({ large, plain }: Required<Props>) {
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
   const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
   const longest = Math.max(...servers.map((server) => server.lastIndex))
-  // Of long logs that were written down to begin with, an audience is shown the terms.
+  // When presenting a scenario that starts with long logs, show only the terms.
   const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
   const sizes =
     plain && !large
@@ -225,8 +225,8 @@ function Matrix({ large, plain }: Required<Props>) {
   )
 }
 
-/** A table that is not whole in view grows by so many columns at a time: it is laid out anew for that. */
+/** A scrollable table grows by this many columns at a time, because each resize triggers layout. */
 const COLUMN_GROWTH_STEP = 64
 
-/** The place of it, where the whole log is in view. */
+/** Reserves the scrollbar's space while the whole log fits. */
 const SCROLLBAR_PLACEHOLDER = <div className="logs-overview" data-idle="true" />

@@ -3,17 +3,19 @@ import type { LogScrollState } from './scroll.ts'
 
 interface ScrollbarProps {
   readonly scroll: LogScrollState
-  /** The part of the log that is in view. */
   readonly visibleFraction: number
-  /** The strip's, in CSS pixels. */
+  /** Track width in CSS pixels. */
   readonly width: number
-  /** The part of the log that is behind the latest snapshot. */
+  /** Fraction of the log that the latest snapshot covers. */
   readonly compacted: number
 }
 
 const MIN_THUMB_PX = 28
 
-/** A slim strip that stands for the whole log; a click or drag on it goes there. The grid itself takes the keys. */
+/**
+ * A pointer-only scrollbar that also shows the compacted range. Keyboard users scroll through the grid
+ * itself.
+ */
 export function Scrollbar({ scroll, visibleFraction, width, compacted }: ScrollbarProps) {
   const length = Math.max(MIN_THUMB_PX, Math.round(visibleFraction * width))
   const offset = scroll.maxLeft <= 0 ? 0 : (scroll.left / scroll.maxLeft) * (width - length)

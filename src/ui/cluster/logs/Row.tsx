@@ -12,26 +12,26 @@ import './later.css'
 
 export interface LogRowProps {
   readonly server: ServerFrame
-  /** What the leader knows of it; `null` for the leader itself, and without one. */
+  /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
   readonly peer: PeerFrame | null
-  /** The leader tells probing from replicating (D 10.2.2). */
+  /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
   readonly isPipelined: boolean
-  /** From column to column, and from row to row, in CSS pixels. */
+  /** Column width in CSS pixels. `pitch` is the row height. */
   readonly column: number
   readonly pitch: number
-  /** The cells are too low for two lines: what an entry says stands beside its term. */
+  /** Puts the command beside the term, for cells too short for two lines. */
   readonly isLow: boolean
-  /** How far the matrix is scrolled, in whole columns, in CSS pixels. */
+  /** Scroll offset in CSS pixels, rounded down to a whole column. */
   readonly left: number
-  /** How many columns are in view. */
+  /** Number of visible columns. */
   readonly visible: number
-  /** The entry that the keyboard is at. */
+  /** The log index that has keyboard focus. */
   readonly active: number | null
-  /** The indexes of the entries that the words on the page speak of. */
+  /** Space-separated log indexes to highlight. */
   readonly highlighted: string
 }
 
-/** One server's log, aligned with the others by index. */
+/** One server's row in the log matrix. */
 export const LogRow = memo(function Row(props: LogRowProps) {
   const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
   const highlightedIndexes = highlighted.split(' ').map(Number)
@@ -88,7 +88,7 @@ export const LogRow = memo(function Row(props: LogRowProps) {
   )
 }, arePropsEqual)
 
-/** Most of what changes in a server is not drawn here. */
+/** Compares only the state that the row displays. */
 function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
   return (
     a.column === b.column &&
@@ -113,14 +113,14 @@ function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
   )
 }
 
-/** Whether none of a log is in view. */
+/** Whether the log ends to the left of the viewport. */
 const isScrolledPast = ({
   server: { lastIndex },
   column,
   left,
 }: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean => lastIndex > 0 && lastIndex * column <= left
 
-/** Whether something of it stands where the view begins. */
+/** Whether the row has content that sticks to the viewport's left edge. */
 const dependsOnScroll = (props: LogRowProps): boolean =>
   isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
 
@@ -140,19 +140,19 @@ const payloadText = (payload: EntryPayload): string =>
     ? formatCompactConfiguration(payload.configuration)
     : formatEntryPayload(payload)
 
-/** What entries are that are no commands. */
+/** Label prefixes for entries that are not client commands. */
 const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> = {
   NoOp: '',
   OpenSession: 'opens a ',
   Configuration: 'members ',
 }
 
-/** How many characters of a command there is always room for. */
+/** Commands up to this length always fit in a cell. */
 const MAX_UNCLIPPED_CHARS = 3
-/** How many characters of a set of members there is room for below the term, and beside it. */
+/** Characters that fit when a configuration is shown below or beside the term. */
 const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
-/** In joint consensus two sets; where they, or many members, do not fit, the cell's title has them. */
+/** Shortens a configuration that does not fit. The cell's tooltip has the full text. */
 function abbreviateConfiguration(text: string, isLow: boolean): string {
   if (text.length <= MAX_CONFIGURATION_CHARS[isLow ? 'beside' : 'below']) return text
   if (text.includes('+')) return 'joint'
@@ -166,7 +166,7 @@ interface CellProps {
   readonly text: string
   readonly kind: EntryPayload['kind']
   readonly status: CellStatus
-  /** It is on the server's own disk. */
+  /** Whether the entry is on this server's disk. */
   readonly isWritten: boolean
   readonly column: number
   readonly isLow: boolean

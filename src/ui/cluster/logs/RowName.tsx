@@ -10,15 +10,15 @@ import type { MembershipStatus } from '../selectors/members.ts'
 interface RowHeaderProps {
   readonly id: ServerFrame['id']
   readonly state: ServerFrame['state']
-  /** The term it leads; 0 if it is no leader. */
+  /** The server's term if it is the latest leader, otherwise 0. */
   readonly term: number
   readonly standing: MembershipStatus
   readonly isSelected: boolean
-  /** Without what its leader knows of it. */
+  /** Omits nextIndex and matchIndex from the label. */
   readonly plain: boolean
 }
 
-/** The name before a row, which selects its server. */
+/** The server name at the start of a row. Clicking it selects the server. */
 export const RowHeader = memo(function RowName({
   id,
   state,
@@ -48,7 +48,7 @@ export const RowHeader = memo(function RowName({
   )
 })
 
-/** A server's log in words. */
+/** Summarizes a server's log for the tooltip and for screen readers. */
 function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
   const server = frame?.servers.find((one) => one.id === id)
   if (frame === null || server === undefined) return serverName(id)
@@ -69,10 +69,9 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
   return `${serverName(id)}${role}: ${length}${known}`
 }
 
-/** The leader that counts: of those that are up and think they lead, the one of the highest term. */
+/** Returns the leader with the highest term, or `null` if there is none. */
 export const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null =>
   listLeaders(servers)[0] ?? null
 
-/** What a leader knows of another server. */
 export const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
   leader?.peers.find((peer) => peer.id === id) ?? null

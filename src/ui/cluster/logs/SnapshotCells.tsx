@@ -8,13 +8,13 @@ interface SnapshotCellsProps {
   /** The column width and the scroll offset, in CSS pixels. */
   readonly column: number
   readonly left: number
-  /** How many columns are in view. */
+  /** Number of visible columns. */
   readonly visible: number
   /** The log index that has the keyboard focus. */
   readonly active: number | null
 }
 
-/** The snapshot that a log stands on, and the one that is on its way to it (§7). */
+/** The server's snapshot and the progress of any incoming snapshot (Raft §7). */
 export function SnapshotCells(props: SnapshotCellsProps) {
   const { server, column, left } = props
   const { snapshot, incoming, lastIndex } = server
@@ -37,10 +37,10 @@ export function SnapshotCells(props: SnapshotCellsProps) {
   )
 }
 
-/** How many columns of a snapshot are drawn beyond the view's edge: it can be very long. */
+/** A snapshot can span very many columns, so only this many are drawn left of the viewport. */
 const SNAPSHOT_OVERSCAN_COLUMNS = 6
 
-/** What a compacted log stands on (§7): its last column looks like the entry that it ends with. */
+/** A block that spans the compacted entries. Its last column looks like the last included entry. */
 function SnapshotCell({
   server,
   snapshot,
@@ -51,7 +51,7 @@ function SnapshotCell({
 }: SnapshotCellsProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
   const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * column)
-  // With its end out of view, its name stands where the view begins.
+  // If the block's end is scrolled out of view, its label sticks to the left edge.
   const isCut = last * column > left + visible * column
   const label = `${serverName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
   return (

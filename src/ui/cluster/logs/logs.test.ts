@@ -4,10 +4,10 @@ import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { findLogCellAfterKey } from './places.ts'
 import { computeFittedLogSizes, computeLogSizes, countLogColumns, countVisibleLogColumns } from './sizes.ts'
 
-describe('a log that stands on a snapshot (§7)', () => {
+describe('a compacted log (§7)', () => {
   const s1 = serverId(1)
 
-  test('the keyboard goes no further back than the block', () => {
+  test('keyboard navigation stops at the snapshot', () => {
     const servers = [
       { id: s1, lastIndex: logIndex(12), snapshot: { lastIncludedIndex: logIndex(9) } },
       { id: serverId(2), lastIndex: logIndex(12), snapshot: null },
@@ -28,13 +28,13 @@ describe('a log that stands on a snapshot (§7)', () => {
 })
 
 describe('sizes', () => {
-  test('more servers share about the same height', () => {
+  test('rows shrink as servers are added', () => {
     expect(computeLogSizes(528, 5, { large: false }).pitch * 5).toBe(195)
     expect(computeLogSizes(528, 9, { large: false }).pitch * 9).toBeLessThanOrEqual(252)
     expect(computeLogSizes(528, 9, { large: false }).pitch).toBeGreaterThanOrEqual(28)
   })
 
-  test('on a low screen the rows are lower, but no name is too small to press', () => {
+  test('rows shrink on a short screen but remain large enough to tap', () => {
     expect(computeLogSizes(466, 5, { large: false, low: true }).pitch).toBeLessThan(
       computeLogSizes(466, 5, { large: false }).pitch,
     )
@@ -42,7 +42,7 @@ describe('sizes', () => {
   })
 
   test.for([518, 793, 1618])(
-    'on a projector of %i pixels the longest log of Figure 7 is in view, with a free column',
+    'a presentation %i px wide fits the longest log of Figure 7 plus a free column',
     (width) => {
       const sizes = computeLogSizes(width, 7, { large: true, terms: true })
       expect(countLogColumns(12, width, sizes)).toBe(13)
@@ -51,11 +51,11 @@ describe('sizes', () => {
     },
   )
 
-  test.for([5, 7, 9])('on a projector %i logs leave room for what stands above and below them', (servers) => {
+  test.for([5, 7, 9])('a presentation fits %i logs within 400 px of height', (servers) => {
     expect(computeLogSizes(518, servers, { large: true }).pitch * servers).toBeLessThan(400)
   })
 
-  test.for([330, 366, 464])('in a lesson of %i pixels all of Figure 7 is in view, by its terms', (width) => {
+  test.for([330, 366, 464])('a lesson %i px wide fits Figure 7 by showing only terms', (width) => {
     const sizes = computeFittedLogSizes(width, 7, 12)
     expect(sizes.termsOnly).toBe(true)
     expect(sizes.names + countLogColumns(12, width, sizes) * sizes.column).toBeLessThanOrEqual(width)
@@ -64,7 +64,7 @@ describe('sizes', () => {
     expect(computeFittedLogSizes(width, 7, 5).termsOnly).toBe(false)
   })
 
-  test('the columns fill the width without making it scroll, and leave one free for nextIndex', () => {
+  test('columns fill the width without overflow and leave one free for nextIndex', () => {
     const sizes = computeLogSizes(528, 5, { large: false })
     expect(countVisibleLogColumns(528, sizes)).toBe(11)
     expect(countLogColumns(0, 528, sizes)).toBe(10)

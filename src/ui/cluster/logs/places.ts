@@ -6,26 +6,29 @@ import { seekToEntryOrigin } from '../../../services/actions/navigate.ts'
 import { toggleStepHighlight } from '../../../services/tour/stops.ts'
 import { registeredFeatures } from '../../extensions/registry.ts'
 
-/** One server's entry at one index. */
+/** Identifies a cell of the log matrix by server ID and log index. */
 export interface LogCellPosition {
   readonly server: number
   readonly index: number
 }
 
-/** The cell's element, so that the grid can point at it. */
+/** Returns the DOM ID of the log matrix cell for a server and log index. */
 export const logCellElementId = (server: number, index: number): string => `log-${server}-${index}`
 
-/** The style of something that stands so many CSS pixels from the beginning of its row. */
+/** Returns the style that offsets an element `x` CSS pixels from the start of its log row. */
 export const logOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
 
-/** The entry whose cell was clicked; `null` beside the cells. */
+/** Returns the log cell under a click, or `null` if the click missed all cells. */
 export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
   const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
   if (cell === null) return null
   return { server: Number(cell.dataset['server']), index: Number(cell.dataset['index']) }
 }
 
-/** Goes to the moment at which a server got an entry; or has the open stop point at it, or asks about it. */
+/**
+ * Handles a click or Enter on a log cell by seeking to when the server got the entry. The pointing tool and
+ * features' click handlers take precedence.
+ */
 export function activateLogCell(
   run: Run,
   servers: readonly ServerFrame[],
@@ -41,7 +44,10 @@ export function activateLogCell(
   void seekToEntryOrigin(run, serverId(server), logIndex(index), what)
 }
 
-/** Where a key takes the keyboard's place; the first key only brings it there. `null` for other keys. */
+/**
+ * Returns the cell to focus after a navigation key, or `null` for any other key. With `isFirstKey`, arrow
+ * keys focus the given cell instead of moving.
+ */
 export function findLogCellAfterKey(
   key: string,
   { server, index }: LogCellPosition,
@@ -52,7 +58,7 @@ export function findLogCellAfterKey(
   const clampToLog = (row: number, at: number): LogCellPosition | null => {
     const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
     if (target === undefined) return null
-    // What is compacted is one cell, its last.
+    // A snapshot is a single cell at its last included index.
     const first = target.snapshot?.lastIncludedIndex ?? 1
     return { server: target.id, index: Math.max(first, Math.min(target.lastIndex, at)) }
   }

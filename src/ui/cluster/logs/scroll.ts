@@ -1,16 +1,16 @@
 /** A drag shorter than this is a click. */
 const DRAG_THRESHOLD_PX = 4
 
-/** Where the matrix is scrolled to, in CSS pixels. */
+/** The horizontal scroll position of the log matrix, in CSS pixels. */
 export interface LogScrollState {
   readonly left: number
   readonly maxLeft: number
-  /** The view follows new entries. */
+  /** Whether the matrix is scrolled to the end and follows new entries. */
   readonly isAtHead: boolean
   scrollTo(left: number): void
 }
 
-/** Scrolls the matrix sideways by wheel and drag. */
+/** Translates wheel and drag input into horizontal scrolling. */
 export class ScrollGestures {
   private readonly view: HTMLElement
   private readonly scroll: () => LogScrollState
@@ -44,7 +44,6 @@ export class ScrollGestures {
     scrollTo(left + by)
   }
 
-  /** A mouse drags the matrix as a finger does. */
   private readonly onPointerDown = (event: PointerEvent) => {
     this.justDragged = false
     if (event.button !== 0) return
@@ -66,7 +65,7 @@ export class ScrollGestures {
     this.drag = null
   }
 
-  /** The end of a drag is no click. */
+  /** Suppresses the click that ends a drag. */
   private readonly onClick = (event: MouseEvent) => {
     if (this.justDragged) event.stopPropagation()
     this.justDragged = false

@@ -1,39 +1,38 @@
-/** How large the parts of the log matrix are, in CSS pixels. */
+/** Dimensions of the log matrix, in CSS pixels. */
 export interface LogMatrixSizes {
   /** The width of one entry's column. */
   readonly column: number
-  /** The width of the servers' names. */
+  /** The width of the server name column. */
   readonly names: number
-  /** From row to row, and the part of it that a cell takes: between rows stand the leader's marks. */
+  /** Row height: the `cell` height plus space for the markers below it. */
   readonly pitch: number
   readonly cell: number
-  /** How much larger than usual words and marks are. */
+  /** Scale factor for text and markers. */
   readonly scale: number
 }
 
 const NARROW_WIDTH_PX = 460
-/** More servers share a height, between a least and a most for each. */
+/** The total height that rows share, and the limits on each row's height. */
 const ROWS = { height: 252, least: 28, most: 39 } as const
-/** On a low screen there must be room for what stands below. */
 const SHORT_SCREEN_ROWS = { height: 200, least: 24, most: 33 } as const
-/**
- * For a projector, words are as large as the back row needs them. There is room for six commands beside each other, or
- * for the terms of Figure 7.
- */
+/** Base sizes for presentation mode, which fits six commands per row or the terms of Figure 7. */
 const LARGE = { width: 296, column: 38, names: 48, terms: 13, gap: 6, height: 0.72, most: 5.5 } as const
 
-/** How many commands stand beside each other there. */
+/** Number of log entries that fit in a row in presentation mode. */
 export const PRESENTATION_LOG_COLUMNS = 6
 
 interface SizeOptions {
-  /** For a projector. */
+  /** Presentation mode. */
   readonly large: boolean
-  /** The terms of the entries matter, not what they say. */
+  /** Cells show only their term. */
   readonly terms?: boolean
-  /** On a low screen. */
+  /** The window is short. */
   readonly low?: boolean
 }
 
+/**
+ * Computes the dimensions of a scrollable log matrix that is `width` CSS pixels wide and has `servers` rows.
+ */
 export function computeLogSizes(
   width: number,
   servers: number,
@@ -61,12 +60,15 @@ function largeSizes(width: number, servers: number, terms: boolean): LogMatrixSi
   }
 }
 
-/** As many columns as Figure 7 has, and a free one. */
+/** The 12 columns of Figure 7, plus a free one. */
 const TERMS_ONLY_COLUMNS = 13
-/** On a phone, a lesson’s words need the room. */
+/** Shorter rows leave room for the lesson text on a phone. */
 const PHONE_ROWS = { height: 140, least: 24, most: 28 } as const
 
-/** With the whole log in view: a long one has room for the terms only, as in Figure 7. */
+/**
+ * Computes dimensions that fit a log of `longest` entries without scrolling. Sets `termsOnly` if the commands
+ * do not fit.
+ */
 export function computeFittedLogSizes(width: number, servers: number, longest: number, low = false) {
   const defaults = computeLogSizes(width, servers, { large: false, low })
   const available = width - defaults.names
@@ -80,21 +82,24 @@ export function computeFittedLogSizes(width: number, servers: number, longest: n
   return { ...defaults, column, termsOnly, pitch, cell: pitch - 4 }
 }
 
-/** Whether a cell is too low to have the term of its entry above what the entry says. */
+/** Whether log cells are too short to show the term above the command. */
 export const hasSingleLineCells = ({ cell, scale }: LogMatrixSizes): boolean => cell < 28 * scale
 
-/** Columns drawn beyond the edges, so that scrolling does not uncover emptiness. */
+/** Log columns rendered beyond each edge of the viewport, so that scrolling reveals no blank space. */
 export const OVERSCAN_COLUMNS = 3
 
-/** How many columns it takes to fill a width; the last one may be cut off. */
+/** Returns how many log columns are at least partly visible in `width` CSS pixels. */
 export const countVisibleLogColumns = (width: number, { column, names }: LogMatrixSizes): number =>
   Math.max(1, Math.ceil((width - names) / column))
 
-/** How many columns there are: one for each entry of the longest log and a free one, or as many as there is room for. */
+/**
+ * Returns the total column count: the longest log plus one free column, or enough to fill `width` if that is
+ * more.
+ */
 export const countLogColumns = (longest: number, width: number, { column, names }: LogMatrixSizes): number =>
   Math.max(longest + 1, Math.floor((width - names) / column))
 
-/** The sizes as the style sheets read them. */
+/** Converts the log matrix dimensions to the custom properties that its stylesheets use. */
 export const logSizesToCssVariables = ({ names, column, cell, pitch, scale }: LogMatrixSizes) => ({
   '--logs-names': `${names}px`,
   '--logs-column': `${column}px`,

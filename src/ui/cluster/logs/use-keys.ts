@@ -3,7 +3,10 @@ import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { activateLogCell, findLogCellAfterKey, type LogCellPosition } from './places.ts'
 
-/** The entry that the arrow keys have come to. Before they are used they begin at the first index shown. */
+/**
+ * Tracks the focused log cell and returns the grid's key handler. Focus starts at index `firstShown`;
+ * `reveal` must scroll a cell into view.
+ */
 export function useLogKeyboardNavigation(
   servers: readonly ServerFrame[],
   firstShown: number,

@@ -1,12 +1,15 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { type LogScrollState, ScrollGestures } from './scroll.ts'
 
-/** How far the view may be from the head, in columns, to glide there rather than jump. */
+/** Auto-scrolling by more columns than this jumps instead of animating. */
 const MAX_ANIMATED_COLUMNS = 3
-/** A log that grows again within this time would glide without a rest, and could not be read. */
+/** A log that grows more often than this jumps, because constant animation would be unreadable. */
 const MIN_ANIMATION_GAP_MS = 250
 
-/** Moves `track` within `view`. The browser does the gliding (Logs.css). */
+/**
+ * Scrolls the log matrix horizontally by translating `track` inside `view`, and follows new entries while at
+ * the end. Sizes are in CSS pixels.
+ */
 export function useLogScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
@@ -18,7 +21,7 @@ export function useLogScroll(
   const left = isAtHead ? maxLeft : Math.min(chosen, maxLeft)
   const scrollTo = (wanted: number) => {
     const clamped = Math.max(0, Math.min(maxLeft, wanted))
-    // The next turn of the wheel may come before this one is rendered.
+    // The next wheel event may arrive before React renders this one.
     latest.current = { ...latest.current, left: clamped }
     choose(clamped >= maxLeft - 2 ? 'head' : clamped)
   }

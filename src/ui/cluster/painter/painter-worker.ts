@@ -1,15 +1,17 @@
+// Worker entry point that draws the stage and timeline canvases. Each is drawn at most once per animation
+// frame.
+
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { PainterMessage, Painting } from '../../canvas/painting.ts'
 import { StageRenderer } from '../stage/stage-painting.ts'
 import { TimelineRenderer } from '../timeline/timeline-painting.ts'
 
-/** Text is written in another font if the page's own has not come by then. */
+/** After this, text is drawn in a fallback font. */
 const FONT_TIMEOUT_MS = 3000
 
-// The painter's thread. Orders that come before the next frame are painted together: a picture that is late is left out.
 const renderers = new Map<number, Painting<never>>()
 const dirty = new Set<Painting<never>>()
-/** Those that write. They wait for the font: text that was once written in another stays so, as browsers keep the match. */
+/** IDs of renderers that draw text. They wait for the font, because browsers cache a fallback match. */
 const needsFont = new Set<number>()
 let fontLoaded = Promise.resolve()
 
@@ -57,7 +59,7 @@ function renderDirty(): void {
   for (const renderer of pending) renderer.paint()
 }
 
-/** A worker knows none of the page's fonts. Without this one there are others. */
+/** Workers do not inherit the page's fonts. Resolves even if loading fails or times out. */
 async function loadFont(family: string, source: string, weight: string): Promise<void> {
   const { fonts } = self as unknown as { fonts: FontFaceSet }
   const font = new FontFace(family, `url("${source}")`, { weight })

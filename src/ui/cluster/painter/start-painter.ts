@@ -2,7 +2,7 @@ import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/
 import type { PainterMessage } from '../../canvas/painting.ts'
 import inter from '../../fonts/inter.woff2?url'
 
-/** Starts the worker that paints the stage and timeline canvases, and has it load the page's font. */
+/** Starts the worker that draws the stage and timeline canvases, and sends it the UI font to load. */
 export function startRenderWorker(): WorkerPort<PainterMessage, never> {
   const port = openWorkerPort<PainterMessage, never>(
     () => new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' }),

@@ -5,16 +5,16 @@ import { setText } from '../../components/set-text.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
-  /** The time, in µs, that it counts towards or from. */
+  /** The simulated time to count toward or from, in µs. */
   readonly at: number
 }
 
-/** How long until `at`, in ms, running with the clock. It is written to the page, not rendered. */
+/** Shows the simulated time remaining until `at`, in ms. Follows playback without re-rendering. */
 export const Countdown = memo(function Countdown({ at }: Props) {
   return <LiveDuration at={at} sign={1} />
 })
 
-/** How long since `at`, in ms. */
+/** Shows the simulated time since `at`, in ms. Follows playback without re-rendering. */
 export const ElapsedTime = memo(function Elapsed({ at }: Props) {
   return <LiveDuration at={at} sign={-1} />
 })
@@ -38,13 +38,13 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
 
 type Write = (now: number) => void
 
-/** Digits that change with every animation frame cost layout and cannot be read. */
+/** Updating on every animation frame would be costly and unreadable. */
 const UPDATE_INTERVAL_MS = 50
-/** Nor can those be read that run fast. */
+/** Playback faster than this slowdown uses the longer interval. */
 const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 
-/** All digits of a run are written in one turn. */
+/** All counters of a run update in the same tick. */
 const writersOf = memoizePerRun((run) => {
   const writers = new Set<Write>()
   let writtenAt = 0

@@ -1,9 +1,9 @@
 import { openPanel, type SidePanelId } from '../../../services/ui-state/page.ts'
 import { bring } from '../../components/bring.ts'
 
-/** Opens a panel and brings it into view: on a phone it lies below what was tapped. */
+/** Opens a side panel and scrolls it into view, since on phones the panels are below the stage. */
 export function showPanel(panel: SidePanelId): void {
   openPanel(panel)
-  // Once it has its new height.
+  // Wait until the panel has its new height.
   requestAnimationFrame(() => bring(document.querySelector('.panels'), 'nearest'))
 }

@@ -24,9 +24,8 @@ import { zoomTimelineIn, zoomTimelineOut } from '../timeline/camera.ts'
 import { sliderStepToSlowdown, slowdownToSliderStep } from './speed.ts'
 import './Transport.css'
 
-/** The row of controls that moves time: play, step, speed, jumps, undo and the timeline's zoom. */
+/** The playback controls: play, step, speed, jump, undo and timeline zoom. */
 export function PlaybackBar() {
-  // Nothing can be tried in a run that another program has written down.
   const run = useRun()
   return (
     <section className="transport" aria-label="Playback">

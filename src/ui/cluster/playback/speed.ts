@@ -1,6 +1,6 @@
 import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 
-/** The slider's step for a slowdown, faster to the right; the nearest one if a scenario brought its own. */
+/** Returns the speed slider step nearest to `slowdown` on a logarithmic scale. Higher steps are faster. */
 export function slowdownToSliderStep(slowdown: number): number {
   let nearest = 0
   PLAYBACK_SLOWDOWNS.forEach((each, i) => {
@@ -10,6 +10,6 @@ export function slowdownToSliderStep(slowdown: number): number {
   return PLAYBACK_SLOWDOWNS.length - 1 - nearest
 }
 
-/** The slowdown at a step of the slider. */
+/** Returns the slowdown factor for a step of the speed slider. */
 export const sliderStepToSlowdown = (step: number): number =>
   PLAYBACK_SLOWDOWNS[PLAYBACK_SLOWDOWNS.length - 1 - step] ?? 1

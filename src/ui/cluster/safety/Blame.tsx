@@ -6,12 +6,12 @@ import { logCellElementId } from '../logs/places.ts'
 import { logIndexesInViolation, serversInViolation } from './blame.ts'
 
 /**
- * Outlines the servers and cells that the promise broken here is about, on the stage and in the logs. What is compacted
- * stands in its snapshot's cell. The first view does without all this, so it is no part of what it outlines.
+ * Outlines the servers and log cells involved in a violation. It injects a stylesheet, so the stage and log
+ * components need not know about violations. A compacted entry maps to its snapshot's cell.
  */
 export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
   const rules = violation === null ? '' : outlineRules(violation, servers)
-  // A <style> would be refused by the page's policy.
+  // The Content Security Policy blocks <style> elements.
   useLayoutEffect(() => {
     const sheet = new CSSStyleSheet()
     sheet.replaceSync(rules)

@@ -19,13 +19,13 @@ import { useCalm, useRun } from '../../hooks/run-context.ts'
 import { CausalChainList } from './Causes.tsx'
 
 interface ViolationDetailsProps {
-  /** The moment at which it was broken. */
+  /** The frame in which the violation occurred. */
   readonly frame: Frame
-  /** How many events are over on the screen: fewer while its causes are looked at. */
+  /** Event count at the playhead. Less than `frame.events` while the user steps through the causes. */
   readonly events: number
 }
 
-/** What was broken in an event: what and why, how it came about, and the ways on. */
+/** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
 export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
   const canUndo = useCalm((state) => state.undoable.length > 0)
@@ -108,7 +108,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   )
 }
 
-/** What the cluster did against the rules at that moment. */
+/** Lists the Raft rules that were deliberately broken in `frame`. */
 function BrokenRules({ frame }: { frame: Frame }) {
   const broken = useCalm((state) => describeActiveUnsafeVariants({ ...state, frame }))
   if (broken === '') return null
@@ -121,12 +121,12 @@ function BrokenRules({ frame }: { frame: Frame }) {
   )
 }
 
-/** What clients saw that contradicts itself, each line a way to its answer. */
+/** Lists the client operations that violate linearizability. Clicking one seeks to it. */
 function Evidence({ violation }: Pick<Frame, 'violation'>) {
   const run = useRun()
   if (violation?.kind !== 'Linearizability') return null
   const { operations: core, source } = violation.evidence
-  // Where it wrote what was found, that is part of the contradiction too.
+  // Include the write that produced the value that was read.
   const operations = source === null || core.includes(source) ? core : [source, ...core]
   return (
     <>

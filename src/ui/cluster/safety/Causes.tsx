@@ -8,11 +8,14 @@ import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
   readonly event: number
-  /** How many events are over on the screen. */
+  /** Event count at the playhead. */
   readonly events: number
 }
 
-/** The chain of causes of an event, to be walked along: each link leads to its moment. */
+/**
+ * Lists the chain of events that caused event number `event`. Clicking one seeks to it. Renders nothing while
+ * loading.
+ */
 export function CausalChainList({ event, events }: Props) {
   const run = useRun()
   const [links, setLinks] = useState<Links | null>(null)
@@ -54,7 +57,7 @@ export function CausalChainList({ event, events }: Props) {
   )
 }
 
-/** The link that the screen shows, or the last one before it; −1 before the first. */
+/** Returns the index of the last link at or before the playhead, or −1 if there is none. */
 const currentLinkIndex = (links: Links, events: number): number =>
   links.findLastIndex(({ event }) => event < events)
 
@@ -84,7 +87,7 @@ function ChainItem({ link: { event, at, sentences }, isHere }: { link: Links[num
   const item = useRef<HTMLLIElement>(null)
   const wasHere = useRef(isHere)
   useEffect(() => {
-    // The viewer comes from the last one. The words above it are to be read first.
+    // Do not scroll on mount: the user should see the explanation above the list first.
     if (isHere && !wasHere.current) item.current?.scrollIntoView({ block: 'nearest' })
     wasHere.current = isHere
   }, [isHere])

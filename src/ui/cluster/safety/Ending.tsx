@@ -20,7 +20,10 @@ import { showPanel } from '../panels/show-panel.ts'
 import { ViolationOutlines } from './Blame.tsx'
 import '../../errors/failure.css'
 
-/** A promise is broken here, or the run has met what Raft rules out: what happened and why, and the ways back. */
+/**
+ * Banner that explains a violation or halt at the current event and offers to go back or continue. Otherwise
+ * it shows the replay mismatch warning, if any.
+ */
 export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)
@@ -42,7 +45,8 @@ export function ViolationBanner() {
   }
   if (!shouldShowViolation(frame, tour)) return null
   const stopsPlayback = isGuaranteeViolatedAt(frame)
-  // Play does not stop at everything: a setting may allow it, the viewer may have gone on, or something worse may follow.
+  // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
+  // follow.
   if (frame.end === null && playing) return null
   return (
     <div className={stopsPlayback ? 'ending' : 'ending strayed'} role={stopsPlayback ? 'alert' : 'status'}>
@@ -75,7 +79,7 @@ export function ViolationBanner() {
   )
 }
 
-/** What, and how it came about, or why that must not be. */
+/** Describes the violation, followed by the rule breach that led to it or else by why it matters. */
 function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {

@@ -22,7 +22,10 @@ const LEMMAS = ALL_PROPERTIES.filter(
   (id) => !FIGURE_3_PROPERTIES.includes(id) && !CLIENT_PROPERTIES.includes(id),
 )
 
-/** What Raft promises, and whether it has been kept at every event so far. */
+/**
+ * Side panel that shows whether each safety property has held up to the playhead, with details of any
+ * violation.
+ */
 export function SafetyPanel() {
   const run = useRun()
   const frame = useCalm((state) => state.frame)

@@ -1,7 +1,7 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
 
-/** The entries, by index, that a broken promise is about. */
+/** Returns the log indexes involved in a violation. Empty if it does not concern particular entries. */
 export function logIndexesInViolation(violation: SafetyViolation): readonly number[] {
   switch (violation.kind) {
     case 'ElectionSafety':
@@ -30,7 +30,10 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
   }
 }
 
-/** The servers that it names, each once: those that still have what too few have, too. */
+/**
+ * Returns the distinct IDs of the servers involved in a violation. For `CommittedStays`, this includes those
+ * that still hold the entry.
+ */
 export function serversInViolation(violation: SafetyViolation): readonly number[] {
   const more = violation.kind === 'CommittedStays' ? violation.holders : []
   return [...new Set([...violation.servers, ...more])]

@@ -44,8 +44,8 @@ const server = (
 const first = members(0, [1, 2, 3])
 const joint = members(4, [1, 2, 3], [2, 3, 4])
 
-describe('whose view of the members is shown (§6)', () => {
-  test('the latest leader’s', () => {
+describe('the displayed configuration (§6)', () => {
+  test('comes from the latest leader', () => {
     const servers = [
       server(1, 'leader', 1, first),
       server(2, 'leader', 3, joint),
@@ -54,7 +54,7 @@ describe('whose view of the members is shown (§6)', () => {
     expect(findConfigurationSource(servers)?.id).toBe(2)
   })
 
-  test('without a leader, that of the most up-to-date log; nobody’s who was told nothing', () => {
+  test('without a leader, comes from the most up-to-date log that has a configuration', () => {
     const servers = [
       server(1, 'follower', 2, first, { lastIndex: logIndex(9) }),
       server(2, 'candidate', 2, joint, { lastTerm: term(2) }),
@@ -65,7 +65,7 @@ describe('whose view of the members is shown (§6)', () => {
   })
 })
 
-describe('what a server is to the cluster', () => {
+describe('membership status', () => {
   const change = {
     target: ids(1, 2, 3, 5),
     learners: ids(5),
@@ -96,13 +96,13 @@ describe('what a server is to the cluster', () => {
     expect(statuses(known(observer))).toEqual(expected)
   })
 
-  test('it counts itself until its removal is committed', () => {
+  test('a server counts itself as a member until its removal is committed', () => {
     const removing = { ...members(4, [1, 2]), committed: false }
     expect(statuses(known(server(1, 'leader', 1, removing)))[2]).toBe('voter to itself')
     expect(statuses(known(server(1, 'leader', 1, { ...removing, committed: true })))[2]).toBe('outside')
   })
 
-  test('without a leader the most up-to-date log decides, and nobody is out who counts itself by a later entry', () => {
+  test('without a leader, a server stays a member if its own later configuration includes it', () => {
     const ahead = server(1, 'follower', 1, members(4, [1, 2]), { lastIndex: logIndex(9) })
     const later = server(3, 'follower', 1, members(5, [1, 2, 3]))
     expect(statuses([ahead, server(2, 'follower', 1, first), later])).toEqual([
@@ -112,7 +112,7 @@ describe('what a server is to the cluster', () => {
     ])
   })
 
-  test('two leaders with other members: who counts is told of each (Figure 10)', () => {
+  test('names the leaders that count a server when they disagree (Figure 10)', () => {
     const [jumped, old] = [members(3, [1, 4, 5]), first]
     const all = (second: Role) => [
       server(1, 'leader', 1, jumped),
@@ -131,7 +131,7 @@ describe('what a server is to the cluster', () => {
     ])
   })
 
-  test('another entry of the same index has not removed anybody (2015)', () => {
+  test('a conflicting configuration at the same index is not a removal (2015 membership bug)', () => {
     const [added, removed] = [{ ...members(2, [1, 2, 3, 4, 5]), committed: false }, members(2, [2, 3, 4])]
     const servers = [
       server(1, 'candidate', 2, added),
@@ -144,26 +144,26 @@ describe('what a server is to the cluster', () => {
   })
 })
 
-describe('the majority that decides', () => {
+describe('the required majority', () => {
   const three = (configuration: ServerView['members']) =>
     [1, 2, 3].map((id) => server(id, id === 1 ? 'leader' : 'follower', 1, configuration))
 
-  test('is not told of a cluster that is as it was set up', () => {
+  test('is omitted for the initial configuration', () => {
     expect(describeRequiredMajority(three(first))).toBe('')
   })
 
-  test('is told when somebody stands outside, and after every change', () => {
+  test('is shown if there is a non-member or membership has changed', () => {
     expect(describeRequiredMajority([...three(first), server(4, 'follower', 0, members(0, []))])).toBe(
       '2 of S1–S3',
     )
     expect(describeRequiredMajority(three(members(5, [1, 2, 3])))).toBe('2 of S1–S3')
   })
 
-  test('in joint consensus is one of each set, never of the union', () => {
+  test('is shown per set in joint consensus', () => {
     expect(describeRequiredMajority(three(joint))).toBe('2 of S1–S3 and 2 of S2–S4')
   })
 
-  test('of two leaders with other sets is told of each', () => {
+  test('is shown per leader if their configurations differ', () => {
     const servers = [server(1, 'leader', 1, first), server(4, 'leader', 2, members(3, [1, 2, 3, 4, 5]))]
     expect(describeRequiredMajority(servers)).toBe('S4: 3 of S1–S5, S1: 2 of S1–S3')
   })
@@ -173,11 +173,11 @@ test.for<[number[], string]>([
   [[1, 2, 3], 'S1–S3'],
   [[1, 2, 4, 5, 6, 9], 'S1, S2, S4–S6, S9'],
   [[7], 'S7'],
-])('a set in words: %j', ([set, text]) => {
+])('formats servers %j as ranges', ([set, text]) => {
   expect(formatServerRanges(set)).toBe(text)
 })
 
-test('a configuration in a cell of a log', () => {
+test('formats a configuration compactly', () => {
   expect(formatCompactConfiguration(members(3, [1, 2, 3, 5]))).toBe('S1–3,5')
   expect(formatCompactConfiguration(members(3, [1, 2, 3], [1, 2]))).toBe('1–3+1,2')
 })

@@ -8,7 +8,10 @@ import { type Configuration, majoritySize } from '../../../core/raft/configurati
 import type { MembershipFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { serverName } from '../../components/format.ts'
 
-/** What a server is to the cluster: in joint consensus, a voter of the `old` set, of the `new` one, or of `both` (§6). */
+/**
+ * A server's status in the configuration. `old`, `new` and `both` name its voter sets during joint consensus
+ * (Raft §6).
+ */
 export type MembershipStatus = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'outside'
 
 type ServerView = Pick<
@@ -16,7 +19,7 @@ type ServerView = Pick<
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
 >
 
-/** What one server counts another as, by its own configuration. */
+/** Returns the status of server `id` according to another server's configuration. */
 function statusSeenBy(
   { members: { voters, next }, leaderState }: ServerView,
   id: ServerId,
@@ -30,8 +33,9 @@ function statusSeenBy(
 }
 
 /**
- * What a server is to the cluster, and `to` whom where that is disputed: for leaders of different minds, or while its
- * removal is not committed, so that it still counts itself.
+ * Returns a server's membership status. If it is disputed, `to` names who counts the server as a member, such
+ * as "S3" or "itself"; otherwise `to` is empty. Disputes arise when leaders disagree or a removal is
+ * uncommitted.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
@@ -54,7 +58,10 @@ export function getMembershipStatus(
   return { standing, to: standing === 'outside' ? '' : 'itself' }
 }
 
-/** Which sets decide now, as `3 of S1–S5 and 2 of S6–S8`; each leader's, where they differ. Empty if nothing changes members. */
+/**
+ * Describes the quorum, such as `3 of S1–S5 and 2 of S6–S8`, per leader if they disagree. Returns an empty
+ * string if all servers are voters in the initial configuration.
+ */
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
   const source = findConfigurationSource(servers)
   if (source === null) return ''
@@ -76,17 +83,17 @@ const formatQuorum = ({ voters, next }: MembershipFrame): string =>
 const formatMajority = (set: readonly ServerId[]): string =>
   `${majoritySize(set)} of ${formatServerRanges(set)}`
 
-/** `S1–S4, S6` */
+/** Formats sorted server IDs with ranges, such as `S1–S4, S6`. */
 export const formatServerRanges = (set: readonly number[]): string =>
   collapseRanges(set, serverName).join(', ')
 
-/** What fits into a cell of a log: `S1–5`, or `1–5+3–7` while both decide. */
+/** Formats a configuration to fit a log cell: `S1–5`, or `1–5+3–7` in joint consensus. */
 export function formatCompactConfiguration({ voters, next }: Configuration): string {
   const short = (set: readonly number[]) => collapseRanges(set, String).join()
   return next === null ? `S${short(voters)}` : `${short(voters)}+${short(next)}`
 }
 
-/** Three in a row or more are told by the first and the last. */
+/** Collapses three or more consecutive IDs into a range. */
 function collapseRanges(set: readonly number[], name: (id: number) => string): string[] {
   const parts: string[] = []
   for (let i = 0; i < set.length; ) {
@@ -99,7 +106,10 @@ function collapseRanges(set: readonly number[], name: (id: number) => string): s
   return parts
 }
 
-/** The members as the leader knows them, or else the server that knows most; while they change, those to be. */
+/**
+ * Returns the voters according to the leader, or else the most up-to-date server. In joint consensus, returns
+ * the new set.
+ */
 export function getLatestMembers({
   servers,
 }: {

@@ -13,6 +13,6 @@ test.each([
   [{ tail: [2] }, false],
   [{ peers: [{ ...peer, matchIndex: 4 }] }, false],
   [{ peers: [] }, false],
-])('with %j a server looks the same: %s', (changes, isAlike) => {
+])('after the change %j, equality ignoring timers is %s', (changes, isAlike) => {
   expect(areEqualIgnoringTimers(alone({}), alone(changes))).toBe(isAlike)
 })

@@ -3,8 +3,8 @@ import type { RunState } from '../../../engine/client/run/state.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /**
- * Makes a selector of the servers, for views that show none of their timers. Each heartbeat sets timers and changes nothing
- * else: then it gives the same servers as before, and nothing is rendered.
+ * Returns a selector for the frame's servers that keeps its previous result if only timers changed. Views
+ * that show no timers use it to avoid re-rendering on every heartbeat.
  */
 export function useStableServersSelector(): (state: RunState) => readonly ServerFrame[] {
   const previous = useRef<readonly ServerFrame[]>([])
@@ -25,7 +25,7 @@ const TIMER_FIELDS: ReadonlySet<Key> = new Set([
   'retryDue',
 ])
 
-/** A part that has not changed is the same object as in the frame before (worker/wire.ts). */
+/** Shallowly compares servers or peers, ignoring timer fields. Relies on frames reusing unchanged objects. */
 export const areEqualIgnoringTimers = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
   a === b ||
   (a.length === b.length && a.every((one, i) => one === b[i] || isEqualIgnoringTimers(one, b[i] ?? {})))

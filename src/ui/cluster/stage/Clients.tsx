@@ -6,14 +6,14 @@ import { isStaleRead } from '../clients/is-stale.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import type { StageLayout } from './geometry.ts'
 
-/** The clients that have sent something, each a small terminal at the stage's edge. */
+/** Renders the client glyphs for the current run. */
 export const LiveClientGlyphs = memo(function Clients({ layout }: { layout: StageLayout }) {
   const run = useRun()
   const clients = useRunState(({ frame }) => serializeClientStatuses(run, frame?.clients ?? []))
   return <ClientGlyphs layout={layout} clients={clients} />
 })
 
-/** `clients` tells of each what `clientWords` has made of it. */
+/** Draws an SVG box for each client that has sent a command. `clients` comes from `serializeClientStatuses`. */
 export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients: string }) {
   return clients.split(',').map((status, i) => {
     const waiting = Number.parseInt(status, 10)
@@ -55,10 +55,14 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
   })
 }
 
+/**
+ * Encodes each client's pending command count and stale-read flag as a string that compares by value, such as
+ * `0 stale,2`.
+ */
 export const serializeClientStatuses = (run: Run, clients: readonly ClientFrame[]): string =>
   clients.map((client) => serializeStatus(run, client)).join()
 
-/** How many commands of a client are open, and whether its last answer misses a write; nothing before its first command. */
+/** Empty until the client has sent a command. */
 function serializeStatus(run: Run, { id, open, done }: ClientFrame): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''

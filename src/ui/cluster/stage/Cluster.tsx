@@ -10,27 +10,30 @@ import { ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {
   layout: StageLayout
-  /** The least size of words, in CSS pixels. */
+  /** In CSS pixels. */
   minFontSize: number
   servers: Frame['servers']
   cuts: Frame['cuts']
   selection: ScenarioSelection | null
-  /** While a partition is drawn: the group of each server, by id − 1. */
+  /** Each server's group while the user builds a partition, indexed by ID − 1. */
   groups: readonly number[]
-  /** Servers chosen as an answer. */
+  /** Servers chosen as the answer to a quiz question. */
   chosen?: readonly number[]
-  /** The ids of servers that the words speak of: the others step back. */
+  /** Space-separated IDs of the servers to highlight. The others are dimmed. */
   highlighted?: string
-  /** Of which of several stages. */
+  /** Keeps element IDs unique when a page has several stages. */
   stageId?: string | undefined
-  /** Terms are written into the cells of logs: their colours do not tell them. */
+  /** Prints term numbers in the log cells, for output without color. */
   isMonochrome?: boolean
   onPick: (id: number) => void
-  /** What else stands on the picture. */
+  /** SVG content drawn over the servers. */
   children?: ReactNode
 }
 
-/** The picture of the cluster: servers on their ring and the links between them. */
+/**
+ * The SVG diagram of the servers and their links. It depends only on its props, so image export can use it
+ * too.
+ */
 export function ClusterDiagram({
   layout,
   minFontSize,
@@ -91,7 +94,9 @@ export function ClusterDiagram({
   )
 }
 
-/** Whom a follower has voted for, while that election is undecided. */
+/**
+ * Returns the server that a follower voted for if it is still a candidate in the same term, otherwise `null`.
+ */
 export function findVoteInOpenElection(
   { role, state, votedFor, currentTerm }: Frame['servers'][number],
   servers: Frame['servers'],

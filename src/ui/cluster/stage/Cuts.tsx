@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { healNetwork } from '../../../services/actions/servers.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
-/** While links are cut: how many, and the way back where something can be done to the cluster. */
+/** Shows how many links are cut, with a "Heal all" button if the run is editable. */
 export function CutLinksChip({ isOpen }: { isOpen: boolean }) {
   const run = useRun()
   const text = useRunState(({ frame }) => (frame === null ? '' : describeCuts(frame)))

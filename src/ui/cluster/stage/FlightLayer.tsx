@@ -7,11 +7,14 @@ import { roleLabelElementId } from './ServerGlyph.tsx'
 
 interface Props {
   readonly layout: StageLayout
-  /** Of which of two stages. */
+  /** Keeps element IDs unique when a page has several stages. */
   readonly stageId?: string | undefined
 }
 
-/** Everything that moves, timers and messages, on one canvas over the servers. It takes no pointer: the stage does. */
+/**
+ * The canvas over the cluster diagram that animates timers and messages. Pointer events pass through to the
+ * stage.
+ */
 export function StageAnimationLayer(props: Props) {
   return <CanvasHost key={usePainterGeneration()} {...props} />
 }
@@ -20,7 +23,7 @@ function CanvasHost({ layout, stageId }: Props) {
   const run = useRun()
   const host = useRef<HTMLDivElement>(null)
   const canvas = useRef<StageCanvas | null>(null)
-  // A canvas can be lent to a painter only once: each time there is a new one, which outlives changes of the layout.
+  // A canvas can be transferred to a worker only once, so each run of this effect creates a new one.
   useEffect(() => {
     if (host.current === null) return
     const created = new StageCanvas(run, host.current)
@@ -35,7 +38,7 @@ function CanvasHost({ layout, stageId }: Props) {
   )
 }
 
-/** The servers' roles once more, above the messages: whatever passes there, they can be read. */
+/** Repeats the servers' role labels above the canvas, so that passing messages do not hide them. */
 export function RoleLabelOverlay({ layout, stageId }: Props) {
   return (
     <svg width={layout.width} height={layout.height} aria-hidden="true">

@@ -25,7 +25,7 @@ function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
   return (Object.keys(shown) as Extension[]).filter((mark) => shown[mark])
 }
 
-/** What the shapes mean. For an audience, only of those that are there. */
+/** Explains the symbols on the stage. In presentation mode, it lists only those currently in use. */
 export const StageLegend = memo(function Legend() {
   return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend />
 })
@@ -48,10 +48,10 @@ function PresentationLegend() {
   )
 }
 
-/** Marks that say how a server is: no message brings them. */
+/** Extensions whose symbols appear on servers rather than on messages. */
 const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
-/** Folded where there is little room. */
+/** Starts collapsed in narrow windows. */
 function FullLegend() {
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
   const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow)

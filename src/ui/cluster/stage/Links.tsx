@@ -5,13 +5,13 @@ import { cutMarkHalfLength, cutMarkScale, getCutMarkPosition } from './walls.ts'
 
 interface LinksProps {
   layout: StageLayout
-  /** Servers that are down, as a list of ids. */
+  /** Space-separated IDs of crashed servers. */
   down: string
   /** Directed cuts, as `from>to` joined by spaces. */
   cuts: string
 }
 
-/** The links between all servers: dotted at a server that is down, with a piece of wall where they are cut. */
+/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. */
 export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   const off = new Set(down.split(' ').map(Number))
   const cut = new Set(cuts.split(' '))
@@ -44,7 +44,7 @@ export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   )
 })
 
-/** A bar across the link; cut one way only, it stands on that way's side, with an arrow that is stopped by it. */
+/** A bar across a cut link. For a one-way cut, it blocks only that direction's side and has an arrowhead. */
 function CutMark({
   a,
   b,
@@ -55,7 +55,7 @@ function CutMark({
 }: {
   a: StagePoint
   b: StagePoint
-  /** Where on the link it stands, as a share of the way. */
+  /** Position along the link, from 0 at `a` to 1 at `b`. */
   at: number
   there: boolean
   back: boolean
@@ -63,7 +63,7 @@ function CutMark({
 }) {
   const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
   const both = there && back
-  // Messages bow to their right hand: from a to b that is the lower side in the link's own frame.
+  // Messages curve to their right, so those from a to b pass at positive y in the link's coordinates.
   const low = both ? -cutMarkHalfLength(a, b) : there ? 2 : -26
   const high = both ? cutMarkHalfLength(a, b) : there ? 26 : -2
   const side = there ? 13 : -13

@@ -2,7 +2,6 @@ import { serverId } from '../../../core/base/ids.ts'
 import type { HighlightTarget } from '../../../core/scenario/stops.ts'
 import type { StageLayout } from './geometry.ts'
 
-/** The links that the words on the page speak of, from disc to disc. */
 export function HighlightedLinks({
   layout,
   targets,
@@ -23,7 +22,9 @@ export function HighlightedLinks({
 
 const LINK_HIT_RADIUS_PX = 10
 
-/** The link between two servers that is nearest to a point, if any is near. */
+/**
+ * Returns the link nearest to a point on the stage (CSS pixels), or `null` if none is within the hit radius.
+ */
 export function findLinkAtPoint(
   { servers }: StageLayout,
   x: number,

@@ -5,7 +5,7 @@ import { isSameMessageId } from '../selectors/is-selected.ts'
 import { messageProgressAt, quantizeProgress } from './flights.ts'
 import { pointOnMessagePath, type StageLayout } from './geometry.ts'
 
-/** Rings around the messages that the words on the page speak of. Time stands still then, and so do the messages. */
+/** Circles the highlighted messages. Highlights appear only while paused, so the circles need no animation. */
 export function HighlightedMessages({
   layout,
   targets,

@@ -15,7 +15,7 @@ import { useCalm, useRun } from '../../hooks/run-context.ts'
 import './members-box.css'
 import { getLatestMembers } from '../selectors/members.ts'
 
-/** Adds a server in one step, or changes members: of several at once, where the rules allow it. */
+/** Controls for adding a server or choosing a new set of members. */
 export function MembershipControls() {
   const frame = useCalm((state) => state.frame)
   return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
@@ -27,7 +27,7 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
   const [wanted, setWanted] = useState(members)
   const [seen, setSeen] = useState(members)
   if (seen.join() !== members.join()) {
-    // The ticks were about the members before.
+    // Reset the checkboxes when the membership changes.
     setSeen(members)
     setWanted(members)
   }
@@ -81,14 +81,14 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
   )
 }
 
-/** Adds a server, and moves the focus to it: on the button, the next key would add another. */
+/** Returns a callback that adds a server and focuses it, so that the next key press does not add another. */
 function useAddServer(servers: number): () => void {
   const run = useRun()
   const before = useRef(Infinity)
   useEffect(() => {
     if (servers <= before.current) return
     before.current = Infinity
-    // It is drawn once the others begin to move over.
+    // The new glyph appears only once the layout transition starts.
     return run.player.onTick(() => {
       const glyph = document.querySelector<SVGElement>(`.stage-picture [aria-label^="S${servers},"]`)
       glyph?.focus()

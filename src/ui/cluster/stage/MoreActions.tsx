@@ -13,12 +13,12 @@ import './more-actions.css'
 
 interface OverflowMenuProps {
   readonly id: ServerId
-  /** The button that it belongs to. */
+  /** The button that opened the menu. */
   readonly anchor: HTMLElement | null
   readonly onClose: () => void
 }
 
-/** The actions on a server that have no button beside it, as a menu. */
+/** Menu of the server actions that have no toolbar button. */
 export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   const run = useRun()
   const frame = useCalm((state) => state.frame)
@@ -55,7 +55,7 @@ export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   )
 }
 
-/** The page's own keys rest while the menu is open; Escape closes it and nothing else. */
+/** Disables global shortcuts while the menu is open, so that Escape only closes the menu. */
 function suppressShortcuts(event: KeyboardEvent): void {
   if (event.key === 'Escape') event.preventDefault()
   else event.stopPropagation()
@@ -86,7 +86,7 @@ function ActionItem({ action: { kind, label, whyNot, does } }: { action: ServerA
   )
 }
 
-/** Choices of which any number hold: the menu stays open for the next. */
+/** Independent toggles. The menu stays open after a click. */
 const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
   choices.map(({ label, holds, does }) => (
     <Menu.CheckboxItem key={label} className="more-item" checked={holds === true} onCheckedChange={does}>

@@ -3,7 +3,7 @@ import { applyDraftPartition, toPartitionGroups } from '../../../services/select
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
-/** Says which groups have been clicked together, and cuts them apart. */
+/** Shows the groups chosen so far, and a button that applies the partition. */
 export function PartitionControls() {
   const run = useRun()
   const groups = useRunState((state) => state.groups)

@@ -19,25 +19,26 @@ import { HighlightedLinks } from './LitLinks.tsx'
 import { HighlightedMessages } from './LitMessages.tsx'
 import { LeadershipTransferArrow } from './Transfer.tsx'
 
+/** Configures a stage that is shown next to another for comparison. */
 export interface SideBySideStageOptions {
-  /** Tells the two apart: to the page, and to people. */
+  /** A unique prefix for element IDs. `label` is the accessible name. */
   readonly name: string
   readonly label: string
-  /** Whether anything can be done to this cluster. */
+  /** Whether the user can intervene in this run. */
   readonly isOpen: boolean
-  /** Drawn over the servers. */
+  /** Renders SVG content over the servers. */
   readonly marks: (layout: StageLayout) => ReactNode
 }
 
 interface Props {
   readonly layout: StageLayout
-  /** The least size of words, in CSS pixels. */
+  /** In CSS pixels. */
   readonly minFontSize: number
   readonly isLesson: boolean
   readonly beside: SideBySideStageOptions | null
 }
 
-/** The servers of the run in view, and all that stands still around them. */
+/** Connects the cluster diagram to the current run, adding clients, highlights and click handling. */
 export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Props) {
   const run = useRun()
   const servers = useRunState(useStableServersSelector())
@@ -46,7 +47,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
   const groups = useRunState((state) => state.groups)
   const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
   const targets = useHighlightTargets()
-  // Two runs have no such words.
+  // Side-by-side stages have no caption, so nothing is highlighted.
   const highlights = beside === null ? targets : NO_TARGETS
   const source = findConfigurationSource(servers)
   return (
@@ -75,7 +76,10 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
   )
 }
 
-/** Whether a click on a server is an answer just now. A server that has not changed is not drawn anew to know it. */
+/**
+ * Whether clicking a server answers a quiz question. Evaluated on click, because memoized glyphs keep old
+ * handlers.
+ */
 function isAwaitingServerAnswer(run: Run): boolean {
   const tour = getTourStore(run).getState()
   return isTourAwaitingServerClick(tour) && isAtTourStep(run, tour) && run.state.getState().tool === 'select'

@@ -5,7 +5,7 @@ import { useCalm } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/FlightActions.tsx'
 import { isMessageSelected } from '../selectors/is-selected.ts'
 
-/** What can be done to the selected message, as long as it is in flight. */
+/** Shows the actions for the selected message while it is in flight. */
 export function SelectedMessage() {
   const flight = useCalm(({ frame, selection }) =>
     frame?.flights.find(({ name }) => isMessageSelected(selection, name)),

@@ -11,7 +11,7 @@ import type { StageLayout } from './geometry.ts'
 import { OverflowMenu } from './MoreActions.tsx'
 import './server-actions.css'
 
-/** What can be done to the selected server, right beside it. */
+/** A floating toolbar of actions next to the selected server. */
 export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBeside: boolean }) {
   const run = useRun()
   const id = useRunState(({ selection, tool }) =>
@@ -47,7 +47,9 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
   )
 }
 
-/** What stands over the picture: the vital signs, and the legend's rows for what is beyond §5. */
+/**
+ * Measures the status chips and extra legend rows, relative to the stage, so that the toolbar can avoid them.
+ */
 function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | null): readonly BoundingBox[] {
   const [boxes, setBoxes] = useState<readonly BoundingBox[]>([])
   useLayoutEffect(() => {
@@ -66,9 +68,9 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
       })
       setBoxes(found)
     }
-    // Their rows come and go; that one grows by a letter is no reason to move.
+    // Most chips are not observed for size: the toolbar should not move when a number gains a digit.
     const observer = new ResizeObserver(measure)
-    // The majority's chip changes with the members, and in length.
+    // The majority chip is the exception, because its width varies a lot.
     const watch = () => {
       for (const one of stage.querySelectorAll('.vitals .majority, .legend')) observer.observe(one)
     }
@@ -88,7 +90,6 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
   return boxes
 }
 
-/** The rest, which is wanted less often, and loaded then. */
 function OverflowButton({ id }: { id: ServerId }) {
   const [open, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)

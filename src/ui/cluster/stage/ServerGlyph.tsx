@@ -13,29 +13,32 @@ interface Props {
   position: StagePoint
   scale: number
   standing: MembershipStatus
-  /** For whom it is that, where that is disputed. */
+  /** Who counts this server as a member, if that is disputed; otherwise empty. */
   to: string
-  /** Of bringing new members up to date (D 4.2.1). */
+  /** The current catch-up round for learners (Thesis §4.2.1). */
   round: number
   selected: boolean
-  /** Whether the words on the page speak of it: it is ringed, and the others step back. */
+  /** Whether this server is highlighted, or dimmed because another one is. */
   emphasis: 'plain' | 'lit' | 'aside'
-  /** The candidate it has voted for, while that one still asks for votes. */
+  /** The candidate that it voted for, while that election is undecided. */
   vote: ServerId | null
-  /** The letter of its group while a partition is drawn. */
+  /** Its group's letter while the user builds a partition. */
   group: string | null
-  /** How many of its last entries there is room for. */
+  /** Maximum number of log entries to show. */
   tail: number
-  /** The least size of its words, in CSS pixels. */
+  /** In CSS pixels. */
   minFontSize: number
-  /** Of which of several stages. */
+  /** Keeps element IDs unique when a page has several stages. */
   stageId?: string | undefined
-  /** Terms are written into the cells of its log. */
+  /** Prints term numbers in the log cells, for output without color. */
   isMonochrome: boolean
   onPick: (id: number) => void
 }
 
-/** One server: its role is its shape, its term is its colour. Its timer ring is on the canvas above. */
+/**
+ * Draws one server in SVG, with its role, term, votes and latest log entries. Its timers are drawn
+ * separately, on the canvas.
+ */
 export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   const {
     server,
@@ -57,7 +60,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   const { name, term, role: line } = serverLabelMetrics(scale, minFontSize)
   const leads = role === 'leader' && state !== 'down'
   const inDisc = state === 'down' ? 'crashed' : `term ${currentTerm}`
-  // Where words are large and discs are not, the colour alone says the term.
+  // Omit the text inside the disc if the minimum font size is too large for it.
   const isLabeledBelow = state === 'down' && minFontSize > MIN_FONT_SIZE_PX
   const hasRoom = !isLabeledBelow && inDisc.length * term.size < 3.1 * SERVER_DISC_RADIUS
   const onKey = (event: KeyboardEvent) => {
@@ -116,10 +119,10 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   )
 }, arePropsEqual)
 
-/** By this the words under a server are drawn again elsewhere. */
+/** Returns the DOM ID of a server's role label, for reference from an SVG `<use>` element. */
 export const roleLabelElementId = (server: number, stageId = 'role'): string => `${stageId}-${server}`
 
-/** Frames are new objects each time: what is drawn of them decides. */
+/** Compares only the displayed state, because every frame has new server objects. */
 function arePropsEqual(a: Props, b: Props): boolean {
   return (
     a.position === b.position &&
@@ -146,7 +149,7 @@ function signature(server: ServerFrame): string {
   return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${describePendingWork(server).join()} ${members.index}`
 }
 
-/** A leader has its term's colour; a candidate and its votes have the candidate's. */
+/** Leaders use their term's color. Candidates and their voters use the candidate's color. */
 function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): string | undefined {
   if (state === 'down') return undefined
   if (role === 'leader') return termColor(currentTerm)
@@ -154,13 +157,13 @@ function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): s
   return vote === null ? undefined : candidateColor(vote)
 }
 
-/** One thing at a time; the first is what matters most. There is room for no more where words are large. */
+/** Shows the two most important status labels, or only one with enlarged text. */
 const roleText = (props: Props): string =>
   statusLabels(props)
     .slice(0, props.minFontSize > MIN_FONT_SIZE_PX ? 1 : 2)
     .join(', ')
 
-/** Its role, and what is special about it. */
+/** Lists the server's role and special conditions, most important first. */
 function statusLabels({ server, standing, to, round, vote }: Props): string[] {
   const { state, role } = server
   if (state === 'down') return ['Off', 'disk kept']
@@ -192,6 +195,7 @@ const VOTER_SET_LABELS = {
   both: 'votes in the old and the new set',
 } as const
 
+/** SVG path data for the leader's crown, in a 26 × 16 box. */
 export const CROWN_SVG_PATH = 'M1 16 3 3l6 6.5L13 0l4 9.5L23 3l2 13z'
 
 function Crown({ color }: { color: string }) {
@@ -205,7 +209,7 @@ function Crown({ color }: { color: string }) {
   )
 }
 
-/** In joint consensus: the set of voters that it belongs to, the old one to the left. */
+/** Marks a server as part of the old (left) or new (right) voter set during joint consensus. */
 function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
   const width = 2.5 * size
   const x = (set === 'old' ? -1 : 1) * (SERVER_DISC_RADIUS * 0.96 + width / 2)
@@ -219,7 +223,7 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
   )
 }
 
-/** Its own vote counts if it has one, and once that is on its disk. */
+/** A candidate's vote for itself, which counts only once it is on disk. `null` for a non-voter. */
 const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrame['vote'] | null => {
   if (!members.voters.includes(id) && members.next?.includes(id) !== true) return null
   return role === 'candidate' && writing !== null && writing.durableTerm < currentTerm ? 'awaited' : 'granted'
@@ -227,13 +231,13 @@ const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): Peer
 
 type Votes = readonly Pick<PeerFrame, 'id' | 'vote'>[]
 
-/** The votes of a candidate. Its own comes first. */
+/** Lists a candidate's votes, its own first. */
 function votesOf(server: ServerFrame): Votes {
   const own = ownVote(server)
   return own === null ? server.peers : [{ id: server.id, vote: own }, ...server.peers]
 }
 
-/** One pip a vote, in the colour of the candidate: filled if granted, crossed if refused, open while awaited. */
+/** One dot per vote: filled if granted, crossed if refused, hollow if pending. */
 function VoteDots({ votes, color }: { votes: Votes; color: string }) {
   const gap = 13
   return votes.map(({ id, vote }, i) => {
@@ -253,7 +257,7 @@ function VoteDots({ votes, color }: { votes: Votes; color: string }) {
   })
 }
 
-/** The end of its log as small cells: solid up to its commit index. A stroke where there is none. */
+/** The last log entries as small cells, filled if committed. An empty log is drawn as a dash. */
 function LogTail({
   server: { tail, snapshot, lastIndex, commitIndex, writing },
   maxEntries,
@@ -318,7 +322,6 @@ interface LogTailProps {
   isMonochrome: boolean
 }
 
-/** What a compacted log stands on (§7). */
 const SnapshotBlock = ({ x, color }: { x: number; color: string }) => (
   <g
     className="server-snapshot"

@@ -6,10 +6,10 @@ import { grouped } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import './simulating.css'
 
-/** What takes no longer needs no words. */
+/** Seeks that finish sooner show no progress overlay. */
 const PROGRESS_DELAY_MS = 300
 
-/** How far the simulation has come on its way to a far moment, and a way to stop it there. */
+/** Shows the progress of a long seek, with a button to stop it. */
 export function SeekProgressOverlay() {
   const run = useRun()
   const isSeeking = useRunState(

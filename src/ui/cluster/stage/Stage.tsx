@@ -38,13 +38,16 @@ import { ClusterStatusChips } from './Vitals.tsx'
 import './stage.css'
 
 interface Props {
-  /** In a lesson, servers are chosen as answers, and nothing else is done to them. */
+  /** Lesson mode: hides the tools, and clicking a server answers a question. */
   readonly isLesson?: boolean
-  /** One of two stages side by side: there is less room. */
+  /** Set if this is one of two stages shown side by side. */
   readonly beside?: SideBySideStageOptions | null
 }
 
-/** The cluster, or the ways on from where it fails. */
+/**
+ * The main view of the current run: servers, animated messages, status chips and tools. Shows an error with
+ * recovery options if rendering or simulation fails.
+ */
 export function ClusterStage({ isLesson = false, beside = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
@@ -57,7 +60,6 @@ export function ClusterStage({ isLesson = false, beside = null }: Props) {
   )
 }
 
-/** Servers on a ring, messages on their way between them, and the tools to act on both. */
 function StageContent({ isLesson, beside }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
@@ -83,7 +85,7 @@ function StageContent({ isLesson, beside }: Required<Props>) {
   const isBeside = beside !== null
   const isEditable = beside?.isOpen !== false && canEditRun(run)
   const hidesToolbar = hasEnded || isLesson || isBeside || !canEditRun(run)
-  // A phone has room for the servers of two runs, and for no more; before an audience, both rings are equally large.
+  // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
   const showsChips = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
   const target = useMemo(() => {
     if (presenting)
@@ -92,11 +94,11 @@ function StageContent({ isLesson, beside }: Required<Props>) {
         toolbarHeight: isBeside ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
     const insets = defaultStageInsets(size.width, rows)
-    // Where a run ends, its end stands below the stage in place of the tools.
+    // Without a toolbar, the ring can extend almost to the bottom.
     const bare = { bottom: MIN_INSET_PX, help: 0 }
-    // Beside another run there is only what a tool in hand needs.
+    // Side by side, only the active tool's controls need space.
     const below = isBeside ? { ...bare, foot: toolbarHeight } : hidesToolbar ? bare : { foot: toolbarHeight }
-    // Of the vital signs a lesson shows only the majority: beside S1, and not at all on a phone.
+    // Lessons show at most the majority chip, which fits beside S1.
     const above = isLesson || !showsChips ? { top: MIN_INSET_PX, spare: 0 } : {}
     return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
   }, [servers, size, presenting, rows, hidesToolbar, isBeside, isLesson, showsChips, toolbarHeight])
@@ -107,7 +109,7 @@ function StageContent({ isLesson, beside }: Required<Props>) {
       ref={box}
       style={{ '--chip-rows': rows } as CSSProperties}
       aria-label={beside?.label ?? 'Cluster'}
-      // Where the focus goes if nothing else is left of what had it.
+      // Receives focus when the focused element is removed.
       tabIndex={-1}
       onPointerDown={(event) => handlePointerDown(run, event, layout)}
       onPointerMove={(event) => handlePointerMove(run, event, layout)}
@@ -136,13 +138,15 @@ function StageContent({ isLesson, beside }: Required<Props>) {
   )
 }
 
-/** What must stay free below the servers where there are no tools. */
+/** Margin above or below the servers when there are no chips or tools. */
 const MIN_INSET_PX = 22
 
-/** How long servers take to make room for another, in real milliseconds. */
 const LAYOUT_TRANSITION_MS = 320
 
-/** How many servers the cluster on the stage began with. Until its first frame comes, a scenario is not on the stage. */
+/**
+ * Returns the displayed scenario's initial server count. After a scenario change, it updates with the first
+ * new frame.
+ */
 function useInitialServerCount(): number {
   const run = useRun()
   const epoch = useRunState(({ frame }) => frame?.epoch)
@@ -154,7 +158,10 @@ function useInitialServerCount(): number {
   return next.initial
 }
 
-/** Servers move over for others, or for what stands below them; with another stage or another cluster, nothing glides. */
+/**
+ * Animates toward the `target` layout. Jumps instead if the stage was resized or the initial server count
+ * changed.
+ */
 function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
   const run = useRun()
   const [shown, setShown] = useState(target)
@@ -188,7 +195,7 @@ function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
 
 const areLayoutsEqual = (a: StageLayout, b: StageLayout): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-/** Whether the pointer is over the bare stage or its picture, where messages can be: a button's icon is no part of it. */
+/** Whether the pointer is over the stage background or the diagram, rather than over a control. */
 const isOnDiagram = ({ target, currentTarget }: PointerEvent) =>
   target === currentTarget || (target instanceof Element && target.closest('.stage-picture') !== null)
 
@@ -219,7 +226,7 @@ function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): 
   const flight = messageUnderPointer(run, event, layout)
   const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
   if (flight !== null && !onServer) {
-    // Before an audience there is no panel in which it could be found again.
+    // Pause, because presentation mode has no panel that would show the message after delivery.
     if (isPresenting()) pauseUntilNextEdit(run)
     selectAndInspect(run, { kind: 'message', message: flight.name })
   } else if (isOnDiagram(event) && !onServer) {

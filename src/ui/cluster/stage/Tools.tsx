@@ -25,11 +25,14 @@ const TOOLS: readonly { tool: Exclude<StageTool, 'point'>; name: string; icon: t
 
 interface Props {
   readonly onHeight: (height: number) => void
-  /** Without the bar: tools are taken elsewhere. */
+  /** Shows only the active tool's controls, for views that select tools elsewhere. */
   readonly hideButtons?: boolean
 }
 
-/** The bar of tools, and with it what the tool in hand needs. It tells how much of the stage they take. */
+/**
+ * The tool buttons and the active tool's controls. Reports the height that they occupy, in CSS pixels,
+ * through `onHeight`.
+ */
 export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   const tool = useRunState((state) => state.tool)
   const presenting = useUiState(isPresenting)
@@ -61,18 +64,18 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
         <ActiveToolControls tool={tool} hasPanel={!presenting && !hideButtons} />
         {!presenting && !hideButtons && bar}
       </div>
-      {/* Before an audience it stands in a corner, and takes no room from the servers. */}
+      {/* In presentation mode the buttons sit in a corner and do not count toward the height. */}
       {presenting && !hideButtons && bar}
     </>
   )
 }
 
-/** Says what the tool in hand does, or has its controls, and puts it away. */
+/** The active tool's hint or controls, with a button to dismiss it. */
 function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boolean }) {
   const run = useRun()
   const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
   if (tool === 'select') {
-    // Elsewhere a selected message has its panel.
+    // If there is a side panel, it shows the message actions instead.
     return !hasPanel && hasMessage ? (
       <Part>
         <SelectedMessage />
@@ -98,7 +101,7 @@ const TOOL_CONTENT: Readonly<Record<Exclude<StageTool, 'select'>, ReactNode>> = 
   members: <MembershipControls />,
 }
 
-/** It goes to the selected server, or else to the one that the client believes to lead. */
+/** Sends a command to the selected server, or else to the one that the client believes is the leader. */
 function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
@@ -113,7 +116,7 @@ function ClientCommand() {
   )
 }
 
-/** Between the tools and the words under the servers. */
+/** Gap between the toolbar and the server labels. */
 const GAP_PX = 7
 
 function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
@@ -122,7 +125,7 @@ function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (he
     const stage = element?.parentElement
     if (element === null || stage == null) return
     const observer = new ResizeObserver(() => {
-      // Hidden, it has no place.
+      // A hidden element cannot be measured.
       if (element.offsetParent === null) return
       const height = stage.clientHeight - element.offsetTop + GAP_PX
       onHeight(height)

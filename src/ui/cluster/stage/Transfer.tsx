@@ -10,7 +10,10 @@ interface TransferArrowProps {
   readonly layout: StageLayout
 }
 
-/** Leadership that is being handed over (D 3.10): an arrow to the heir, whole when TimeoutNow is out, and an empty crown. */
+/**
+ * Draws an arrow from the leader to its transfer target, which gets a hollow crown (Thesis §3.10). The arrow
+ * turns solid once TimeoutNow is sent.
+ */
 export function LeadershipTransferArrow({ leader, transfer, layout }: TransferArrowProps) {
   const [from, to] = [getNodePosition(layout, leader.id), getNodePosition(layout, transfer.to)]
   const { scale } = layout
@@ -33,19 +36,21 @@ export function LeadershipTransferArrow({ leader, transfer, layout }: TransferAr
   )
 }
 
-/** The arrow's head, in pixels. */
 const ARROWHEAD_PX = 9
-/** Half as wide as "Leader, commands held", in its letters' heights. */
+/** Half the width of "Leader, commands held". */
 const LABEL_HALF_WIDTH_EM = 5.6
 
-/** How far from a server's middle the arrow is clear of it, of the end of its log and of the words below, if it goes there. */
+/**
+ * Returns the distance from a server's center, along the unit vector (dx, dy), that clears its disc, log and
+ * label.
+ */
 function clearanceFromServer(dx: number, dy: number, scale: number): number {
   const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
   const disc = (SERVER_DISC_RADIUS + 12) * scale
   if (dy <= 0) return disc
   const bottom = (roleLabelBaseline(size) + 8) * scale
   const side = LABEL_HALF_WIDTH_EM * size * scale
-  // Out of the box of the words by its side before it comes to their height, or else through its foot.
+  // A shallow arrow passes above the label box. A steeper one exits through its side or bottom.
   const beside = Math.abs(dx) * (SERVER_DISC_RADIUS + 11) * scale > dy * side
   return beside ? disc : Math.max(disc, Math.min(bottom / dy, side / Math.abs(dx)))
 }

@@ -2,10 +2,9 @@ import { TriangleAlert } from 'lucide-react'
 import { describeActiveUnsafeVariants } from '../../../services/actions/unsafe.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
-/** So many names are read at a glance. */
 const MAX_RULE_NAMES = 2
 
-/** Says which rules are broken, as the header does outside present mode. */
+/** Lists the deliberately broken rules in presentation mode, where the header is hidden. */
 export function BrokenRulesChip() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const isMany = names.length > MAX_RULE_NAMES

@@ -12,16 +12,16 @@ import { CutLinksChip } from './Cuts.tsx'
 import { BrokenRulesChip } from './UnsafeChip.tsx'
 import './vitals.css'
 
-/** Figure 3's. */
+/** The number of safety properties in Figure 3 of the Raft paper. */
 export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
   readonly isEditable?: boolean
-  /** Receives the height of the chips in CSS pixels. It is 0 outside present mode. */
+  /** Receives the height of the chips in CSS pixels. It is 0 outside presentation mode. */
   readonly onHeight: (height: number) => void
 }
 
-/** The state of the whole cluster in a few chips. */
+/** Chips that summarize the cluster: term, leader, commit index, safety, cut links and required majority. */
 export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   const observeHeight = useCallback(
     (element: HTMLDivElement) => {
@@ -39,16 +39,16 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const broken = hasEnded || others > 0
   const name = `${held} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
-  // A server that was to do the impossible did not do it.
+  // The run halted on a failed invariant before any property was violated.
   const hasStopped = hasEnded && held === SAFETY_PROPERTY_COUNT && others === 0
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
-  // In present mode there is no header to say so.
+  // Outside presentation mode, the header shows the broken rules.
   const presenting = useUiState(isPresenting)
   const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
   const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (
     <div className="vitals" ref={observeHeight}>
-      {/* An audience sees them in the ring and the logs. */}
+      {/* A presentation already shows these in the diagram and the logs. */}
       {!presenting && (
         <>
           <span className="chip">
@@ -117,7 +117,10 @@ export function getStatusChipValues({
   return [term, formatLeaders(servers, term), committed, describeRequiredMajority(servers)]
 }
 
-/** Who leads, the latest first. A leader that others have left behind in an earlier term comes with that term. */
+/**
+ * Lists the leaders, highest term first. One whose term is below `term` is annotated, as in `S5, S1 (term
+ * 1)`.
+ */
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
   const texts = listLeaders(servers).map(
     ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),

@@ -21,12 +21,12 @@ function coveredBy(servers: number, width: number, height: number): number[] {
   })
 }
 
-test.for(COUNTS)('beside each of %i servers there is room for its actions', (servers) => {
+test.for(COUNTS)('the toolbar covers nothing with %i servers', (servers) => {
   for (const covered of coveredBy(servers, 880, 611)) expect(covered).toBe(0)
   for (const covered of coveredBy(servers, 2340, 1780)) expect(covered).toBe(0)
 })
 
-test('on a phone they leave the crown of the server at the top free', () => {
+test('on a phone, the toolbar does not cover the top server’s crown', () => {
   for (const servers of [1, 2, 3, 5, 7, 8, 9]) {
     const layout = computeStageLayout(servers, 390, 485, defaultStageInsets(390))
     const y = layout.servers[0]?.y ?? 0
@@ -37,7 +37,7 @@ test('on a phone they leave the crown of the server at the top free', () => {
   }
 })
 
-test('on the low stages of two runs on a phone they do not hide their server', () => {
+test('on side-by-side phone stages, the toolbar does not cover its server', () => {
   const layout = computeStageLayout(5, 390, 232, {
     ...defaultStageInsets(390),
     top: 22,
@@ -56,7 +56,7 @@ test('on the low stages of two runs on a phone they do not hide their server', (
   }
 })
 
-test('they keep clear of what else stands there: chips, and ballots beside the discs', () => {
+test('the toolbar avoids chips and voter set badges', () => {
   const layout = computeStageLayout(9, 782, 520, defaultStageInsets(782, 1))
   const bare = serverToolbarBounds(positionServerToolbar(layout, 9))
   const chip = { ...bare, bottom: bare.top + 10 }
@@ -66,15 +66,18 @@ test('they keep clear of what else stands there: chips, and ballots beside the d
     expect(overlapArea(kept, obstacle)).toBe(0)
 })
 
-test.for(COUNTS)('on a small stage of %i servers the actions lie on it, and hide little', (servers) => {
-  const [width, height] = [360, 458]
-  const most = (SERVER_TOOLBAR_SIZE_PX.width * SERVER_TOOLBAR_SIZE_PX.height) / 4
-  for (const covered of coveredBy(servers, width, height)) expect(covered).toBeLessThan(most)
-  const layout = computeStageLayout(servers, width, height, insets)
-  for (const [i] of layout.servers.entries()) {
-    const { left, top, right, bottom } = serverToolbarBounds(positionServerToolbar(layout, i + 1))
-    expect(Math.min(left, top)).toBeGreaterThanOrEqual(0)
-    expect(right).toBeLessThanOrEqual(width)
-    expect(bottom).toBeLessThanOrEqual(height)
-  }
-})
+test.for(COUNTS)(
+  'on a small stage with %i servers, the toolbar stays in bounds and covers little',
+  (servers) => {
+    const [width, height] = [360, 458]
+    const most = (SERVER_TOOLBAR_SIZE_PX.width * SERVER_TOOLBAR_SIZE_PX.height) / 4
+    for (const covered of coveredBy(servers, width, height)) expect(covered).toBeLessThan(most)
+    const layout = computeStageLayout(servers, width, height, insets)
+    for (const [i] of layout.servers.entries()) {
+      const { left, top, right, bottom } = serverToolbarBounds(positionServerToolbar(layout, i + 1))
+      expect(Math.min(left, top)).toBeGreaterThanOrEqual(0)
+      expect(right).toBeLessThanOrEqual(width)
+      expect(bottom).toBeLessThanOrEqual(height)
+    }
+  },
+)

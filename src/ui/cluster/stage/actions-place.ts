@@ -7,6 +7,7 @@ import {
   type StagePoint,
 } from './glyph-size.ts'
 
+/** A rectangle in CSS pixels, relative to the stage. */
 export interface BoundingBox {
   readonly left: number
   readonly top: number
@@ -14,30 +15,29 @@ export interface BoundingBox {
   readonly bottom: number
 }
 
-/** The toolbar's size: six buttons in a row. */
+/** The size of the six-button server toolbar. Must match server-toolbar.css. */
 export const SERVER_TOOLBAR_SIZE_PX = { width: 205, height: 36 } as const
-/** Above are the vital signs, below is the bar of tools. */
+/** Space reserved for the status chips. */
 const TOP_INSET_PX = { wide: 46, narrow: 40 } as const
 const BOTTOM_INSET_PX = 66
-/** How near it may come to the edge of the stage. */
 const EDGE_MARGIN_PX = 4
-/** The open legend, in the upper right corner of a wide stage. */
+/** Size of the expanded legend in the top right corner, on stages at least `from` pixels wide. */
 const LEGEND = { width: 132, height: 172, from: 600 } as const
 const GAP_PX = 7
 
-/** What else stands on the stage now. */
+/** Describes the other content on the stage that the server toolbar should avoid. */
 export interface ToolbarPlacementOptions {
-  /** Whether servers are told apart as of the old and of the new set, to the left and the right of them. */
+  /** Whether servers have joint consensus badges on their sides. */
   readonly hasBadges: boolean
   readonly boxes: readonly BoundingBox[]
-  /** One of two stages side by side: there is no bar of tools, and on a phone there are no vital signs. */
+  /** Side-by-side stages have no main toolbar and, on phones, no status chips. */
   readonly isBeside?: boolean
 }
 const DEFAULT_OPTIONS: ToolbarPlacementOptions = { hasBadges: false, boxes: [] }
 
 /**
- * The upper left corner of the toolbar of a server: on that side of it where it covers least of the servers, their
- * logs and their labels, outwards if there is a choice. It depends on what hardly changes, so it does not move about.
+ * Returns the top left corner for the toolbar of server `id`, in CSS pixels. Picks the position that covers
+ * the least content, preferring the outside of the ring.
  */
 export function positionServerToolbar(
   layout: StageLayout,
@@ -57,7 +57,7 @@ export function positionServerToolbar(
   return best
 }
 
-/** Every disc, and below it the end of its log and its label, and beside it its ballots; the legend. */
+/** Returns the bounding boxes of the legend and of each server's disc, log, label and badges. */
 export function listToolbarObstacles(layout: StageLayout, hasBadges = false): BoundingBox[] {
   const { servers, scale, width } = layout
   const halfTail = Math.max(44, (layout.tail / 2) * 13 + 2) * scale
@@ -79,7 +79,7 @@ export function listToolbarObstacles(layout: StageLayout, hasBadges = false): Bo
   return boxes
 }
 
-/** From a server's middle to the outer edge of its ballots, as ServerGlyph draws them. */
+/** Distance from a server's center to the outer edge of its badges. Must match `ServerGlyph`. */
 const badgeExtent = (scale: number): number =>
   (0.96 * SERVER_DISC_RADIUS + 2.5 * roleLabelFontSize(scale, MIN_FONT_SIZE_PX)) * scale
 
@@ -90,6 +90,7 @@ const centeredBox = (x: number, y: number, halfWidth: number, halfHeight: number
   bottom: y + halfHeight,
 })
 
+/** Returns the server toolbar's bounding box, given its top left corner. */
 export const serverToolbarBounds = ({ x, y }: StagePoint): BoundingBox => ({
   left: x,
   top: y,
@@ -103,7 +104,7 @@ export function overlapArea(a: BoundingBox, b: BoundingBox): number {
   return Math.max(0, width) * Math.max(0, height)
 }
 
-/** Where it may stand, the best side first. */
+/** Lists the possible toolbar positions in order of preference. */
 function candidatePositions(
   layout: StageLayout,
   id: number,
@@ -117,12 +118,12 @@ function candidatePositions(
   const reach = Math.max((SERVER_DISC_RADIUS + 8) * scale, hasBadges ? badgeExtent(scale) : 0) + GAP_PX
   const above = y - (SERVER_DISC_RADIUS + 25) * scale - GAP_PX - SERVER_TOOLBAR_SIZE_PX.height
   const below = y + (roleLabelBaseline(roleLabelFontSize(scale, MIN_FONT_SIZE_PX)) + 4) * scale + 2
-  // Beside it in the middle, or a little lower or higher.
+  // Left or right of the server: centered, then slightly lower or higher.
   const heights = [0, 14, -14].map((by) => y - SERVER_TOOLBAR_SIZE_PX.height / 2 + by)
   const right = heights.map((top) => ({ x: x + reach, y: top }))
   const left = heights.map((top) => ({ x: x - reach - SERVER_TOOLBAR_SIZE_PX.width, y: top }))
   const sides = x < width / 2 - 1 ? [...left, ...right] : [...right, ...left]
-  // Over or under it in the middle, then aligned with either of its edges, then beginning or ending at its middle.
+  // Above or below the server: centered, aligned with either edge, then starting or ending at its center.
   const half = SERVER_TOOLBAR_SIZE_PX.width / 2
   const shifts = [0, half - reach, reach - half, half, -half]
   const rows = [above, below].map((top) => shifts.map((by) => ({ x: x - half + by, y: top })))

@@ -1,16 +1,22 @@
 import type { Message } from '../../../core/raft/messages.ts'
 import { TERM_COLORS } from '../../components/term-colors.ts'
 
-/** The most entries that a capsule shows as cells; then a plus says that there are more. */
+/** Maximum number of entries drawn in an AppendEntries glyph. A plus sign indicates more. */
 export const MAX_GLYPH_ENTRIES = 6
-/** The layers of a snapshot's block. */
+/** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
-/** As many terms as are told apart, some to each colour, and 0 for none. */
+/**
+ * The base in which `encodeGlyphData` packs terms. Terms wrap at a multiple of the palette size; digit 0
+ * means none.
+ */
 export const GLYPH_DATA_RADIX = 15 * TERM_COLORS.length + 1
 
 /**
- * What the mark of a message tells beside its kind, as one number. For entries: a digit each, the first one last, for
- * its term; a digit more than there is room for says that there are more.
+ * Packs the variable part of a message's glyph into one number, in base `GLYPH_DATA_RADIX`:
+ * - AppendEntries: one digit per entry's term, first entry lowest, up to `MAX_GLYPH_ENTRIES` + 1 digits.
+ * - InstallSnapshot: the number of filled layers (high digit) and the last included term (low digit).
+ * - Vote requests and granted votes: the candidate's ID.
+ * - Anything else: 0.
  */
 export function encodeGlyphData(message: Message): number {
   if (message.kind === 'InstallSnapshot') return encodeSnapshotProgress(message)
@@ -23,7 +29,6 @@ export function encodeGlyphData(message: Message): number {
 
 const termDigit = (term: number): number => 1 + ((term - 1) % (GLYPH_DATA_RADIX - 1))
 
-/** How many layers of the block are there when this chunk is, and the snapshot's last term. */
 const encodeSnapshotProgress = ({
   offset,
   bytes,
@@ -33,7 +38,10 @@ const encodeSnapshotProgress = ({
   GLYPH_DATA_RADIX * Math.floor((SNAPSHOT_GLYPH_LAYERS * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
   termDigit(lastIncludedTerm)
 
-/** The candidate that asks for the vote, or gets it. A refusal has none. */
+/**
+ * Returns the candidate's ID for a vote or pre-vote that is requested or granted, and `null` for any other
+ * message.
+ */
 export function candidateOfVoteMessage(message: Message): number | null {
   if (message.kind === 'RequestVote' || message.kind === 'PreVote') return message.candidateId
   const isReply = message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply'

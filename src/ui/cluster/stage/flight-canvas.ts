@@ -10,10 +10,10 @@ import { readStagePalette } from './palette.ts'
 import type { StageRenderCommand } from './stage-painting.ts'
 import { StageRenderer } from './stage-painting.ts'
 
-/** How long a burst lasts, in real milliseconds. */
+/** Wall-clock duration of the animation for a lost message. */
 const BURST_MS = 500
 
-/** The page's side of the stage's painting: tells the painter what it does not know yet. */
+/** Owns the stage's canvas on the main thread and sends layout and frame updates to its `StageRenderer`. */
 export class StageCanvas {
   private readonly run: Run
   private readonly canvas = document.createElement('canvas')
@@ -21,7 +21,7 @@ export class StageCanvas {
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
   private layout: StageLayout | null = null
-  /** What the painter was last told of, and the time it was told. */
+  /** The inputs of the last scene sent, to avoid repacking an unchanged one. */
   private lastInputs: readonly unknown[] = []
   private lastTime = Number.NaN
 
@@ -79,6 +79,7 @@ export class StageCanvas {
   }
 }
 
+/** Packs a frame's messages, timers and recent message losses for drawing at simulated time `now` (µs). */
 export function packStageScene(
   run: Run,
   { servers, flights, settings }: Frame,

@@ -5,11 +5,14 @@ import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { StageLayout } from './geometry.ts'
 import { pointOnMessagePath } from './geometry.ts'
 
-/** The share of its way, 0 to 1, that a message has behind it at a time in µs. */
+/** Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). */
 export const messageProgressAt = ({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number =>
   interpolateMessageProgress(legAt, legFrom, arrivesAt, now)
 
-/** The same from a flight's leg alone. */
+/**
+ * Returns the progress (0 to 1) at `now` of a message that was `legFrom` parts per million along its path at
+ * time `legAt`. Times are in µs.
+ */
 export function interpolateMessageProgress(
   legAt: number,
   legFrom: number,
@@ -21,11 +24,11 @@ export function interpolateMessageProgress(
   return Math.max(0, Math.min(1, legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg))
 }
 
-/** For those who want little motion: a message is only ever at one of four places on its way. */
+/** Snaps a message's progress (0 to 1) to one of four positions, for users who prefer reduced motion. */
 export const quantizeProgress = (progress: number): number =>
   Math.min(0.95, Math.floor(progress * 4) / 4 + 0.125)
 
-/** What a message looks like, whatever its kind is called. */
+/** The shapes that represent messages on the stage. Several message types can share one. */
 export const MESSAGE_GLYPH_KINDS = [
   'vote',
   'append',
@@ -41,6 +44,7 @@ export const MESSAGE_GLYPH_KINDS = [
 ] as const
 export type MessageGlyphKind = (typeof MESSAGE_GLYPH_KINDS)[number]
 
+/** Returns the shape that represents a message on the stage. */
 export function getMessageGlyphKind({ message }: InFlightMessage): MessageGlyphKind {
   switch (message.kind) {
     case 'RequestVote':
@@ -70,7 +74,10 @@ export function getMessageGlyphKind({ message }: InFlightMessage): MessageGlyphK
   }
 }
 
-/** Messages lost within the last `span` µs: they still burst. */
+/**
+ * Returns up to `MAX_BURSTS` messages lost in the `span` µs before `now`. `messages` must be sorted by send
+ * time.
+ */
 export function findRecentlyLostMessages(
   span: number,
   messages: readonly MessageRecord[],
@@ -86,13 +93,16 @@ export function findRecentlyLostMessages(
 }
 
 const MAX_BURSTS = 40
-/** A message that was longer in flight gets no burst: the search does not go back further. */
+/** Bounds the backward search. A message lost after longer than this in flight may not be animated. */
 const MAX_TRANSIT_MICROS = 1_000_000
 
 const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
   countWhile(messages, ({ sentAt }) => sentAt <= now) - 1
 
-/** The flight whose glyph is nearest to a point, within `reach` pixels. With reduced motion, glyphs move in steps. */
+/**
+ * Returns the message drawn nearest to (x, y) at time `now` (µs), or `null` if none is within `hitRadius` CSS
+ * pixels.
+ */
 export function findMessageAtPoint(
   flights: readonly InFlightMessage[],
   layout: StageLayout,

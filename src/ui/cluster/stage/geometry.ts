@@ -7,76 +7,78 @@ import {
 } from './glyph-size.ts'
 import { coveredLinkFraction, getCutMarkPosition, placeCutMarks } from './walls.ts'
 
+/** The positions and sizes of the servers, clients and cut marks on the stage, in CSS pixels. */
 export interface StageLayout {
   readonly width: number
   readonly height: number
-  /** By server id − 1. */
+  /** Server centers, indexed by ID − 1. */
   readonly servers: readonly StagePoint[]
-  /** C1 and C2. */
+  /** The centers of clients C1 and C2. */
   readonly clients: readonly StagePoint[]
-  /** As `scale`, for them: they do not shrink with the servers. */
+  /** The scale for clients, which shrink less than servers. */
   readonly clientScale: number
-  /** Glyphs are drawn in units of which this many make a pixel. */
+  /** CSS pixels per glyph unit. Servers and messages are designed in glyph units. */
   readonly scale: number
-  /** A server's disc, in pixels. */
+  /** The radius of a server's disc. */
   readonly radius: number
-  /** How many of the last entries there is room for below each server. */
+  /** Number of log entries that fit below each server. */
   readonly tail: number
-  /** Where on each link the mark of a cut stands, as a share of the way: from S1 to S2, to S3 …, from S2 to S3 … */
+  /** The position (0 to 1) of each link's cut mark, in the order S1–S2, S1–S3, …, S2–S3, … */
   readonly cutMarks: readonly number[]
 }
 
-/** How far a message's way bows out from the straight link, in glyph units. */
+/** Offset of a message path's Bézier control point from the straight link, in glyph units. */
 const PATH_CURVATURE = 26
 
-/** Less height than this does not suffice for a round ring, of more than five servers and of fewer. */
+/** The height that a round ring needs: `full` for more than five servers, otherwise `small`. */
 const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
 
-/** On a stage less wide than this, vital signs in a second row would reach S1. */
+/** Stages narrower than this use the phone layout, because a second row of status chips would overlap S1. */
 export const NARROW_STAGE_WIDTH_PX = 560
-/** In a window less wide than this the tools are as large as fingers want them. */
+/** Below this width, the toolbar has larger buttons for touch. */
 const TOUCH_WIDTH_PX = 640
 
-/** How large a client's name is for a projector, as stage.css has it, in glyph units. */
+/** Font size of client names in presentation mode, in glyph units. Must match the stylesheet. */
 const CLIENT_FONT_SIZE = 19.5
 
-/** Servers are never smaller than this. */
 const MIN_SCALE = 0.54
 
-/** On a stage less high than this, the ring makes room only for what is there. */
+/** Below this height, no space is reserved for hints that are not currently shown. */
 const SHORT_STAGE_HEIGHT_PX = 400
-/** On a stage less high than this, what stands at its foot would cover the lower servers' words. */
+/** Below this height, clients in the bottom corners would cover server labels. */
 const VERY_SHORT_STAGE_HEIGHT_PX = 260
-/** From this width on there is room for all vital signs in one row, or for two rows beside the first server. */
+/** From this width up, the status chips fit in one row, or in two rows beside S1. */
 const CHIP_ROW_WIDTH_PX = 440
 
-/** What must stay free around the ring: the vital signs above, tools and labels below, the legend beside it. */
+/** The space to keep clear above and below the ring of servers, in CSS pixels. */
 export interface StageInsets {
   readonly top: number
-  /** How much of it a small ring does not need where the vital signs stand beside its first server. */
+  /** The part of `top` that a small ring can reclaim when the status chips fit beside S1. */
   readonly spare?: number
   readonly bottom: number
-  /** For the line of help that comes with a tool. */
+  /** Extra space at the bottom for the active tool's hint. */
   readonly help?: number
-  /** What stands below the ring now. */
+  /** The measured height of the toolbar, which overrides a smaller bottom inset. */
   readonly toolbarHeight?: number
-  /** The least size of words. */
   readonly minFontSize?: number
 }
 
 /**
- * What the vital signs take above the ring, and below it the tools with one line of help. `rows` is how many rows of vital
- * signs there are beyond the usual: one on a wide stage, two on a phone.
+ * Returns insets that leave room for the status chips and the toolbar on a stage `width` CSS pixels wide.
+ * @param rows Number of additional rows of chips.
  */
 export function defaultStageInsets(width: number, rows = 0): StageInsets {
   const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, help: 39 }
   if (width < CHIP_ROW_WIDTH_PX) return { top: 78 + 30 * rows, ...below }
   if (width < NARROW_STAGE_WIDTH_PX) return { top: 50 + 30 * rows, spare: 20, ...below }
-  // They stand to the left of S1, and only a wide ring has to give way a little.
+  // The chips are left of S1, so extra rows push the ring down only slightly.
   return { top: 50 + 18 * rows, spare: 20, ...below }
 }
 
-/** For a projector: all of the room is for the ring. Of a full one, no server may stand in the corners with the tools and the legend. */
+/**
+ * Returns minimal insets for presentation mode with `rows` rows of status chips. More than seven servers get
+ * extra space to clear the controls in the corners.
+ */
 export function presentationStageInsets(servers: number, rows: number, minFontSize: number): StageInsets {
   const row = 2.4 * minFontSize
   return {
@@ -86,11 +88,14 @@ export function presentationStageInsets(servers: number, rows: number, minFontSi
   }
 }
 
-/** The least size of words in a hall, as hall.css has it. */
+/**
+ * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
+ * presentation stylesheet.
+ */
 export const presentationMinFontSize = (): number =>
   Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
 
-/** Where everything stands on a stage of this size. */
+/** Lays out `count` servers, the clients and the cut marks on a stage of the given size in CSS pixels. */
 export function computeStageLayout(
   count: number,
   width: number,
@@ -104,7 +109,7 @@ export function computeStageLayout(
   }
 }
 
-/** Servers on an ellipse, S1 on top, then clockwise; a single one in the middle. */
+/** Places the servers on an ellipse, shrinking them until they no longer overlap. */
 export function placeServers(
   count: number,
   width: number,
@@ -117,12 +122,12 @@ export function placeServers(
   const bottom = Math.max(insets.bottom + (isShallow ? 0 : (insets.help ?? 0)), insets.toolbarHeight ?? 0)
   const free = Math.max(120, height - top - bottom)
   const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
-  // Large words need large servers, which stand further apart.
+  // Enlarged text needs larger servers and a wider ring.
   const [larger, wider] = minFontSize > MIN_FONT_SIZE_PX ? [1.35, 3] : [1, 1.6]
   const wanted = larger * (spare > 0 ? 1.1 : count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
   const ring = unitRing(count, free)
   const highest = Math.min(...ring.map(({ y }) => y))
-  // An odd ring has no server at its foot, and can be higher for it.
+  // An odd-sized ring has no server at the very bottom, so it can use a larger radius.
   const span = count === 1 ? 2 : Math.max(...ring.map(({ y }) => y)) - highest
   const place = (scale: number): StagePoint[] => {
     const above = (SERVER_DISC_RADIUS + 28) * scale
@@ -142,10 +147,10 @@ export function placeServers(
   while (scale > MIN_SCALE && isCrowded(place(scale), scale, minFontSize, tail))
     scale = Math.max(MIN_SCALE, scale * 0.96)
   const clientScale = Math.max(minFontSize > MIN_FONT_SIZE_PX ? minFontSize / CLIENT_FONT_SIZE : 0.8, scale)
-  // Beside the only server at the top, where the lower corners are taken.
+  // If three servers occupy the bottom corners, move the clients up.
   const isTaken = count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
   const dock = { x: 34 * clientScale, y: isTaken ? 0.4 * height : height - bottom - 10 * scale }
-  // One above the other, or where a server would be in the way, in both corners.
+  // Stack the clients, or put them on opposite sides if a server would be in the way.
   const clients = [
     dock,
     isShallow || minFontSize > MIN_FONT_SIZE_PX
@@ -164,7 +169,7 @@ export function placeServers(
   }
 }
 
-/** Whether a server stands on the log or the label of one that is higher up. */
+/** Whether any server overlaps the log or label of a server above it. */
 function isCrowded(
   servers: readonly StagePoint[],
   scale: number,
@@ -185,14 +190,14 @@ function isCrowded(
   )
 }
 
-/** Where servers stand on a ring of radius 1, S1 on top, then clockwise; a single one in the middle. */
+/** Returns positions on the unit circle, clockwise from S1 at the top. A single server is centered. */
 function unitRing(count: number, free: number): StagePoint[] {
   if (count === 1) return [{ x: 0, y: 0 }]
-  // On a low stage a full ring is two rows rather than round, and a small one is turned, so that no server stands right
-  // under another.
+  // On a short stage, flatten a large ring into two rows and rotate a small one, so that no server is
+  // directly below another.
   const isFlat = count > 5 && free < MIN_ROUND_RING_HEIGHT_PX.full
   const turn = free < MIN_ROUND_RING_HEIGHT_PX.small && (count === 2 || count === 4) ? Math.PI / 2 / count : 0
-  // A label below a disc needs room where others stand one under the other: at the sides of a full ring.
+  // Spread the servers at the sides of a large ring to make room for their labels.
   const sideways = count > 6 ? 0.12 : 0
   return Array.from({ length: count }, (_, i) => {
     const even = turn - Math.PI / 2 + (i * 2 * Math.PI) / count
@@ -202,7 +207,7 @@ function unitRing(count: number, free: number): StagePoint[] {
   })
 }
 
-/** How wide a low ring must be for no server to stand on the label or the log of its neighbour. */
+/** Returns the horizontal radius at which no server overlaps its neighbor's label or log. */
 function minRadiusX(ring: readonly StagePoint[], ry: number, scale: number): number {
   const gaps = ring.slice(1).map(({ x, y }, i) => {
     const before = ring[i] ?? { x: 0, y: 0 }
@@ -212,7 +217,10 @@ function minRadiusX(ring: readonly StagePoint[], ry: number, scale: number): num
   return Math.max(0, ...gaps)
 }
 
-/** A layout on the way from one to another: what comes new stands in its place from the start. */
+/**
+ * Interpolates from layout `a` (`fraction` 0) to `b` (1). Servers that exist only in `b` start at their final
+ * position.
+ */
 export function interpolateStageLayout(a: StageLayout, b: StageLayout, fraction: number): StageLayout {
   const mix = (from: number, to: number) => from + (to - from) * fraction
   const move = (from: StagePoint | undefined, to: StagePoint) =>
@@ -226,19 +234,22 @@ export function interpolateStageLayout(a: StageLayout, b: StageLayout, fraction:
   }
 }
 
-/** Where a server's glyph is drawn, as SVG has it. */
+/** Returns an SVG `transform` value that translates to a point and then scales. */
 export const formatSvgTransform = ({ x, y }: StagePoint, scale: number): string =>
   `translate(${x} ${y}) scale(${scale})`
 
-/** Where a server or client stands; addresses above 9 are clients. */
+/**
+ * Returns the center of a server (address 1–9) or client (11 and up), or the stage's center for an unknown
+ * address.
+ */
 export function getNodePosition(layout: StageLayout, address: number): StagePoint {
   const found = address <= 9 ? layout.servers[address - 1] : layout.clients[address - 11]
   return found ?? { x: layout.width / 2, y: layout.height / 2 }
 }
 
 /**
- * A point on a message's way, `along` from 0 to 1, edge to edge of the two discs. The way bows to its own right hand,
- * so the two directions of a link never cover each other.
+ * Returns a message's position for a `progress` from 0 (the sender's edge) to 1 (the receiver's edge). Paths
+ * curve to the right, so the two directions of a link do not overlap.
  */
 export function pointOnMessagePath(
   layout: StageLayout,
@@ -256,13 +267,13 @@ export function pointOnMessagePath(
   const cy = (a.y + b.y) / 2 + (dx / length) * bow
   const start = fractionUnderNode(layout, from, length)
   const visible = 1 - start - fractionUnderNode(layout, to, length)
-  // Half way it meets the mark of a cut, wherever that stands: on the way there it is a little faster or slower.
+  // Vary the speed so that progress 0.5 lands on the link's cut mark, which may be off center.
   const off = Math.max(from, to) > 9 ? 0 : (getCutMarkPosition(layout, from, to) - start) / visible - 0.5
   const t = start + visible * (progress + 4 * off * progress * (1 - progress))
   const s = 1 - t
   return { x: s * s * a.x + 2 * s * t * cx + t * t * b.x, y: s * s * a.y + 2 * s * t * cy + t * t * b.y }
 }
 
-/** The share of a way that is under the server or the client at one end. */
+/** Returns the fraction of a link that the server or client at one end covers. */
 const fractionUnderNode = (layout: StageLayout, address: number, length: number): number =>
   coveredLinkFraction(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)

@@ -1,24 +1,32 @@
-/** Where things stand on the stage, in CSS pixels. */
+// Dimensions of a server glyph. One glyph unit is `StageLayout.scale` CSS pixels.
+
+/** A position in CSS pixels from the top left corner of the stage. */
 export interface StagePoint {
   readonly x: number
   readonly y: number
 }
 
-/** A server's disc in glyph units. */
+/** The radius of a server's disc, in CSS pixels at scale 1. */
 export const SERVER_DISC_RADIUS = 43
-/** Half as wide as the bar of a write to disk, in glyph units. */
+/** Half the width of the disk write progress bar, in CSS pixels at scale 1. */
 export const DISK_WRITE_BAR_HALF_WIDTH = 22
-/** The least size of words on the stage, in CSS pixels. */
+/** The minimum font size on the stage, outside presentation mode. */
 export const MIN_FONT_SIZE_PX = 10
 
-/** How large a server's role is written, in glyph units: on a small stage words do not shrink with the discs. */
+/**
+ * Returns the unscaled font size of a server's role label, such that it is at least `minFontSize` CSS pixels
+ * after scaling.
+ */
 export const roleLabelFontSize = (scale: number, minFontSize: number): number =>
   Math.max(12, (1.05 * minFontSize) / scale)
 
-/** Where the role's line of text stands below a server. */
+/**
+ * Returns the unscaled distance from a server's center down to the baseline of a role label with font size
+ * `size`.
+ */
 export const roleLabelBaseline = (size: number): number => SERVER_DISC_RADIUS + 28 + size
 
-/** Where a server's words stand and how large they are, in glyph units: on a small stage they do not shrink with the disc. */
+/** Returns the unscaled font size and baseline of a server's name, term and role labels. */
 export function serverLabelMetrics(scale: number, minFontSize: number) {
   const term = Math.max(11.5, minFontSize / scale)
   const role = roleLabelFontSize(scale, minFontSize)

@@ -4,7 +4,7 @@ import { GLYPH_DATA_RADIX, MAX_GLYPH_ENTRIES, SNAPSHOT_GLYPH_LAYERS } from './ce
 import type { MessageGlyphKind } from './flights.ts'
 import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 
-/** Draws a message's shape around the origin, in glyph units. */
+/** Draws a message's shape, unscaled and centered on the origin. `data` comes from `encodeGlyphData`. */
 export function drawMessageGlyph(
   context: Pen,
   palette: StagePalette,
@@ -72,10 +72,9 @@ export function drawMessageGlyph(
   }
 }
 
-/** A question that binds no server has a dashed edge. */
 const PRE_VOTE_DASHES = [2.4, 4.6]
 
-/** A tick or a cross on a disc; with an edge of dashes, if there are any. */
+/** Draws a check mark or cross on a disc, optionally with a dashed outline. */
 function drawReply(context: Pen, sign: string, accepted: boolean, dashes: number[] | null = null): void {
   context.beginPath()
   context.arc(0, 0, 9.5, 0, 2 * Math.PI)
@@ -101,7 +100,7 @@ function drawReply(context: Pen, sign: string, accepted: boolean, dashes: number
   context.stroke()
 }
 
-/** Where colours do not tell which term or candidate it is. */
+/** Prints a term or candidate ID, for monochrome output. */
 function drawNumber(context: Pen, color: string, number: number, x: number, size: number): void {
   const fits = number < 10 ? size : 0.7 * size
   context.fillStyle = color
@@ -118,7 +117,7 @@ function decodeTerms(data: number): number[] {
   return terms
 }
 
-/** How wide a capsule is, in glyph units. */
+/** Returns the unscaled width of an AppendEntries glyph. `data` comes from `encodeGlyphData`. */
 export function appendEntriesGlyphWidth(data: number): number {
   const { length } = decodeTerms(data)
   return 14 * Math.min(MAX_GLYPH_ENTRIES, length) + 10 + (length > MAX_GLYPH_ENTRIES ? 12 : 0)
@@ -150,7 +149,7 @@ function drawCapsule(context: Pen, palette: StagePalette, data: number): void {
   context.stroke()
 }
 
-/** A stack that fills from below, chunk by chunk. */
+/** Draws a stack of layers that fills from the bottom as chunks are sent. */
 function drawSnapshotBlock(context: Pen, palette: StagePalette, fill: number): void {
   context.lineWidth = 2
   context.beginPath()
@@ -167,7 +166,6 @@ function drawSnapshotBlock(context: Pen, palette: StagePalette, fill: number): v
   }
 }
 
-/** Leadership itself is on its way. */
 function drawCrown(context: Pen, color: string): void {
   context.lineWidth = 2
   context.beginPath()

@@ -59,10 +59,9 @@ export const BASIC_ITEMS: readonly LegendItem[] = [
   },
 ]
 
-/** A mark beyond §5 that can be on the stage now. */
+/** A feature beyond Raft §5 that adds symbols to the stage. */
 export type Extension = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
 
-/** What the present settings bring beyond §5. */
 export const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   preVote: [
     {
@@ -143,7 +142,7 @@ export const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>>
   ],
 }
 
-/** A question to vote; dashed, it binds no server. */
+/** The vote request symbol, dashed for a pre-vote. */
 function Diamond({ dashes }: { dashes?: string }) {
   return (
     <rect
@@ -159,7 +158,7 @@ function Diamond({ dashes }: { dashes?: string }) {
 }
 
 interface TimerIconProps {
-  /** The radius of the leader's disc, and of the arc that runs out on it or around it. */
+  /** The radius of the leader's disc. `arc` is the radius of the timer arc. */
   readonly disc: number
   readonly arc: number
   readonly color: string

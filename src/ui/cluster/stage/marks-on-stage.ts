@@ -4,10 +4,10 @@ import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
 
-/** How long a mark stays in the legend once the last message that has it is gone, in real ms: else the list would flicker. */
+/** How long an item stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500
 
-/** The names of the marks that messages on the stage have, in the legend's words. While time runs, of late. */
+/** Tracks the comma-separated legend names of the messages that are, or recently were, on the stage. */
 export const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
   const store = createSafeStore({ names: '' })

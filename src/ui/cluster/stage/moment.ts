@@ -5,27 +5,29 @@ import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { encodeGlyphData } from './cells.ts'
 import { getMessageGlyphKind, MESSAGE_GLYPH_KINDS } from './flights.ts'
 
-/** All that moves on the stage, as numbers: they reach the painter's thread in no time. */
+/**
+ * The stage's animated content, packed into typed arrays that transfer to the render worker without copying.
+ */
 export interface PackedStageScene {
   readonly flights: Float64Array<ArrayBuffer>
-  /** Which of the flights is selected; −1 if none is. */
+  /** Index of the selected message, or −1. */
   readonly selected: number
   readonly timers: Float64Array<ArrayBuffer>
   readonly losses: Float64Array<ArrayBuffer>
-  /** How long a lost message bursts, in µs. */
+  /** Duration of the animation for a lost message, in simulated µs. */
   readonly burstDuration: number
 }
 
-/** How many numbers there are to a flight: from, to, look, legAt, legFrom, arrivesAt, cells. */
+/** Numbers per packed message: from, to, glyph kind, legAt, legFrom, arrivesAt, glyph data. */
 export const PACKED_MESSAGE_STRIDE = 7
-/** To a timer: which, server, whether it is paused, its term, when it was set, when it is due. */
+/** Numbers per packed timer: kind, server, paused (0 or 1), term, start time, deadline. */
 export const PACKED_TIMER_STRIDE = 6
-/** An election timer, a leader's lease, a leader's look whether it hears a majority, a write to a disk. */
+/** The timers drawn on a server: election timeout, leader lease, CheckQuorum and disk write. */
 export const STAGE_TIMER_KINDS = ['election', 'lease', 'quorum', 'write'] as const
-/** To a lost message: from, to, the place where it is lost, when. */
+/** Numbers per packed lost message: from, to, position along the path (parts per million), time of loss. */
 export const PACKED_LOSS_STRIDE = 4
 
-/** Packs the messages on their way, those that wait for a server to resume among them. */
+/** Packs messages into a typed array with `PACKED_MESSAGE_STRIDE` numbers each. */
 export function packInFlightMessages(flights: readonly InFlightMessage[]): PackedStageScene['flights'] {
   const packed = new Float64Array(flights.length * PACKED_MESSAGE_STRIDE)
   let i = 0
@@ -42,7 +44,7 @@ export function packInFlightMessages(flights: readonly InFlightMessage[]): Packe
   return packed
 }
 
-/** Packs the timers that run. */
+/** Packs the servers' active timers into a typed array with `PACKED_TIMER_STRIDE` numbers each. */
 export function packServerTimers(
   servers: readonly ServerFrame[],
   settings: Settings,
@@ -66,7 +68,7 @@ export function packServerTimers(
   return Float64Array.from(numbers)
 }
 
-/** Packs where messages were lost. */
+/** Packs lost messages into a typed array with `PACKED_LOSS_STRIDE` numbers each. */
 export function packLostMessages(lost: readonly MessageRecord[]): PackedStageScene['losses'] {
   return Float64Array.from(lost.flatMap(({ from, to, place, endsAt }) => [from, to, place, endsAt]))
 }

@@ -18,33 +18,36 @@ import {
 import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 import type { GlyphSpriteCache } from './sprites.ts'
 
-/** Everything that paints need besides what is to be painted. */
+/** The canvas context and display settings that the stage's drawing functions share. */
 export interface StageDrawContext {
   readonly context: Pen
   readonly palette: StagePalette
-  /** `null` for a picture that has to stay sharp at any size: each shape is drawn anew. */
+  /** `null` draws glyphs as paths instead of cached bitmaps, for resolution-independent output. */
   readonly sprites: GlyphSpriteCache | null
   readonly layout: StageLayout
-  /** Device pixels to a CSS pixel. */
+  /** Device pixels per CSS pixel. */
   readonly ratio: number
-  /** Whether messages draw a trail behind them. In a crowd, trails hide more than they show, and cost most of a frame. */
+  /** Whether to draw a trail behind each message. */
   readonly trails: boolean
-  /** Motion is unwelcome: a message stands in one of four places instead of gliding. */
+  /** Moves messages in four steps instead of continuously. */
   readonly reducedMotion: boolean
 }
 
 const TRAIL_FRACTION = 0.2
 
-/** How large glyphs on the way are: on a small stage they do not shrink with the servers. */
+/** Message glyphs shrink less than servers on a small stage. */
 export const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
 
-/** A number of a packed list; there are no gaps in it. */
+/** Reads an index that is known to be in range. */
 const at = (list: Float64Array, i: number): number => list[i] ?? 0
 
-/** How the timers that run down as arcs are drawn: how far from the disc's edge, and how wide, in glyph units. */
+/** Each timer arc's offset from the disc's edge and its line width, in glyph units. */
 const TIMER_ARCS = { election: [0, 6], lease: [5.2, 3.6], quorum: [-5.5, 2.6] } as const
 
-/** The timers as arcs that run down: at the discs' edges, a lease around them, CheckQuorum's inside them. */
+/**
+ * Draws each server's timers as shrinking arcs, and its disk write as a progress bar, at simulated time `now`
+ * (µs).
+ */
 export function drawServerTimers(stage: StageDrawContext, { timers }: PackedStageScene, now: number): void {
   const { context, palette, layout } = stage
   context.lineCap = 'round'
@@ -77,7 +80,7 @@ export function drawServerTimers(stage: StageDrawContext, { timers }: PackedStag
   context.globalAlpha = 1
 }
 
-/** What is written to a disk, as a bar that fills under the server's log. */
+/** Draws a progress bar below the server's log. `done` ranges from 0 to 1. */
 function drawDiskWrite(
   { context, palette, layout }: StageDrawContext,
   { x, y }: StagePoint,
@@ -99,7 +102,7 @@ function drawDiskWrite(
   }
 }
 
-/** Every message on its way. */
+/** Draws every in-flight message at its position at simulated time `now` (µs). */
 export function drawInFlightMessages(
   stage: StageDrawContext,
   { flights, selected }: PackedStageScene,
@@ -134,7 +137,6 @@ export function drawInFlightMessages(
   }
 }
 
-/** The short trail behind a message. */
 function drawTrail(
   { context, palette }: StageDrawContext,
   color: string,
@@ -149,7 +151,6 @@ function drawTrail(
   context.stroke()
 }
 
-/** Around the message that is selected. */
 function drawSelectionRing(
   { context, palette, layout }: StageDrawContext,
   { x, y }: StagePoint,
@@ -180,7 +181,7 @@ function drawGlyphAt(
     return
   }
   const { image, half } = sprites.get(kind, data)
-  // In whole device pixels a picture is copied as it is; anywhere else it would be resampled.
+  // Snap to device pixels to avoid resampling the sprite.
   const [left, top] = [Math.round(x * ratio) - half, Math.round(y * ratio) - half]
   if (rotation === 0) {
     context.setTransform(1, 0, 0, 1, left, top)
@@ -193,14 +194,14 @@ function drawGlyphAt(
   context.setTransform(ratio, 0, 0, ratio, 0, 0)
 }
 
-/** Which way a message points where it is, in radians. */
+/** Returns the direction from sender to receiver, in radians. */
 function heading(layout: StageLayout, from: number, to: number): number {
   const a = getNodePosition(layout, from)
   const b = getNodePosition(layout, to)
   return Math.atan2(b.y - a.y, b.x - a.x)
 }
 
-/** A message bursts where it is lost: rays that fly apart and fade. */
+/** Draws a fading burst wherever a message was lost shortly before simulated time `now` (µs). */
 export function drawMessageLosses(
   stage: StageDrawContext,
   { losses, burstDuration }: PackedStageScene,

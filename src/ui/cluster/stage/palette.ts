@@ -1,23 +1,24 @@
 import { TERM_COLORS } from '../../components/term-colors.ts'
 import type { MessageGlyphKind } from './flights.ts'
 
-/** The colours of a theme, read once per theme. */
+/** The theme's colors, resolved from CSS custom properties for use on the stage canvas. */
 export interface StagePalette {
   readonly surface: string
   readonly accent: string
-  /** For the timer ring of a server that is still in term 0. */
+  /** The timer color in term 0. */
   readonly edge: string
   readonly bad: string
-  /** For what runs on a disk. */
+  /** The color of the disk write bar. */
   readonly ink: string
   readonly glyphs: Readonly<Record<MessageGlyphKind, string>>
-  /** For each colour of a message, the same let through: for its trail. */
+  /** Maps each message color to its translucent trail color. */
   readonly trails: Readonly<Record<string, string>>
   readonly terms: readonly string[]
-  /** All terms look alike, so their numbers are written, and those of candidates. */
+  /** Whether all terms have the same color, so that terms and candidates need printed numbers. */
   readonly isMonochrome: boolean
 }
 
+/** Reads the stage's colors from the computed style of `element`. */
 export function readStagePalette(element: Element = document.documentElement): StagePalette {
   const style = getComputedStyle(element)
   const color = (name: string) => style.getPropertyValue(name).trim()
@@ -54,10 +55,14 @@ export function readStagePalette(element: Element = document.documentElement): S
   }
 }
 
+/** Returns the canvas color for a term. Colors repeat cyclically, and term 0 is neutral. */
 export const stageTermColor = (palette: StagePalette, term: number): string =>
   term === 0 ? palette.edge : (palette.terms[(term - 1) % TERM_COLORS.length] ?? palette.edge)
 
-/** A vote has the colour of its candidate, so that a split vote can be seen; `cells` names the candidate. */
+/**
+ * Returns a message glyph's color. Votes use the color of their candidate (`data`), which makes split votes
+ * visible.
+ */
 export function messageGlyphColor(palette: StagePalette, kind: MessageGlyphKind, data: number): string {
   const isVote = kind === 'vote' || kind === 'preVote' || kind === 'accept' || kind === 'preAccept'
   return isVote && data > 0 ? stageTermColor(palette, data) : palette.glyphs[kind]

@@ -3,24 +3,20 @@ import type { MessageGlyphKind } from './flights.ts'
 import { appendEntriesGlyphWidth, drawMessageGlyph } from './glyphs.ts'
 import type { StagePalette } from './palette.ts'
 
-/** A message's shape, drawn once. */
 interface Sprite {
   readonly image: Surface
   /** Half its width and height, in device pixels. */
   readonly half: number
 }
 
-/**
- * The shapes of messages as pictures. Without a graphics card, strokes and round corners are what makes a frame slow;
- * copying a small picture is quick.
- */
+/** Caches message glyphs as bitmaps. Without a GPU, copying a bitmap is much faster than stroking paths. */
 export class GlyphSpriteCache {
   private readonly cache = new Map<string, Sprite>()
   private readonly palette: StagePalette
   private readonly scale: number
   private readonly ratio: number
 
-  /** `scale` is CSS pixels to a glyph unit, `ratio` device pixels to a CSS pixel. */
+  /** `scale` is CSS pixels per glyph unit; `ratio` is device pixels per CSS pixel. */
   constructor(palette: StagePalette, scale: number, ratio: number) {
     this.palette = palette
     this.scale = scale

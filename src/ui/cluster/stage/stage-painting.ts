@@ -12,23 +12,26 @@ import {
 import type { StagePalette } from './palette.ts'
 import { GlyphSpriteCache } from './sprites.ts'
 
+/** An update that the main thread sends to `StageRenderer`. */
 export type StageRenderCommand =
   | {
       readonly kind: 'arrange'
       readonly layout: StageLayout
       readonly palette: StagePalette
-      /** Device pixels to a CSS pixel. */
+      /** Device pixels per CSS pixel. */
       readonly ratio: number
-      /** Motion is unwelcome. */
       readonly calm: boolean
     }
-  /** The time in µs; with a moment, if it is another one than before. */
+  /** Sets the simulated time in µs. A `null` scene keeps the previous one. */
   | { readonly kind: 'show'; readonly now: number; readonly moment: PackedStageScene | null }
 
-/** With more messages than this on their way, they draw no trails. */
+/** With more messages than this, trails clutter the stage and dominate the frame time. */
 const MAX_MESSAGES_WITH_TRAILS = 80
 
-/** Everything that moves on the stage: timers, messages, bursts. */
+/**
+ * Draws the stage's timers, messages and message losses on a canvas. Runs in the render worker or on the main
+ * thread.
+ */
 export class StageRenderer implements Painting<StageRenderCommand> {
   static readonly kind = 'stage'
   private readonly surface: Surface

@@ -19,19 +19,19 @@ import { PACKED_TIMER_STRIDE, packServerTimers, STAGE_TIMER_KINDS } from './mome
 import { messageGlyphColor, type StagePalette } from './palette.ts'
 
 const insets = { top: 50, bottom: 78 }
-/** Less than this between a label and a disc looks like one thing. */
+/** Minimum gap between a label and another server's disc, in pixels. */
 const APART = 6
 
-describe('a layout on the way to another number of servers', () => {
+describe('layout interpolation', () => {
   const [five, six] = [computeStageLayout(5, 900, 600, insets), computeStageLayout(6, 900, 600, insets)]
 
-  test('begins where they stood, with the newcomer in its place, and ends at the goal', () => {
+  test('moves existing servers and starts a new one at its final position', () => {
     expect(interpolateStageLayout(five, six, 0).servers.slice(0, 5)).toEqual(five.servers)
     expect(interpolateStageLayout(five, six, 0).servers[5]).toEqual(six.servers[5])
     expect(interpolateStageLayout(five, six, 1)).toEqual(six)
   })
 
-  test('has as many servers as the goal on the way back too', () => {
+  test('drops a removed server immediately', () => {
     expect(interpolateStageLayout(six, five, 0.5).servers).toHaveLength(5)
     expect(interpolateStageLayout(six, five, 0.5).scale).toBeCloseTo((five.scale + six.scale) / 2)
   })
@@ -43,7 +43,7 @@ test.for([
   [550, 614],
   [2064, 1620],
 ] as const)(
-  'for a projector no server stands under the vital signs, or over an edge: %i×%i',
+  'in presentation mode, servers stay in bounds and clear of the chips: %i×%i',
   ([width, height]) => {
     for (const count of [1, 2, 3, 4, 5, 6, 7, 8, 9]) {
       const insets = presentationStageInsets(count, 1, width / 36)
@@ -58,7 +58,7 @@ test.for([
 )
 
 test.for([
-  // As low as stage.css lets a stage be.
+  // The smallest heights that stage.css allows.
   [320, 484, 9],
   [390, 484, 9],
   [640, 338, 5],
@@ -68,11 +68,11 @@ test.for([
   [782, 376, 9],
   [782, 449, 9],
   [1024, 700, 9],
-] as const)('no server stands on the label of the one above it: %i×%i', ([width, height, most]) => {
+] as const)('no server overlaps the label of the one above it: %i×%i', ([width, height, most]) => {
   for (let count = 2; count <= most; count++) {
     const { servers, scale, radius } = computeStageLayout(count, width, height, defaultStageInsets(width))
     const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
-    const halfLabel = 2.4 * size * scale // “Candidate”, half
+    const halfLabel = 2.4 * size * scale // half the width of “Candidate”
     for (const { x, y } of servers) {
       const foot = y + (roleLabelBaseline(size) + 2) * scale
       const under = servers.filter((other) => other.y > y && Math.abs(other.x - x) < radius + halfLabel)
@@ -81,7 +81,7 @@ test.for([
   }
 })
 
-test('another row of vital signs moves the ring down', () => {
+test('an extra row of chips moves the ring down', () => {
   for (const width of [782, 390]) {
     const [top, lower] = [0, 1].map(
       (rows) => computeStageLayout(9, width, 449, defaultStageInsets(width, rows)).servers[0]?.y,
@@ -112,11 +112,11 @@ const chunk = (offset: number, bytes: number): InstallSnapshot => ({
   rpcId: 1,
 })
 
-describe('what messages look like', () => {
+describe('message glyphs', () => {
   const look = (message: Message) => getMessageGlyphKind({ message } as InFlightMessage)
   const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
 
-  test('a vote that is only asked about looks otherwise than a vote (D 9.6)', () => {
+  test('pre-votes and votes have different glyphs (Thesis §9.6)', () => {
     const asked = [
       look({ ...answer, kind: 'PreVoteReply' }),
       look({ ...answer, kind: 'PreVoteReply', voteGranted: false }),
@@ -126,7 +126,7 @@ describe('what messages look like', () => {
     expect(look({ ...envelope, kind: 'TimeoutNow' })).toBe('timeoutNow')
   })
 
-  test('a snapshot’s block fills layer by layer, in its last term’s colour (§7)', () => {
+  test('a snapshot glyph encodes its progress and last included term (§7)', () => {
     const layers = [chunk(0, 20), chunk(20, 40), chunk(60, 40)].map((message) =>
       Math.floor(encodeGlyphData(message) / GLYPH_DATA_RADIX),
     )
@@ -134,7 +134,7 @@ describe('what messages look like', () => {
     expect(encodeGlyphData(chunk(0, 100)) % GLYPH_DATA_RADIX).toBe(2)
   })
 
-  test('a vote has its candidate’s colour, whoever sends it; a refusal has none (§5.2)', () => {
+  test('vote requests and grants use the candidate’s color, but refusals do not (§5.2)', () => {
     const request = { candidateId: s1, lastLogIndex: logIndex(0), lastLogTerm: term(0), transfer: false }
     const vote: Message = { ...answer, from: s2, to: s1, kind: 'RequestVoteReply' }
     expect(candidateOfVoteMessage({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
@@ -150,7 +150,7 @@ describe('what messages look like', () => {
     expect(color({ ...vote, voteGranted: false })).toBe('red')
   })
 
-  test('the terms of Figure 7 have eight colours in flight, too', () => {
+  test('the highest terms of Figure 7 are encoded without wrapping', () => {
     const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as LogEntry)
     const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
     expect([
@@ -209,18 +209,18 @@ describe('timers', () => {
     })
   }
 
-  test('a leader’s lease and its look for a majority run for the shortest election timeout', () => {
+  test('lease and CheckQuorum timers last for the minimum election timeout', () => {
     expect(told(server({ leaderState }))).toEqual([
       ['lease', 250_000, 400_000],
       ['quorum', 300_000, 450_000],
     ])
   })
 
-  test('with a clock at half speed, they run twice as long', () => {
+  test('timers last twice as long with a clock at half speed', () => {
     expect(told(server({ leaderState, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
   })
 
-  test('a write runs for its disk’s latency, and not at all on a server that stands still', () => {
+  test('a write lasts for the disk latency and is omitted on a stopped server', () => {
     expect(told(server({ writing }))).toEqual([['write', 290_000, 310_000]])
     expect(told(server({ writing, diskLatency: micros(5000) }))).toEqual([['write', 305_000, 310_000]])
     expect(told(server({ writing: { ...writing, until: NEVER } }))).toEqual([])

@@ -1,2 +1,2 @@
-// Registers the tests of this file, which check 100,000 moments here.
+// Runs the verdict property test with 100,000 samples.
 import './verdicts.test.ts'

@@ -1,5 +1,6 @@
-// Checks what the status line, the chips and Ask say at random moments of random runs. The oracle uses nothing from the
-// queries: it records every commit as it happens, counts by brute force, and plays futures of its own.
+// Checks the status line, the status chips and the Ask feature at random points in random runs. The oracle
+// shares no code with the queries: it records every commit, counts by brute force, and simulates its own
+// futures.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { findCommitConditions } from '../../../analysis/ask/commit.ts'
@@ -30,7 +31,7 @@ import { getStatusChipValues } from './Vitals.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
 const SAMPLES_PER_RUN = 20
-/** Each moment checks the status line, the chips, and one of these questions. */
+/** Each sample checks the status line, the chips, and one of these questions. */
 const QUESTIONS = [checkWinners, checkProgress, checkCommit, checkLoss]
 
 test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments`, () => {
@@ -42,7 +43,7 @@ test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments
       if (!holds) failures.push(`${claim}: seed ${seed}, ${text}`)
     })
   expect(failures).toEqual([])
-  // The runs reach the verdicts that need a proof.
+  // Make sure that the runs exercised the verdicts that claim impossibility.
   expect([...checked]).toEqual(
     expect.arrayContaining([
       'no leader',
@@ -58,7 +59,7 @@ test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments
 
 type Check = (claim: string, holds: boolean, said: string) => void
 
-/** Returns how many moments were checked: a run can halt early after a disk has lost data. */
+/** Returns the number of samples checked. A run can halt early after a disk has lost data. */
 function checkRun(seed: number, report: Check): number {
   const random = new Random(seed)
   const run = new Run(randomSetup(seed, random), random)
@@ -206,7 +207,10 @@ function checkLoss(run: Run, check: Check): void {
   )
 }
 
-/** The causes that an answer names are present, and its future takes only the steps that it names. */
+/**
+ * Checks that the causes in an answer are real, and that its example future uses only the remedies that it
+ * names.
+ */
 function checkExplanation(
   run: Run,
   check: Check,
@@ -254,7 +258,7 @@ function winsUnopposed(run: Run, id: ServerId, ms: number): boolean {
   })
 }
 
-/** A future with a power cut, after which a random server gets a head start and a command. */
+/** Simulates a power outage, after which a random server gets a head start and a command. */
 function attack(run: Run): Run {
   const future = run.fork()
   const server = run.random.pick(run.world.ids())
@@ -471,6 +475,6 @@ function randomIntervention({ world, random }: Run, disksLoseData: boolean): Int
   ])
 }
 
-/** One of the last entries of some log, where their fate is most often open. */
+/** Picks an entry near the end of a log, where entries are most often uncommitted. */
 const randomEntry = ({ world, random }: Run): LogEntry | undefined =>
   random.pick(world.hosts.flatMap(({ server }) => entriesOf(server.log).slice(-2)))

@@ -16,11 +16,11 @@ test.for<[string, number, ReturnType<typeof server>[], string]>([
   ['one leads the latest term', 2, [server(1, 'follower', 2), server(2, 'leader', 2)], 'S2'],
   ['a candidate is a term ahead', 2, [server(1, 'leader', 1), server(5, 'candidate', 2)], 'S1 (term 1)'],
   ['one was left behind', 3, [server(1, 'leader', 1), server(5, 'leader', 3)], 'S5, S1 (term 1)'],
-])('who leads: %s', ([, latest, servers, text]) => {
+])('formats the leaders when %s', ([, latest, servers, text]) => {
   expect(formatLeaders(servers, latest)).toBe(text)
 })
 
-test('as many safety properties hold as Figure 3 has', () => {
+test('the safety property count matches Figure 3', () => {
   const all = Object.values(SAFETY_PROPERTY_TEXT).filter(({ section }) => section === 'Fig. 3')
   expect(SAFETY_PROPERTY_COUNT).toBe(all.length)
 })

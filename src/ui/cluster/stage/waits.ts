@@ -1,6 +1,9 @@
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 
-/** What is held back at a server, what matters most first: commands, gets, a batch, messages. */
+/**
+ * Returns short labels for the work waiting at a server, most important first: commands, reads, a batch,
+ * outgoing messages.
+ */
 export function describePendingWork({
   lastIndex,
   leaderState,

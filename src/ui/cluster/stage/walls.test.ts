@@ -13,11 +13,11 @@ const screens = [
 ] as const
 
 describe.for(screens)('on %s', ([, width, height, insets]) => {
-  test.for([2, 3, 4, 5])('the marks of cut links cross no word of %i servers', (count) => {
+  test.for([2, 3, 4, 5])('cut marks overlap no label with %i servers', (count) => {
     const layout = computeStageLayout(count, width, height, insets)
     const { servers, scale } = layout
     const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
-    const halfWord = 2.05 * size * scale // “Follower”, half
+    const halfWord = 2.05 * size * scale // half the width of “Follower”
     for (const [i, a] of servers.entries())
       for (const [k, b] of servers.entries()) {
         if (k <= i) continue
@@ -34,7 +34,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
       }
   })
 
-  test('a message is at the mark half way, from either side, and never goes back', () => {
+  test('a message reaches the cut mark at half progress in both directions and never moves backward', () => {
     const layout = computeStageLayout(5, width, height, insets)
     for (const [from, to] of [
       [2, 5],

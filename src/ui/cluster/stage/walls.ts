@@ -1,16 +1,26 @@
+// A cut mark is the bar drawn across a link that has been cut.
+
 import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoint } from './glyph-size.ts'
 
-/** How much larger than usual the mark of a cut is: on a small stage it shrinks less than the servers. */
+/** Returns the scale for cut marks, which shrink less than servers on a small stage. */
 export const cutMarkScale = (scale: number): number => Math.max(0.7, scale)
 
-/** Half as long as the mark of a cut: on a short link, messages bow out less. */
+/**
+ * Returns half the unscaled length of the bar across a cut link. It is shorter on short links, where messages
+ * curve less.
+ */
 export const cutMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
   15 * Math.max(0.6, Math.min(1, Math.hypot(b.x - a.x, b.y - a.y) / 160))
 
-/** Half as wide as a server's words, as a part of their size: “Off, disk kept”, or else “Candidate”, or else “Follower”. */
+/**
+ * Half the widths of “Off, disk kept”, “Candidate” and “Follower”. Placement tries to clear the widest first.
+ */
 const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
 
-/** Where on each link the mark of a cut stands, as a share of the way: clear of the words under the servers. */
+/**
+ * Chooses a position (0 to 1) for each link's cut mark that avoids the server labels, in the order of
+ * `StageLayout.cutMarks`.
+ */
 export function placeCutMarks(servers: readonly StagePoint[], scale: number, words: number): number[] {
   const size = roleLabelFontSize(scale, words)
   const boxes = LABEL_HALF_WIDTHS_EM.map((half) => servers.map((place) => labelBox(place, half, size, scale)))
@@ -29,7 +39,7 @@ interface CutMarkLayout {
   readonly cutMarks: readonly number[]
 }
 
-/** Where on its way from one server to another a message meets the mark of a cut. */
+/** Returns the position of a link's cut mark, from 0 at server `from` to 1 at server `to`. */
 export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: number, to: number): number {
   const [low, high] = from < to ? [from, to] : [to, from]
   const before = ((low - 1) * (2 * servers.length - low)) / 2
@@ -37,10 +47,9 @@ export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: n
   return from < to ? fraction : 1 - fraction
 }
 
-/** The share of a way that is under one of its ends, which reaches so far. */
+/** Returns the fraction of a link that is hidden by a disc of `radius` at one end, capped at 0.4. */
 export const coveredLinkFraction = (radius: number, length: number): number => Math.min(0.4, radius / length)
 
-/** A part of the stage that has words in it. */
 interface Box {
   readonly left: number
   readonly right: number
@@ -48,7 +57,7 @@ interface Box {
   readonly bottom: number
 }
 
-/** What a server's log and its words take below its disc. */
+/** Returns the bounding box of the log and label below a server. */
 const labelBox = ({ x, y }: StagePoint, half: number, size: number, scale: number): Box => ({
   left: x - half * size * scale,
   right: x + half * size * scale,
@@ -57,11 +66,14 @@ const labelBox = ({ x, y }: StagePoint, half: number, size: number, scale: numbe
 })
 
 const MIDDLE = 0.5
-/** Further from the middle than this share of the free way, messages would be much faster on one side of the mark. */
+/**
+ * As a fraction of the visible link. Farther from the middle, messages would move much faster on one side of
+ * the mark.
+ */
 const MAX_OFFSET = 0.22
 const SEARCH_STEP = 0.01
 
-/** The place nearest to the middle of the link that is clear of words; `null` if there is none. */
+/** Returns the position closest to the link's middle that overlaps no label, or `null` if there is none. */
 function findClearPosition(
   a: StagePoint,
   b: StagePoint,
@@ -80,7 +92,7 @@ function findClearPosition(
   return null
 }
 
-/** The mark is a line across the link: some of its points stand for the whole. */
+/** Returns five points along a cut mark, for overlap tests. */
 export function sampleCutMarkPoints(
   a: StagePoint,
   b: StagePoint,

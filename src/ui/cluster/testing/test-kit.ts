@@ -1,7 +1,7 @@
 import { logIndex, NEVER } from '../../../core/base/ids.ts'
 import type { LeaderStateFrame } from '../../../engine/protocol/protocol.ts'
 
-/** A leader that has nothing to do but to lead. */
+/** Test fixture: a leader with no transfer, membership change, pending read, lease or batch. */
 export const IDLE_LEADER_STATE: LeaderStateFrame = {
   transfer: null,
   change: null,

@@ -11,14 +11,14 @@ import './broken-marks.css'
 
 interface ViolationMarkersProps {
   readonly height: number
-  /** As many as servers ever come; `null` before that is known. */
+  /** Lane count, including servers that join later; `null` until known. */
   readonly lanes: number | null
   readonly presenting: boolean
 }
 
 const NO_NOTES: readonly CheckerNote[] = []
 
-/** Where promises were broken: a line over the lanes, and a ring on the lane of each server that is to blame. */
+/** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
 export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
   const run = useRun()
   const servers = useCalm((state) => lanes ?? state.frame?.servers.length ?? 0)

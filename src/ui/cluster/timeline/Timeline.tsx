@@ -20,16 +20,18 @@ import { computeTimelineLayout, serverLaneY } from './layout.ts'
 import { TimelineController } from './scene.ts'
 import './Timeline.css'
 
-/** How far Page Up and Page Down go, in µs. */
 const PAGE_STEP_MICROS = 100_000
 
 interface Props {
   readonly label?: string
-  /** What else stands on the picture. */
+  /** Overlays drawn on the plot. */
   readonly children?: ReactNode
 }
 
-/** The space-time diagram: a lane per server, messages between them, and a playhead to pull through time. */
+/**
+ * The space-time diagram of the current run: a lane per server, messages between the lanes, and a draggable
+ * playhead.
+ */
 export function Timeline({ label = 'Timeline', children }: Props) {
   const [height, setHeight] = useState(190)
   const [servers, setServers] = useState<number | null>(null)
@@ -52,10 +54,9 @@ export function Timeline({ label = 'Timeline', children }: Props) {
   )
 }
 
-/** The least of a run that is shown as a whole, in µs. */
 const MIN_FIT_MICROS = 500_000
 
-/** An audience sees the whole run, with all that is planned for it. */
+/** In presentation mode, zooms to fit the whole run, including future interventions and tour steps. */
 function useFitWholeRun(presenting: boolean): void {
   const run = useRun()
   useEffect(() => {
@@ -70,7 +71,6 @@ function useFitWholeRun(presenting: boolean): void {
 interface PlotProps {
   readonly onHeight: (height: number) => void
   readonly onServers: (servers: number) => void
-  /** What stands on the picture. */
   readonly children: ReactNode
 }
 
@@ -121,7 +121,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
 
 interface LaneNamesProps {
   readonly height: number
-  /** As many as servers ever come; `null` before that is known. */
+  /** Lane count, including servers that join later; `null` until known. */
   readonly lanes: number | null
   readonly presenting: boolean
 }

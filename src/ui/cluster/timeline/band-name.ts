@@ -5,18 +5,22 @@ import type { TimelineLayout } from './layout.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 import { type TimelineViewport, timeToViewportX } from './view.ts'
 
-/** From the beginning of a term's part of the band to its name. */
+/** The gap between the start of a term's segment on the timeline and its label. */
 export const TERM_LABEL_INSET_PX = 7
 
+/** Returns the canvas font for labels in a term band that is `bandHeight` CSS pixels high. */
 export const termLabelFont = (bandHeight: number, palette: TimelinePalette): string =>
   `650 ${bandHeight - 3.5}px ${palette['font-ui']}`
 
-/** Any name fits into so many heights of the band. */
+/** No label is wider than this multiple of the band's height. */
 const MAX_LABEL_ASPECT_RATIO = 16
 
 const fullLabel = (term: number): string => (term === 0 ? 'no term yet' : `term ${term}`)
 
-/** The name of a term as far as there is room. */
+/**
+ * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
+ * string.
+ */
 export function fitTermLabel(context: Pen, term: number, maxWidth: number): string {
   const name = fullLabel(term)
   if (context.measureText(name).width <= maxWidth) return name
@@ -28,11 +32,11 @@ interface Times {
   readonly known: number
 }
 
-/** The name of the term that holds at the left edge, if it began before: it stays in view as long as the term does. */
+/** Keeps a term's label at the timeline's left edge after the start of that term has scrolled out of view. */
 export class StickyTermLabel {
   private readonly element: HTMLElement
   private readonly measureContext: Pen
-  /** What it was last made from. */
+  /** Used to skip redundant DOM updates. */
   private lastInputs: readonly unknown[] = []
 
   constructor(element: HTMLElement, measuring: Pen) {
@@ -76,7 +80,7 @@ export class StickyTermLabel {
     const termStart = termStarts[i]
     if (termStart === undefined || termStart.at >= view.start) return null
     const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, known)) - 1.5
-    // This saves measuring in most frames.
+    // Avoids measuring text in most frames.
     if (end > MAX_LABEL_ASPECT_RATIO * bandHeight)
       return { text: fullLabel(termStart.term), term: termStart.term }
     this.measureContext.font = termLabelFont(bandHeight, palette)

@@ -1,35 +1,37 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 
-/** The part of time that the timeline shows, and how it keeps up with the playhead. */
-
-/** µs per CSS pixel: from single events to half a minute on a desk's screen. */
+/** Zoom ranges from single events to about 30 seconds across a desktop screen. */
 const MIN_MICROS_PER_PIXEL = 10
 const MAX_MICROS_PER_PIXEL = 20_000
 const ZOOM_STEP = 1.5
-/** Where the playhead stands while it is followed, as a share of the width. */
+/** The playhead's position while it is followed, as a fraction of the width. */
 const PLAYHEAD_ANCHOR = 0.8
-/** How far a paused playhead may go towards an edge before the window moves. */
+/** The view moves once a paused playhead is within this fraction of the width from the right edge. */
 const EDGE_MARGIN = 0.04
-/** How fast the window glides to where it should be: what is left of the way after each ms. */
+/** The fraction of the distance to the target that remains after each millisecond. */
 const EASING_PER_MS = 0.992
-/** A way longer than so many windows is not glided but cut. */
+/** Moves longer than this many viewport widths jump instead of easing. */
 const MAX_EASED_WIDTHS = 1.5
-/** Pixels left free before the start of the run, so that a playhead there can be seen and held. */
+/** Space before time zero, so that the playhead is visible and draggable there. */
 const LEFT_PADDING_PX = 12
 
+/**
+ * Holds the timeline's pan and zoom, and scrolls to follow the playhead. Times are in simulated µs, positions
+ * in CSS pixels.
+ */
 export class TimelineCamera {
   /** The time at the left edge, in µs. */
   start = -LEFT_PADDING_PX * 1600
   perPixel = 1600
   width = 1000
-  /** Whether the window keeps up with the playhead. */
+  /** Whether the view scrolls to follow the playhead. */
   following = true
-  /** While the viewer holds the playhead, the window does not move by itself. */
+  /** Suspends following while the user drags the playhead. */
   isScrubbing = false
-  /** The window grows with the run instead of following it; this is the zoom to go back to. */
+  /** The zoom to restore when auto-fit ends; `null` outside auto-fit. */
   private savedZoom: number | null = null
   private isMeasured = false
-  /** What was to fit before the width was known: a story may be loaded sooner than the timeline. */
+  /** A `fit` requested before the width was known, since a scenario can load before the timeline mounts. */
   private pendingFit: number | null = null
   private lastNow = 0
   private isEasing = false
@@ -56,7 +58,10 @@ export class TimelineCamera {
     if (this.pendingFit !== null) this.fit(this.pendingFit)
   }
 
-  /** Looks elsewhere, no further than just past `latest`; the playhead is no longer followed. */
+  /**
+   * Pans by `pixels`, keeping time `latest` from scrolling off to the left. Stops following unless the user
+   * is scrubbing.
+   */
   pan(pixels: number, latest: number): void {
     const maxStart = Math.max(this.earliest, latest - this.span / 3)
     const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.perPixel))
@@ -78,7 +83,7 @@ export class TimelineCamera {
     return by === 1 ? this.perPixel > MIN_MICROS_PER_PIXEL : this.perPixel < MAX_MICROS_PER_PIXEL
   }
 
-  /** Shows `factor` times as much detail; what is at `x` stays there. */
+  /** Zooms in by `factor`, keeping the time at `x` fixed. */
   zoom(factor: number, x: number): void {
     const fixed = this.timeAt(x)
     this.perPixel = Math.min(MAX_MICROS_PER_PIXEL, Math.max(MIN_MICROS_PER_PIXEL, this.perPixel / factor))
@@ -86,7 +91,7 @@ export class TimelineCamera {
     this.notify()
   }
 
-  /** Shows a run from its start to a moment that is to be seen coming. */
+  /** Zooms to show the run from its start to a little past time `until`. */
   fit(until: number): void {
     if (!this.isMeasured) this.pendingFit = until
     const { start, perPixel } = this
@@ -98,14 +103,14 @@ export class TimelineCamera {
     if (this.start !== start || this.perPixel !== perPixel) this.notify()
   }
 
-  /** From now on the whole run stays in view: first up to a moment, and further whenever it gets there. */
+  /** Fits the run up to time `until`, then zooms out whenever the playhead nears the right edge. */
   startAutoFit(until: number): void {
-    // Two timelines on one clock ask for the same.
+    // Side-by-side timelines both call this. Save the zoom only once.
     this.savedZoom ??= this.perPixel
     this.fit(until)
   }
 
-  /** Follows the playhead again, as near as before. */
+  /** Restores the zoom from before `startAutoFit`. */
   stopAutoFit(): void {
     this.perPixel = this.savedZoom ?? this.perPixel
     this.savedZoom = null
@@ -113,22 +118,23 @@ export class TimelineCamera {
     this.notify()
   }
 
-  /** One step nearer (+1) or further (−1), around the playhead if it is in view. */
+  /** Zooms one step in (+1) or out (−1), around the playhead if it is visible. */
   zoomStep(by: 1 | -1): void {
     const x = this.xOf(this.lastNow)
     this.zoom(ZOOM_STEP ** by, x >= 0 && x <= this.width ? x : this.width / 2)
   }
 
   /**
-   * Called for each animation frame. While playing the playhead stands at its home, and wherever the window is off
-   * that it glides there; a paused playhead only has to be in view. Without motion (`calm`) the window turns pages.
+   * Updates the view for an animation frame, `elapsed` wall-clock ms after the last. During playback it eases
+   * the playhead to its anchor; while paused it only keeps it visible. With reduced motion it scrolls a page
+   * at a time.
    */
   advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
     const moved = now - this.lastNow
     const before = this.lastNow
     this.lastNow = now
     if (this.isScrubbing) return
-    // After a step or a jump, the viewer wants to see the new moment.
+    // A step or seek resumes following.
     if (!this.following && !playing && moved !== 0) this.follow(true)
     if (!this.following) return
     const x = this.xOf(now) / this.width
@@ -142,7 +148,7 @@ export class TimelineCamera {
     }
     if (!playing && (x > 1 - EDGE_MARGIN || this.xOf(now) < 0)) this.isEasing = true
     if (!playing && !this.isEasing) return
-    // The window moves along with a playhead that runs; one that has leapt is caught up with.
+    // Track continuous playback exactly, but ease after a jump.
     const runs = playing && moved >= 0 && moved < this.span / 8
     const off = this.start - this.startFor(runs ? before : now, PLAYHEAD_ANCHOR)
     const left = Math.abs(off) > MAX_EASED_WIDTHS * this.span ? 0 : off * EASING_PER_MS ** elapsed
@@ -170,8 +176,10 @@ export class TimelineCamera {
   }
 }
 
-/** The one timeline's camera: its zoom outlives the view, and the transport's buttons reach it. */
+/** The camera shared by all timelines and the zoom buttons. It keeps its zoom when a timeline unmounts. */
 export const timelineCamera = new TimelineCamera()
 
+/** Zooms the timeline in by one step. */
 export const zoomTimelineIn = (): void => timelineCamera.zoomStep(1)
+/** Zooms the timeline out by one step. */
 export const zoomTimelineOut = (): void => timelineCamera.zoomStep(-1)

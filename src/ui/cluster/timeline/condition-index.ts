@@ -13,45 +13,51 @@ export type LaneIconKind =
   | 'storageLost'
   | 'stale'
 
-/** Something on a server's lane that is worth a mark of its own. */
+/**
+ * An icon on a server's timeline lane, for an event such as a snapshot or a configuration change. `at` is in
+ * µs.
+ */
 export interface LaneIcon {
   readonly at: number
   readonly server: number
   readonly kind: LaneIconKind
 }
 
-/** From `at` on, this is the highest term in the cluster. */
+/** The time (µs) at which `term` became the highest term in the cluster. */
 export interface TermStart {
   readonly at: number
   readonly term: number
 }
 
-/** What is needed to draw the lanes and the band of a stretch of time. */
+/** The data needed to draw the server lanes and the term band for a time range. */
 export interface TimelineLaneSlice {
-  /** The conditions by server id − 1, each list in the order of time. */
+  /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TermStart[]
   readonly signs: readonly LaneIcon[]
 }
 
-/** The conditions of each server in order, and the highest term so far, kept up with the growing record. */
+/** Incrementally indexes a run's status changes by server, and tracks when each term started. */
 export class ServerStatusIndex {
   readonly termStarts: TermStart[] = []
   private readonly lanes: ServerStatusChange[][] = []
   private count = 0
   private last: ServerStatusChange | undefined
 
-  /** How many servers there ever are, as far as is known: a lane is there before its server comes. */
+  /** The highest server ID recorded, including servers that join after the playhead. */
   get servers(): number {
     return Math.max(0, this.lanes.length - 1)
   }
 
-  /** The conditions of one server in the order of time. */
+  /** Returns one server's status changes in chronological order. */
   forServer(server: number): readonly ServerStatusChange[] {
     return this.lanes[server] ?? NO_CHANGES
   }
 
-  /** All that shows from one time to another, with what holds at the first and what ends the last. */
+  /**
+   * Returns the changes between two times (µs), plus the one in effect at `from` and the first one after
+   * `to`.
+   */
   within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'signs'> {
     const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
       list.slice(findIndexAtTime(list, from), findIndexAtTime(list, to) + 2)
@@ -59,9 +65,9 @@ export class ServerStatusIndex {
     return { lanes, termStarts: cut(this.termStarts) }
   }
 
-  /** Takes in what is new. Returns from when on something is different now: Infinity if nothing is. */
+  /** Indexes new records. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
   update(changes: readonly ServerStatusChange[]): number {
-    // Records are only ever cut off at the end: if the last one seen still stands, so do all before it.
+    // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
     const wasTruncated = changes[this.count - 1] !== this.last
     if (wasTruncated) this.clear()
     const changedFrom = wasTruncated ? 0 : (changes[this.count]?.at ?? Infinity)
@@ -90,7 +96,7 @@ export class ServerStatusIndex {
 
 const NO_CHANGES: readonly ServerStatusChange[] = []
 
-/** Where to begin in a list ordered by time so as to cover all from `time` on: the last one at or before it. */
+/** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
 export function findIndexAtTime(list: readonly { readonly at: number }[], time: number): number {
   return Math.max(0, countWhile(list, ({ at }) => at <= time) - 1)
 }

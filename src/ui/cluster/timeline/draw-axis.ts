@@ -5,10 +5,10 @@ import { TIMELINE_FONT_SIZE_PX, type TimelineLayout } from './layout.ts'
 import type { TimelinePalette } from './palette.ts'
 import type { TimelineViewport } from './view.ts'
 
-/** How far apart the numbers on the axis want to be, in pixels; where they are larger, farther. */
+/** The preferred tick spacing at the default font size. */
 const TICK_SPACING_PX = 110
 
-/** The times that the axis names, in µs: round numbers, as many as there is room for. */
+/** Returns round tick times (µs) within the viewport, roughly `spacing` pixels apart. */
 export function computeAxisTicks(
   { start, perPixel, width }: TimelineViewport,
   spacing: number = TICK_SPACING_PX,
@@ -17,6 +17,7 @@ export function computeAxisTicks(
   return range(Math.max(0, Math.ceil(start / step)) * step, start + width * perPixel + 1, step)
 }
 
+/** Draws the timeline's ticks and millisecond labels. Does nothing if the layout has no axis. */
 export function drawTimeAxis(
   context: Pen,
   layout: TimelineLayout,

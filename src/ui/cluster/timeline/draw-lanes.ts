@@ -6,7 +6,10 @@ import { serverLaneY, type TimelineLayout } from './layout.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 import { type TimelineViewport, timeToViewportX } from './view.ts'
 
-/** One lane per server: its role and term through time. The last ones hold on, known or not. */
+/**
+ * Draws each server's role, term and state over time. The last status extends to the right edge, so the
+ * caller must clip it.
+ */
 export function drawServerLanes(
   context: Pen,
   { lanes }: TimelineLaneSlice,
@@ -22,7 +25,7 @@ export function drawServerLanes(
       const x1 = Math.max(timeToViewportX(view, status.at), -10)
       if (x1 > view.width) break
       const x2 = Math.min(timeToViewportX(view, list[i + 1]?.at ?? Infinity), view.width + 10)
-      // Dashes go on from tile to tile.
+      // Keeps the dash pattern continuous across tiles.
       context.lineDashOffset = x1 - timeToViewportX(view, status.at)
       if (x2 > x1) drawStatusSegment(context, status, x1, x2, y, palette)
     }
@@ -31,7 +34,7 @@ export function drawServerLanes(
   context.setLineDash([])
 }
 
-/** A thin line for each lane, known or not. */
+/** Draws a thin, full-width guide line for each server's lane. */
 export function drawLaneGuides(
   context: Pen,
   layout: TimelineLayout,
@@ -62,7 +65,7 @@ function drawStatusSegment(
   }
   if (role === 'leader') drawLeader(context, x1, x2, y, timelineTermColor(palette, term), state === 'paused')
   else if (role !== 'follower') {
-    // A pre-candidate asks only: finer than a candidate.
+    // Pre-candidates get finer dashes than candidates.
     const [dash, width] = role === 'candidate' ? ([[5, 3], 4] as const) : ([[1.5, 3.5], 3] as const)
     context.setLineDash([...dash])
     drawHorizontalLine(context, x1, x2, y, timelineTermColor(palette, term), width)
@@ -71,7 +74,7 @@ function drawStatusSegment(
   if (state === 'paused') drawPaused(context, x1, x2, y, palette)
 }
 
-/** Like a bar between rounded ends; a short reign is a dot. */
+/** Draws a rounded bar, which shrinks to a dot for a brief leadership. */
 function drawLeader(context: Pen, x1: number, x2: number, y: number, color: string, faint: boolean): void {
   context.globalAlpha = faint ? 0.35 : 1
   context.fillStyle = color
@@ -81,7 +84,7 @@ function drawLeader(context: Pen, x1: number, x2: number, y: number, color: stri
   context.globalAlpha = 1
 }
 
-/** Two thin rails, and the sign for a pause where it begins. */
+/** Draws a double line that starts with a pause symbol. */
 function drawPaused(context: Pen, x1: number, x2: number, y: number, palette: TimelinePalette): void {
   drawHorizontalLine(context, x1, x2, y - 2, palette.warn, 1)
   drawHorizontalLine(context, x1, x2, y + 2, palette.warn, 1)
@@ -109,7 +112,7 @@ function drawHorizontalLine(
   context.stroke()
 }
 
-/** The band under the lanes: the highest term so far, named where it begins. */
+/** Draws the colored band below the lanes that shows the cluster's highest term over time. */
 export function drawTermBand(
   context: Pen,
   { termStarts }: TimelineLaneSlice,

@@ -4,9 +4,9 @@ import { INTERVENTION_LABEL_INSET_PX, type InterventionMark, interventionLabelFo
 import type { TimelinePalette } from './palette.ts'
 import type { TimelineViewport } from './view.ts'
 
-/** The width of the ground on which a label stands. */
 const LABEL_HALO_PX = 4
 
+/** Draws a dashed vertical line and a label for each intervention mark in the viewport. */
 export function drawInterventionMarks(
   context: Pen,
   marks: readonly InterventionMark[],
@@ -37,7 +37,7 @@ export function drawInterventionMarks(
     context.stroke()
   }
   context.setLineDash([])
-  // A label stands on a ground of its own: the lines of others pass behind it.
+  // A halo in the background color keeps labels readable where lines cross them.
   context.strokeStyle = palette.surface
   context.lineWidth = LABEL_HALO_PX
   context.lineJoin = 'round'

@@ -13,7 +13,7 @@ interface Stroke {
   readonly color: keyof TimelinePalette
   readonly width: number
   readonly alpha: number
-  /** Refusals, votes and questions differ in their strokes too, not in colour alone. */
+  /** Distinguishes refusals, votes and pre-votes without relying on color. */
   readonly dash: readonly number[]
 }
 
@@ -31,14 +31,14 @@ const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
   refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
 }
 
-/** The order of a line's numbers. */
+/** Field offsets within a packed line. */
 const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
 
 const CROSS_RADIUS_PX = 3
-/** Where lanes stand as near as this, lines are drawn finer. */
+/** Lines are thinner when lanes are closer than this. */
 const TIGHT_LANE_GAP_PX = 15
 
-/** Draws messages as slanted lines; a lost one ends in a cross where it is lost. */
+/** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
 export function drawMessageLines(
   context: Pen,
   lines: PackedMessageLines,
@@ -54,7 +54,7 @@ export function drawMessageLines(
   for (const [i, style] of MESSAGE_LINE_STYLES.entries()) {
     const { color, width, alpha, dash } = STROKES[style]
     for (const [candidate, own] of byStyle.get(i) ?? []) {
-      // A vote has the colour of its candidate, so that a split vote can be seen.
+      // Votes use their candidate's color, which makes split votes visible.
       context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
@@ -76,7 +76,7 @@ interface Segment {
   readonly y2: number
 }
 
-/** `starts` says where each line's numbers begin. An object for each line would be half of the painter's garbage. */
+/** `starts` holds offsets into `lines`, which avoids allocating an object per line. */
 function strokeLines(context: Pen, lines: PackedMessageLines, starts: readonly number[]): void {
   context.beginPath()
   for (const i of starts) {
@@ -100,7 +100,7 @@ function strokeCrosses(context: Pen, lines: PackedMessageLines, starts: readonly
   context.stroke()
 }
 
-/** Draws one message once more, so that it stands out. */
+/** Draws over a hovered or selected message's line in the accent color. */
 export function drawHighlightedLine(
   context: Pen,
   line: Segment,

@@ -2,11 +2,11 @@ import type { Pen } from '../../canvas/painting.ts'
 import type { TimelineLayout } from './layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
-/** How much of what is yet to come the veil hides. */
+/** The opacity of the overlay that dims the timeline to the right of the playhead. */
 export const FUTURE_OVERLAY_OPACITY = 0.55
 const KNOB_SIZE_PX = 12
 
-/** The present at `x`, and a veil from there to the right edge at `width`. */
+/** Draws the playhead at `x` and dims the timeline from there to `width`, both in CSS pixels. */
 export function drawPlayhead(
   context: Pen,
   x: number,
@@ -18,7 +18,7 @@ export function drawPlayhead(
   const [labels] = labelRows
   context.fillStyle = palette.surface
   context.globalAlpha = FUTURE_OVERLAY_OPACITY
-  // The labels between lanes and band stay clear: they are read across the playhead.
+  // Leave the intervention labels undimmed, since they can straddle the playhead.
   context.fillRect(x, 0, width - x, labels === undefined ? bandTop : labels - fontSize - 1)
   context.fillRect(x, bandTop, width - x, bandHeight)
   context.globalAlpha = 1

@@ -10,7 +10,7 @@ const RING = 'M4.2 0A4.2 4.2 0 1 1 4.2-.01z'
 const CROWN = 'M-5 4-6-4-2.5-.5 0-5.5 2.5-.5 6-4 5 4z'
 const CROSS = 'M-2-2 2 2M2-2-2 2'
 
-/** The outline of each, and what is in it: a block, a ring, a crown, a sign of warning. */
+/** SVG path data for each icon. */
 const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside: string]>> = {
   snapshot: ['M-4.2-4.2h8.4v8.4h-8.4z', 'M-2-1.2h4M-2 1.6h4'],
   configuration: [RING, 'M1 0A1 1 0 1 1 1-.01z'],
@@ -23,10 +23,9 @@ const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside:
   stale: ['M0-6 6 4.6H-6z', 'M0-2.4V.9M0 2.1v1'],
 }
 
-/** How far a sign reaches from its moment, and how far apart ticks for writes stand at least. */
 const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
 
-/** What happened on the lanes. Of writes there can be very many: they are told by quiet ticks below. */
+/** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
 export function drawLaneIcons(
   context: Pen,
   icons: readonly LaneIcon[],

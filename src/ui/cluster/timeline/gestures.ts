@@ -1,9 +1,8 @@
-/** What the viewer's hands ask of the timeline; places are in CSS pixels from its upper left corner. */
+/** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
 export interface TimelineGestureHandlers {
   hover(x: number, y: number): void
   leave(): void
   click(x: number, y: number): void
-  /** The playhead is held, pulled along, and let go. */
   hold(): void
   pull(x: number): void
   letGo(): void
@@ -11,12 +10,12 @@ export interface TimelineGestureHandlers {
   zoom(factor: number, x: number): void
 }
 
-/** A pointer that moves less far than this has clicked. */
+/** A drag shorter than this is a click. */
 const DRAG_THRESHOLD_PX = 4
 const WHEEL_ZOOM = 0.008
-/** One notch of a wheel counts as no more than this many pixels; a touchpad's pinch comes in smaller steps. */
+/** Limits the zoom per mouse wheel notch. Touchpad pinches send smaller deltas. */
 const MAX_WHEEL_DELTA_PX = 50
-/** A wheel that counts in lines rather than pixels. */
+/** Pixels per line, for wheel events in `DOM_DELTA_LINE` mode. */
 const WHEEL_LINE_PX = 16
 
 interface Point {
@@ -24,7 +23,10 @@ interface Point {
   readonly y: number
 }
 
-/** Listens to pointers and wheel on an element. Returns how to stop. */
+/**
+ * Recognizes hover, click, drag, pinch and wheel gestures on `element`. Returns a function that removes the
+ * listeners.
+ */
 export function attachTimelineGestures(element: HTMLElement, handlers: TimelineGestureHandlers): () => void {
   const pointers = new Map<number, Point>()
   let pressedAt: Point | null = null
@@ -60,7 +62,7 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     }
     if (isDragging) handlers.pull(point.x)
   }
-  /** The point between two fingers stays between them; their distance is the zoom. */
+  /** Zooms by the change in finger distance, anchored at their midpoint. */
   const pinch = (id: number, old: Point, point: Point) => {
     const other = [...pointers].find(([key]) => key !== id)?.[1]
     if (other === undefined) return

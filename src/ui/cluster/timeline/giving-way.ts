@@ -1,23 +1,22 @@
-/** A frame that takes longer is late, unless the screen is that slow. */
+/** A longer frame counts as late, unless the display's refresh interval is that long. */
 const LATE_FRAME_MS = 25
-/** A late frame or two may have any cause. Three within this time show a machine that does not keep up. */
+/** Three late frames within this time start the throttling. */
 const DETECTION_WINDOW_MS = 2000
-/** So long after that, the timeline tries every frame again. */
 const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50
 
 /**
- * Without a graphics card, a timeline that scrolls doubles the cost of a frame. Where frames come late it gives way to the
- * stage: it moves 20 times a second, so that the messages can still glide.
+ * Limits the timeline to 20 fps when frames are late, so that the stage stays smooth. Without a GPU, a
+ * scrolling timeline doubles the cost of a frame.
  */
 export class AdaptiveFrameThrottle {
   private last = -Infinity
   private shortest = Infinity
-  /** When the last two late frames came. */
+  /** Timestamps of the last two late frames. */
   private lateAt: readonly [number, number] = [-Infinity, -Infinity]
   private until = -Infinity
 
-  /** Told of each frame of play, with its time in ms. Whether the timeline should leave this one out. */
+  /** Whether to skip the frame with timestamp `time` (ms). Must be called on every frame during playback. */
   shouldSkip(time: number): boolean {
     const before = this.last
     const gap = time - before
@@ -28,7 +27,7 @@ export class AdaptiveFrameThrottle {
       if (time - this.lateAt[0] < DETECTION_WINDOW_MS) this.until = time + THROTTLE_DURATION_MS
       this.lateAt = [this.lateAt[1], time]
     }
-    // By the clock, so that two timelines take the same frames.
+    // Aligned to the clock, so that side-by-side timelines skip the same frames.
     return (
       time < this.until &&
       Math.floor(time / THROTTLED_INTERVAL_MS) === Math.floor(before / THROTTLED_INTERVAL_MS)

@@ -1,16 +1,16 @@
-/** A label that wants to stand at `x`. */
+/** The horizontal extent of a label, in pixels. */
 export interface LabelExtent {
   readonly x: number
   readonly width: number
-  /** It gives way to those of a lower rank. */
+  /** Lower ranks are placed first. */
   readonly rank: number
 }
 
 const LABEL_GAP_PX = 6
 
 /**
- * Finds each label a row in which it overlaps no other: the lowest with room, or −1 for none. Wishes come in the
- * order of x. Only distances count, so nothing changes rows while the labels scroll by.
+ * Returns for each label the bottommost row in which it overlaps no other, or −1 if it fits in none. `labels`
+ * must be sorted by `x`. The result does not depend on the scroll position.
  */
 export function assignLabelRows(labels: readonly LabelExtent[], rows: number): number[] {
   const taken: LabelExtent[][] = Array.from({ length: rows }, () => [])

@@ -1,32 +1,32 @@
-/** Where things stand between the timeline's upper and lower edge, in CSS pixels. */
+/** The vertical layout of the timeline, in CSS pixels. */
 export interface TimelineLayout {
-  /** The first lane, and the distance from lane to lane. */
+  /** The y coordinate of the first lane. Further lanes are `gap` apart. */
   readonly top: number
   readonly gap: number
   readonly servers: number
-  /** The bottom line of each row of labels of interventions. */
+  /** The baseline of each row of intervention labels. */
   readonly labelRows: readonly number[]
   readonly bandTop: number
   readonly bandHeight: number
-  /** The bottom line of the axis' numbers; `null` if there are none. */
+  /** The baseline of the axis labels, or `null` if there is no axis. */
   readonly axis: number | null
-  /** The size of labels and numbers. */
   readonly fontSize: number
 }
 
 const MAX_LANE_GAP_PX = 30
-/** Below this height one row of labels has to do. */
+/** Below this height, there is only one row of labels. */
 const COMPACT_HEIGHT_PX = 170
-/** The height that is enlarged for a projector, as Timeline.css has it for a small one. */
+/** The minimum height in presentation mode. Must match Timeline.css. */
 const PRESENTATION_BASE_HEIGHT_PX = 150
-/** The usual size of labels and numbers. */
+/** The font size of timeline labels, outside presentation mode. */
 export const TIMELINE_FONT_SIZE_PX = 10.5
 
+/** Lays out the lanes, labels, term band and axis of a timeline that is `height` CSS pixels high. */
 export function computeTimelineLayout(height: number, servers: number, presenting = false): TimelineLayout {
   return presenting ? presentationLayout(height, servers) : defaultLayout(height, servers)
 }
 
-/** For a projector there are lanes and terms, in words that the back row can read, and no smaller print. */
+/** Only the lanes and the term band, with large text. */
 function presentationLayout(height: number, servers: number): TimelineLayout {
   const fontSize = (20 * height) / PRESENTATION_BASE_HEIGHT_PX
   const bandHeight = 1.2 * fontSize
@@ -46,7 +46,7 @@ function defaultLayout(height: number, servers: number): TimelineLayout {
   const top = low ? 15 : 18
   const bottom = (labelRows[0] ?? bandTop) - 18
   const gap = servers > 1 ? Math.min(MAX_LANE_GAP_PX, (bottom - top) / (servers - 1)) : 0
-  // A cluster too small to fill the room stands in its middle.
+  // Center the lanes if they do not fill the height.
   const free = Math.max(0, bottom - top - gap * (servers - 1))
   return {
     top: top + free / 2,
@@ -60,8 +60,9 @@ function defaultLayout(height: number, servers: number): TimelineLayout {
   }
 }
 
-/** The height of a server's lane. */
+/** Returns the y coordinate of a server's timeline lane, in CSS pixels. */
 export const serverLaneY = ({ top, gap }: TimelineLayout, server: number): number => top + (server - 1) * gap
 
+/** Whether two layouts put the lanes and the term band at the same positions. */
 export const isSameTimelineLayout = (a: TimelineLayout, b: TimelineLayout): boolean =>
   a.top === b.top && a.gap === b.gap && a.servers === b.servers && a.bandTop === b.bandTop

@@ -7,7 +7,10 @@ import { INTERVENTION_LABEL_INSET_PX, type InterventionMark, interventionLabelFo
 import type { TimelinePalette } from './palette.ts'
 import type { TimelineViewport } from './view.ts'
 
-/** The marks of a script at a zoom. Those that share a moment share a label. */
+/**
+ * Builds the timeline marks for a script at a zoom of `perPixel` µs per pixel. Simultaneous interventions
+ * share one mark.
+ */
 export function layOutInterventionMarks(
   context: Pen,
   script: readonly ScriptItem[],
@@ -38,11 +41,11 @@ export function layOutInterventionMarks(
 
 const COMMAND_RANK = 2
 
-/** What Raft assumes never to happen is told first, clients' commands last. */
+/** Label priority: storage loss first, client commands last. */
 const rankOf = ({ kind }: Intervention): number =>
   kind === 'RestartWithout' ? 0 : kind === 'Command' ? COMMAND_RANK : 1
 
-/** The intervention whose label or line is at a point. */
+/** Returns the mark whose label is at (x, y) in CSS pixels, or `null`. */
 export function findInterventionMarkAt(
   marks: readonly InterventionMark[],
   layout: TimelineLayout,

@@ -3,7 +3,7 @@ import type { MessageRecord } from '../../../core/simulation/columns.ts'
 
 const BLOCK_SIZE = 64
 
-/** The growing records that are indexed: messages in the order of sending, the oldest of which may be forgotten. */
+/** Message records in send order, with counters that reveal rewrites and the eviction of old records. */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   readonly rewrites: number
@@ -11,18 +11,18 @@ export interface MessageRecordSource {
 }
 
 /**
- * Finds the messages of a stretch of time among very many, however long some of them are on their way, and tells
- * what has changed since it last looked.
+ * Indexes messages by the interval in which they are in flight, for fast time range queries and change
+ * detection.
  */
 export class MessageIntervalIndex {
-  /** The records as they were last seen: one that has changed is another object. */
+  /** The records as of the last update. Changes are detected by object identity. */
   private readonly seen: MessageRecord[] = []
-  /** The latest end among the messages of each block. */
+  /** The latest end time in each block of messages. */
   private readonly ends: number[] = []
   private rewrites = 0
   private forgotten = 0
 
-  /** Takes in what is new, and calls `touch` for each stretch of time in which something looks different now. */
+  /** Syncs with the records, and calls `invalidate` with each time range (µs) that needs redrawing. */
   update(
     { messages, rewrites, forgotten }: MessageRecordSource,
     invalidate: (from: number, to: number) => void,
@@ -49,7 +49,7 @@ export class MessageIntervalIndex {
     if (messages.length > 0) this.updateBlockEnd(this.ends.length - 1)
   }
 
-  /** Calls `visit` for every message that is on its way at some time from `from` to `to`. */
+  /** Calls `visit` for every message that is in flight at some time between `from` and `to` (µs). */
   forEachBetween(from: number, to: number, visit: (record: MessageRecord) => void): void {
     const last = this.countSentBy(to)
     for (let block = 0; block * BLOCK_SIZE < last; block++) {
@@ -62,7 +62,6 @@ export class MessageIntervalIndex {
     }
   }
 
-  /** How many messages are sent by a time. */
   countSentBy(time: number): number {
     return countWhile(this.seen, ({ sentAt }) => sentAt <= time)
   }

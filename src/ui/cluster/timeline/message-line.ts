@@ -2,7 +2,9 @@ import { isServer } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import { serverLaneY, type TimelineLayout } from './layout.ts'
 
-/** A message as a line on the plane of times and lanes: from (t1, y1) to (t2, y2). */
+/**
+ * A message's line on the timeline, from (t1, y1) to (t2, y2). Times are in µs, y coordinates in CSS pixels.
+ */
 export interface TimelineMessageLine {
   readonly t1: number
   readonly y1: number
@@ -11,12 +13,13 @@ export interface TimelineMessageLine {
 }
 
 const PARTS_PER_MILLION = 1_000_000
-/** Clients have no lane: their messages come in from above a lane, and go out there, so far. */
+/** Clients have no lane, so their messages are drawn as stubs of this height above the server's lane. */
 const CLIENT_STUB_PX = 10
 
+/** Returns a message's line from the sender's lane to the receiver's, or to the point where it was lost. */
 export function computeMessageLine(record: MessageRecord, layout: TimelineLayout): TimelineMessageLine {
   const { from, to, sentAt, endsAt, place, unseen } = record
-  // What is never over is drawn as far as it has come.
+  // A message without an end time is drawn at its send time.
   const t2 = Number.isFinite(endsAt) ? endsAt : sentAt
   if (!isServer(from)) {
     const y = serverLaneY(layout, to)
@@ -27,16 +30,19 @@ export function computeMessageLine(record: MessageRecord, layout: TimelineLayout
   if (!isServer(to))
     return { t1: sentAt, y1, t2: sentAt + (t2 - sentAt) * stubFraction(layout), y2: y1 - CLIENT_STUB_PX }
   const dy = serverLaneY(layout, to) - y1
-  // Where no line of a trace shows that it was sent, only its arrival is known.
+  // If an imported trace records only the arrival, draw only the second half.
   const begin = unseen === 'sending' ? dy / 2 : 0
   return { t1: sentAt, y1: y1 + begin, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
 }
 
-/** The part of a client's message that its stub stands for, so that it slants as others do. */
+/** The fraction of a client message's duration that its stub covers, so that its slope matches other lines. */
 const stubFraction = ({ gap }: TimelineLayout): number =>
   Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
 
-/** How far a point is from a line, in pixels. */
+/**
+ * Returns the distance in pixels from the point (`time`, `y`) to a message's line, at `perPixel` µs per
+ * pixel.
+ */
 export function distanceToMessageLine(
   line: TimelineMessageLine,
   time: number,

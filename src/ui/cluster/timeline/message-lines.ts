@@ -5,7 +5,7 @@ import type { MessageIntervalIndex } from './message-index.ts'
 import { computeMessageLine } from './message-line.ts'
 import type { TimelineViewport } from './view.ts'
 
-/** In the order of drawing: what matters more comes later. */
+/** The styles of message lines in drawing order, so that the most important end up on top. */
 export const MESSAGE_LINE_STYLES = [
   'beat',
   'beatAnswer',
@@ -21,13 +21,14 @@ export const MESSAGE_LINE_STYLES = [
 ] as const
 export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
 
-/** Lines as numbers, so many to each: its look, its two ends, whether it ends in a cross, whose vote it is (or 0). */
+/** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
 export type PackedMessageLines = Float32Array<ArrayBuffer>
+/** Numbers per line in `PackedMessageLines`. */
 export const PACKED_LINE_STRIDE = 7
 
-/** Zoomed out so far that heartbeats would be a grey wall, they are left out. */
+/** Zoomed out further than this, heartbeats would merge into a solid block and are omitted. */
 const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
-/** How far outside of the stretch a line's ends may show, in CSS pixels. */
+/** How far a line's stroke or cross can extend beyond its time range. */
 const MARGIN_PX = 5
 
 const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> = {
@@ -46,13 +47,16 @@ export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): Mes
   return REQUEST_STYLES[kind] ?? 'append'
 }
 
-/** Whose vote a message asks for or gives; 0 if it is no vote. */
+/**
+ * Returns the candidate's ID for a vote or pre-vote that is requested or granted, and 0 for any other
+ * message.
+ */
 export function candidateOfVoteRecord({ kind, tone, from, to }: MessageRecord): number {
   if (kind === 'RequestVote' || kind === 'PreVote') return from
   return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
 }
 
-/** The lines that show in a stretch of time. */
+/** Packs the message lines visible in a viewport into a new array, in CSS pixels relative to that viewport. */
 export function packMessageLines(
   messages: MessageIntervalIndex,
   layout: TimelineLayout,
@@ -75,7 +79,7 @@ export function packMessageLines(
   return scratch.slice(0, end)
 }
 
-/** Where lines are collected. A new list each time would be half of all the garbage of a busy page. */
+/** Reused between calls to reduce garbage collection. */
 let scratch: PackedMessageLines = new Float32Array(64 * PACKED_LINE_STRIDE)
 
 function doubled(lines: PackedMessageLines): PackedMessageLines {

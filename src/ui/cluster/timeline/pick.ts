@@ -2,10 +2,12 @@ import type { TimelineLayout } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 import { computeMessageLine, distanceToMessageLine } from './message-line.ts'
 
-/** How near to a line the pointer has to be, in CSS pixels. */
 const LINE_HIT_RADIUS_PX = 5
 
-/** The serial of the message whose line is nearest to a point; −1 if none is near. Of two as near, the one that is no routine. */
+/**
+ * Returns the serial number of the message whose line is nearest to (`time`, `y`), or −1 if none is close.
+ * Heartbeat traffic loses ties.
+ */
 export function findMessageLineAt(
   messages: MessageIntervalIndex,
   layout: TimelineLayout,

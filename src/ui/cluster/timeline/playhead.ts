@@ -1,20 +1,22 @@
 import type { Run } from '../../../engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
 
-/** How far beyond an edge the playhead cannot be seen. */
+/** The playhead is fully hidden this far beyond an edge. */
 const OFFSCREEN_MARGIN_PX = 14
-/** How often screen readers are told the time while time runs, in ms. */
 const ARIA_UPDATE_INTERVAL_MS = 500
 
-/** Where a time is in the window, at a whole device pixel. Out of view it waits just beyond the edge. */
+/**
+ * Returns the playhead's x coordinate for time `now` (µs), snapped to a device pixel and clamped to just
+ * outside the viewport.
+ */
 export function getPlayheadX(now: number): number {
   const x = Math.round(timelineCamera.xOf(now) * devicePixelRatio) / devicePixelRatio
   return Math.max(-OFFSCREEN_MARGIN_PX, Math.min(timelineCamera.width + OFFSCREEN_MARGIN_PX, x))
 }
 
 /**
- * The slider over the painted playhead, for the keyboard and for screen readers. During play it follows only if it can be
- * seen or grasped: an element that moves has its style worked out in every frame.
+ * Keeps the accessible slider element aligned with the playhead drawn on the canvas. During playback it moves
+ * only while visible or hovered, to avoid a style recalculation on every frame.
  */
 export class PlayheadSlider {
   private readonly run: Run
@@ -44,7 +46,7 @@ export class PlayheadSlider {
   }
 }
 
-/** Writes the time on a slider. False if it is there already. */
+/** Sets a slider's ARIA values to simulated time `now` (µs). Returns false if it already showed that time. */
 export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number): boolean {
   const tenths = (micros: number) => (Math.floor(micros / 100) / 10).toFixed(1)
   const text = `${tenths(now)} ms`

@@ -19,9 +19,9 @@ import type { TimelineViewport } from './view.ts'
 
 const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
-/** What is shown in the camera's window; messages by their serials, −1 for none. */
+/** What to draw in one frame. `hovered` and `selected` are message serial numbers, or −1. */
 interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' | 'marks' | 'height'> {
-  /** Where the lanes end. */
+  /** The time (µs) up to which the run has been simulated. */
   readonly known: number
   /** In CSS pixels from the left edge. */
   readonly playhead: number
@@ -29,7 +29,10 @@ interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' |
   readonly selected: number
 }
 
-/** The page's side of the timeline's painting: tells the painter what it does not know yet of the records. */
+/**
+ * Owns the timeline's canvas on the main thread. Indexes the run's records and sends changed tiles to
+ * `TimelineRenderer`.
+ */
 export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()
@@ -40,7 +43,7 @@ export class TimelineCanvas {
   private readonly messageTiles = new DirtyTileTracker()
   private readonly laneTiles = new DirtyTileTracker()
   private config: TimelineRenderConfig | null = null
-  /** What was last shown. */
+  /** The values last sent, to skip redundant draws. */
   private shown: readonly number[] = []
 
   constructor(run: Run, host: HTMLElement) {
@@ -54,12 +57,12 @@ export class TimelineCanvas {
     this.canvas.remove()
   }
 
-  /** Takes in what is new in the records. */
+  /** Indexes new records and invalidates the tiles that they affect. */
   update(): void {
     this.messages.update(this.run.records, (from, to) => this.messageTiles.invalidate(from, to))
     const changedFrom = this.statuses.update(this.run.records.conditions)
     if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
-    // Signs come with many facts, and none of them is the worse for coming a little later.
+    // Icons are frequent and not urgent, so their redraw is throttled.
     const iconsFrom = this.icons.update(this.run.records.facts) - TILE_OVERHANG_PX * timelineCamera.perPixel
     if (iconsFrom < Infinity) this.laneTiles.invalidate(iconsFrom, Infinity)
   }

@@ -20,24 +20,27 @@ import { getPlayheadX, PlayheadSlider } from './playhead.ts'
 import { TimelineCanvas } from './plot-canvas.ts'
 import { findLaneIconAt, formatTimelineTooltip, showTimelineTooltip } from './tip.ts'
 
-/** The elements that the scene draws on and moves. */
+/** The DOM elements that `TimelineController` manages. */
 export interface TimelineElements {
   readonly plot: HTMLElement
-  /** Where the canvas is put. */
+  /** The container for the canvas. */
   readonly canvas: HTMLElement
-  /** The name of the term at the left edge. */
+  /** The sticky term label at the left edge. */
   readonly term: HTMLElement
   readonly playhead: HTMLElement
-  /** Tells what is under the pointer. */
+  /** The hover tooltip. */
   readonly tip: HTMLElement
-  /** Told how many lanes there are. */
+  /** Called when the number of lanes changes. */
   onServers(servers: number): void
 }
 
-/** While the playhead is held this near to an edge, the window moves on. */
+/** Dragging the playhead this close to an edge pans the view. */
 const AUTO_PAN_MARGIN_PX = 28
 
-/** The timeline: it follows the player's loop and the viewer's hands, and has the canvas painted. */
+/**
+ * Drives the timeline outside React: handles gestures, and updates the camera, canvas and tooltip on each
+ * animation frame.
+ */
 export class TimelineController {
   private readonly run: Run
   private readonly elements: TimelineElements
@@ -45,7 +48,6 @@ export class TimelineController {
   private readonly playhead: PlayheadSlider
   private readonly term: StickyTermLabel
   private readonly throttle = new AdaptiveFrameThrottle()
-  /** Measures texts. */
   private readonly measureContext = requireContext(document.createElement('canvas').getContext('2d'))
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
@@ -58,7 +60,7 @@ export class TimelineController {
   private selected = -1
   private dragX: number | null = null
   private wasPlaying = false
-  /** What the marks were last made from. */
+  /** The inputs from which `marks` was computed. */
   private markInputs: readonly unknown[] = []
 
   constructor(run: Run, parts: TimelineElements) {
@@ -143,7 +145,7 @@ export class TimelineController {
     seekToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
   }
 
-  /** A message that is on its way now is selected; any other takes to the moment it was sent. */
+  /** Selects the message if it is in flight, and otherwise seeks to when it was sent. */
   private activateMessage(message: number): void {
     const { frame } = this.run.state.getState()
     const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
@@ -198,13 +200,13 @@ export class TimelineController {
     if (timelineCamera.start !== start) requestRedraw()
   }
 
-  /** Finds what stands out now: what is under the pointer, and what is selected. */
+  /** Determines the hovered and the selected message. */
   private updateHighlights({ flights }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
     const isFree = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
     this.hovered = isFree ? this.messageNear(pointer.x, pointer.y) : -1
-    // A message is known by its flight; after its end it is still marked here.
+    // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
     if (selection?.kind !== 'message') this.selected = -1
     else
       this.selected = flights.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
@@ -233,7 +235,7 @@ export class TimelineController {
   private updateTooltip(): void {
     const { pointer, height } = this
     const { tip, plot } = this.elements
-    // To set it to what it is would cost a new style in each frame.
+    // Even a redundant assignment would trigger a style recalculation.
     const hidden = pointer === null
     if (tip.hidden !== hidden) tip.hidden = hidden
     if (pointer === null) return

@@ -30,26 +30,28 @@ function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
   }
 }
 
-/** Whom it is about: newcomers that caught up, not the leader that tells it. */
+/**
+ * Returns the servers whose lanes get the icon. For catch-up, these are the learners rather than the leader.
+ */
 function lanesOf({ fact }: FactRecord): readonly number[] {
   if ('learners' in fact) return fact.learners
   return 'server' in fact ? [fact.server] : []
 }
 
-/** The signs among the growing record of facts. */
+/** Incrementally derives the timeline's lane icons from a run's facts. */
 export class LaneIconIndex {
   private readonly icons: LaneIcon[] = []
   private count = 0
   private last: FactRecord | undefined
 
-  /** Those of a stretch of time. */
+  /** Returns the icons between two times (µs), possibly with one just outside that range. */
   within(from: number, to: number): readonly LaneIcon[] {
     return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
   }
 
-  /** Takes in what is new. Returns from when on something is different now: Infinity if nothing is. */
+  /** Indexes new facts. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
   update(facts: readonly FactRecord[]): number {
-    // Records are only ever cut off at the end: if the last one seen still stands, so do all before it.
+    // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
     const wasTruncated = this.count > 0 && facts[this.count - 1] !== this.last
     let changedFrom = wasTruncated && this.icons.length > 0 ? 0 : Infinity
     if (wasTruncated) this.icons.length = this.count = 0

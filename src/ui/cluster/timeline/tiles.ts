@@ -1,9 +1,12 @@
+/**
+ * The width of a timeline tile. Each tile caches the drawing of a fixed time range, so scrolling only moves
+ * tiles.
+ */
 export const TILE_WIDTH_PX = 512
-/** A tile in which something has become different is drawn again after so many ms at the soonest. */
 const MIN_REDRAW_INTERVAL_MS = 80
-/** Pixels by which a message or a sign may show outside its own stretch of time. */
+/** How far a message line or icon can extend beyond its time range into a neighboring tile. */
 export const TILE_OVERHANG_PX = 8
-/** How many tiles beyond each edge of the window are kept. */
+/** Tiles retained beyond each edge of the viewport. */
 const OVERSCAN_TILES = 1
 
 interface Tile {
@@ -11,7 +14,10 @@ interface Tile {
   drawnAt: number
 }
 
-/** The places of the tiles that cover a window beginning at `start`, in µs. */
+/**
+ * Returns the indexes of the first and last tile in a viewport that begins at `start` (µs) and is `width`
+ * pixels wide.
+ */
 export function visibleTileRange(
   start: number,
   width: number,
@@ -21,34 +27,31 @@ export function visibleTileRange(
   return [Math.floor(start / span), Math.floor((start + width * perPixel) / span)]
 }
 
-/** Whether the tile at `place` shows anything of a stretch of time. */
+/** Whether content between `from` and `to` (µs) can appear on the tile at `index`. */
 export function tileOverlapsInterval(index: number, from: number, to: number, perPixel: number): boolean {
   const span = TILE_WIDTH_PX * perPixel
   const overhang = TILE_OVERHANG_PX * perPixel
   return from - overhang < (index + 1) * span && to + overhang >= index * span
 }
 
-/** Whether a tile is remembered while the window covers those from `first` to `last`. */
+/** Whether the tile at `index` should stay cached while tiles `first` through `last` are visible. */
 export const shouldRetainTile = (index: number, first: number, last: number): boolean =>
   index >= first - OVERSCAN_TILES && index <= last + OVERSCAN_TILES
 
-/**
- * The records are drawn on tiles that each show a fixed stretch of time: scrolling only moves them. Here is kept which
- * of them the painter has, and what has changed in them since.
- */
+/** Tracks which timeline tiles the renderer has cached and which of them need redrawing. */
 export class DirtyTileTracker {
   private readonly tiles = new Map<number, Tile>()
   private perPixel = 1
-  /** Whether a tile in the window is out of date but not yet due. Set by `due`. */
+  /** Whether a visible tile is stale but its redraw was throttled. Set by `takeDue`. */
   hasPending = false
 
-  /** Another scale, or another look: all have to be drawn anew. */
+  /** Discards all tiles, after a change of zoom or appearance. */
   clear(perPixel: number): void {
     this.perPixel = perPixel
     this.tiles.clear()
   }
 
-  /** What shows between these times is no longer as drawn; `atOnce` it must be drawn anew. */
+  /** Marks the tiles between two times (µs) as stale. `immediately` bypasses the redraw throttle. */
   invalidate(from: number, to: number, immediately = false): void {
     for (const [index, tile] of this.tiles) {
       if (!tileOverlapsInterval(index, from, to, this.perPixel)) continue
@@ -57,7 +60,7 @@ export class DirtyTileTracker {
     }
   }
 
-  /** The places in a window whose tiles have to be drawn now. They are taken to be so afterwards. */
+  /** Returns the indexes of the visible tiles to draw at wall-clock `time` (ms), and marks them as drawn. */
   takeDue(start: number, width: number, time: number): number[] {
     const [first, last] = visibleTileRange(start, width, this.perPixel)
     for (const index of this.tiles.keys()) if (!shouldRetainTile(index, first, last)) this.tiles.delete(index)

@@ -6,7 +6,7 @@ import { type TimelineRenderConfig, TimelineRenderer } from './timeline-painting
 
 afterEach(() => vi.unstubAllGlobals())
 
-/** Counts the pictures that are made. Nothing is drawn on them. */
+/** Stubs OffscreenCanvas and counts its instances. */
 function countSheets(): { made: number } {
   const count = { made: 0 }
   const pen = new Proxy({}, { get: () => () => undefined, set: () => true })
@@ -30,7 +30,7 @@ const look: TimelineRenderConfig = {
   marks: [],
 }
 
-test('however far the window goes, the timeline draws on the same few tiles', () => {
+test('scrolling and zooming reuse the same tile canvases', () => {
   const sheets = countSheets()
   const painting = new TimelineRenderer({ getContext: () => null } as never)
   painting.take({ kind: 'look', look })

@@ -15,11 +15,11 @@ import type { TimelinePalette } from './palette.ts'
 import { shouldRetainTile, TILE_WIDTH_PX, visibleTileRange } from './tiles.ts'
 import type { TimelineViewport } from './view.ts'
 
-/** Everything but the records and the window that decides what the timeline looks like. */
+/** The timeline's size, zoom and appearance. Changing any of it invalidates all tiles. */
 export interface TimelineRenderConfig {
   readonly width: number
   readonly height: number
-  /** Device pixels to a CSS pixel. */
+  /** Device pixels per CSS pixel. */
   readonly ratio: number
   readonly perPixel: number
   readonly layout: TimelineLayout
@@ -27,16 +27,17 @@ export interface TimelineRenderConfig {
   readonly marks: readonly InterventionMark[]
 }
 
-/** A message that stands out, with the width of its line. */
+/** The line of a hovered or selected message, with its stroke width in CSS pixels. */
 export type HighlightedMessageLine = TimelineMessageLine & { readonly width: number }
 
+/** An update that the main thread sends to `TimelineRenderer`. */
 export type TimelineRenderCommand =
-  /** Nothing that was drawn before is of use any more. */
+  /** Replaces the configuration and discards all tiles. */
   | { readonly kind: 'look'; readonly look: TimelineRenderConfig }
-  /** What a tile shows from now on. */
+  /** Redraws one layer of a tile. */
   | { readonly kind: 'messages'; readonly place: number; readonly lines: PackedMessageLines }
   | { readonly kind: 'lanes'; readonly place: number; readonly part: TimelineLaneSlice }
-  /** The window to show: from a time on, with lanes up to where something is known. */
+  /** Shows the viewport that begins at `start`, with lanes clipped at `known` (both in µs). */
   | {
       readonly kind: 'show'
       readonly start: number
@@ -48,18 +49,21 @@ export type TimelineRenderCommand =
 
 interface Tile {
   readonly messages: Surface
-  /** What never changes: guides, marks, axis. */
+  /** The static layer: lane guides, intervention marks and the axis. */
   readonly annotations: Surface
   readonly lanes: Surface
 }
 
-/** The timeline's drawing: tiles of fixed stretches of time, put together as the window wants them. */
+/**
+ * Draws the timeline into cached tiles and composites the visible ones. Runs in the render worker or on the
+ * main thread.
+ */
 export class TimelineRenderer implements Painting<TimelineRenderCommand> {
   static readonly kind = 'timeline'
   private readonly surface: Surface
   private readonly context: Pen | null
   private readonly tiles = new Map<number, Tile>()
-  /** Tiles out of sight, to be drawn anew: the memory of one that is let go of stays taken for seconds. */
+  /** Tiles available for reuse. Browsers take seconds to free a discarded canvas. */
   private pool: Tile[] = []
   private look: TimelineRenderConfig | null = null
   private shown: TimelineRenderCommand & { kind: 'show' } = {
@@ -111,7 +115,7 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
     surface.height = Math.round(look.height * look.ratio)
   }
 
-  /** Draws a part of a tile, in CSS pixels. */
+  /** Clears and redraws one layer of a tile, in CSS pixels. */
   private draw(
     place: number,
     part: keyof Tile,
@@ -179,7 +183,7 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
     drawPlayhead(context, shown.playhead, width, look.layout, palette)
   }
 
-  /** One part of all tiles in view, at whole device pixels, so that lines stay as sharp as drawn. */
+  /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
   private copyLayer(pen: Pen, part: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
     for (const [place, tile] of this.tiles) {
       const x = Math.round((place * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)

@@ -31,7 +31,6 @@ const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = 
   ...more,
 })
 
-/** The records as the page has them. */
 const records = (messages: MessageRecord[], rewrites = 0, forgotten = 0) => ({
   messages,
   rewrites,
@@ -42,14 +41,14 @@ describe('camera', () => {
   const at = (start: number, perPixel: number, width: number) =>
     Object.assign(new TimelineCamera(), { start, perPixel, width })
 
-  test('time and x are each other’s inverse', () => {
+  test('xOf and timeAt are inverses', () => {
     const camera = at(5000, 250, 800)
     expect(camera.xOf(camera.timeAt(333))).toBeCloseTo(333)
     expect(camera.timeAt(0)).toBe(5000)
     expect(camera.xOf(5000 + 800 * 250)).toBe(800)
   })
 
-  test('what is under the pointer stays there when zoomed', () => {
+  test('zooming keeps the time under the pointer fixed', () => {
     const camera = at(1_000_000, 1600, 1000)
     const time = camera.timeAt(700)
     camera.zoom(1.5, 700)
@@ -57,7 +56,7 @@ describe('camera', () => {
     expect(camera.xOf(time)).toBeCloseTo(700)
   })
 
-  test('a run that fits goes from the left edge to where the playhead stands', () => {
+  test('fit places the run between the left edge and the playhead anchor', () => {
     const camera = at(1_000_000, 1600, 1000)
     camera.fit(330_000)
     expect([camera.xOf(0), camera.xOf(330_000)].map(Math.round)).toEqual([12, 800])
@@ -65,7 +64,7 @@ describe('camera', () => {
     expect(camera.canZoom(1)).toBe(false)
   })
 
-  test('zoom ends somewhere on both sides', () => {
+  test('zoom is limited in both directions', () => {
     const camera = at(0, 1600, 1000)
     for (let i = 0; i < 50; i++) camera.zoomStep(1)
     expect(camera.canZoom(1)).toBe(false)
@@ -74,7 +73,7 @@ describe('camera', () => {
     expect(camera.perPixel).toBeGreaterThan(1600)
   })
 
-  test('the window begins at the start while the run is young, then keeps the playhead at four fifths', () => {
+  test('stays at the start until the playhead reaches 80% of the width, then follows it', () => {
     const camera = at(0, 1000, 1000)
     let now = 0
     for (let i = 0; i < 300; i++) {
@@ -89,7 +88,7 @@ describe('camera', () => {
     expect(camera.xOf(now)).toBeCloseTo(800)
   })
 
-  test('a leap while playing is glided after, without a jump of the window', () => {
+  test('eases after a short seek during playback', () => {
     const camera = at(0, 1000, 1000)
     for (let now = 0; now < 5_000_000; now += 2000) camera.advance(now, 16, true, false)
     const before = camera.start
@@ -99,14 +98,14 @@ describe('camera', () => {
     expect(camera.xOf(4_400_200)).toBeCloseTo(800, 0)
   })
 
-  test('a far leap is cut, and so is a run faster than the window is wide', () => {
+  test('jumps after a long seek', () => {
     const camera = at(0, 10, 1000)
     camera.advance(0, 16, true, false)
     camera.advance(90_000_000, 16, true, false)
     expect(camera.xOf(90_000_000)).toBeCloseTo(800)
   })
 
-  test('a paused playhead moves within a window that rests', () => {
+  test('does not move while a paused playhead is visible', () => {
     const camera = at(1_000_000, 1000, 1000)
     camera.advance(1_500_000, 16, false, false)
     camera.advance(1_600_000, 16, false, false)
@@ -115,7 +114,7 @@ describe('camera', () => {
     expect(camera.xOf(2_100_000)).toBeCloseTo(800, 0)
   })
 
-  test('with reduced motion the window turns pages', () => {
+  test('scrolls a page at a time with reduced motion', () => {
     const camera = at(0, 1000, 1000)
     camera.advance(900_000, 16, true, true)
     expect(camera.start).toBe(0)
@@ -123,7 +122,7 @@ describe('camera', () => {
     expect(camera.xOf(970_000)).toBeCloseTo(250)
   })
 
-  test('panning stops the following; a step brings it back', () => {
+  test('panning stops following, and a step resumes it', () => {
     const camera = at(0, 1000, 1000)
     camera.advance(500_000, 16, true, false)
     camera.pan(200, 2_000_000)
@@ -143,7 +142,7 @@ describe('message index', () => {
     return all
   }
 
-  test('finds what is on its way, long flights too', () => {
+  test('finds the messages in flight during a range, including slow ones', () => {
     const messages = Array.from({ length: 500 }, (_, i) => message(i * 100, i * 100 + 50))
     messages[3] = message(300, 40_000)
     const index = new MessageIntervalIndex()
@@ -152,7 +151,7 @@ describe('message index', () => {
     expect(found(index, 45_060, 45_090)).toEqual([])
   })
 
-  test('agrees with a plain search', () => {
+  test('agrees with a linear search', () => {
     const messages = Array.from({ length: 300 }, (_, i) => message(i * 10, i * 10 + ((i * 7919) % 997)))
     const index = new MessageIntervalIndex()
     index.update(records(messages), () => undefined)
@@ -166,7 +165,7 @@ describe('message index', () => {
     }
   })
 
-  test('tells just the stretches that have changed', () => {
+  test('invalidates only the ranges that changed', () => {
     const messages = [message(0, 10), message(5, 30), message(40, 60)]
     const index = new MessageIntervalIndex()
     const touched: number[][] = []
@@ -186,7 +185,7 @@ describe('message index', () => {
     expect(found(index, 85, 86)).toEqual([5])
   })
 
-  test('forgets what a rewrite has cut off', () => {
+  test('drops messages that a rewrite truncated', () => {
     const messages = [message(0, 10), message(20, 30)]
     const index = new MessageIntervalIndex()
     index.update(records(messages), () => undefined)
@@ -196,7 +195,7 @@ describe('message index', () => {
     expect(found(index, 0, 100)).toEqual([0])
   })
 
-  test('leaves out what the records have forgotten, and draws nothing anew for that', () => {
+  test('drops evicted messages without invalidating them', () => {
     const messages = Array.from({ length: 300 }, (_, i) => message(i * 10, i * 10 + 25))
     const index = new MessageIntervalIndex()
     index.update(records(messages), () => undefined)
@@ -209,7 +208,7 @@ describe('message index', () => {
   })
 })
 
-describe('conditions', () => {
+describe('server status index', () => {
   const change = (at: number, server: number, term: number): ServerStatusChange => ({
     event: 0,
     at: micros(at),
@@ -219,7 +218,7 @@ describe('conditions', () => {
     state: 'up',
   })
 
-  test('are kept by server, with the highest term so far', () => {
+  test('groups changes by server and tracks term starts', () => {
     const index = new ServerStatusIndex()
     index.update([change(0, 1, 0), change(0, 2, 0), change(5, 2, 1), change(9, 1, 1)])
     expect(index.forServer(2).map(({ at }) => at)).toEqual([0, 5])
@@ -229,7 +228,7 @@ describe('conditions', () => {
     ])
   })
 
-  test('start anew when the record was cut', () => {
+  test('rebuilds after the records are truncated', () => {
     const all = [change(0, 1, 0), change(5, 1, 1)]
     const index = new ServerStatusIndex()
     index.update(all)
@@ -238,13 +237,13 @@ describe('conditions', () => {
     expect(index.forServer(1)).toHaveLength(2)
   })
 
-  test('firstAt begins at the one that holds at a time', () => {
+  test('findIndexAtTime returns the item in effect at a time', () => {
     const list = [{ at: 0 }, { at: 10 }, { at: 20 }]
     expect([-5, 0, 9, 10, 99].map((time) => findIndexAtTime(list, time))).toEqual([0, 0, 0, 1, 2])
   })
 })
 
-describe('signs on the lanes', () => {
+describe('lane icons', () => {
   const fact = (at: number, more: FactRecord['fact']): FactRecord => ({
     event: at,
     at: micros(at),
@@ -269,7 +268,7 @@ describe('signs on the lanes', () => {
     behind: false,
   })
 
-  test('are for what goes beyond §5, on the lane of whom it is about', () => {
+  test('appear on the lane of the affected server and can be hovered', () => {
     const of = { server: s2, rule: 'D 6.2' } as const
     const answered = (stale: boolean): FactRecord['fact'] => ({
       kind: 'ClientAnswered',
@@ -312,7 +311,7 @@ describe('signs on the lanes', () => {
     expect(formatTimelineTooltip(0, null, stale, undefined)).toBe('6.0 ms  S2 gave a stale answer')
   })
 
-  test('are for snapshots, members and transfers', () => {
+  test('are created for snapshots and transfers, but not for crashes', () => {
     const index = new LaneIconIndex()
     expect(index.update([taken, crashed, transfer])).toBe(10)
     expect(index.within(0, 100).map(({ at, kind }) => [at, kind])).toEqual([
@@ -322,14 +321,14 @@ describe('signs on the lanes', () => {
     expect(index.update([taken, crashed, transfer])).toBe(Infinity)
   })
 
-  test('start anew when the record was cut', () => {
+  test('are rebuilt after the records are truncated', () => {
     const index = new LaneIconIndex()
     index.update([taken, crashed, transfer])
     expect(index.update([taken, crashed])).toBe(0)
     expect(index.within(0, 100)).toHaveLength(1)
   })
 
-  test('a lane is there before its server comes', () => {
+  test('the lane count includes servers that join later', () => {
     const index = new ServerStatusIndex()
     const change = { event: 0, role: 'follower', term: 0, state: 'up' } as const
     index.update([1, 2, 6].map((id) => ({ ...change, at: micros(id), server: serverId(id) })))
@@ -340,7 +339,7 @@ describe('signs on the lanes', () => {
 describe('tiles', () => {
   const span = TILE_WIDTH_PX * 1000
 
-  test('cover the window, also what lies before the start', () => {
+  test('cover the viewport, including negative times', () => {
     expect(visibleTileRange(-12_000, 1000, 1000)).toEqual([-1, 1])
     expect(visibleTileRange(span * 3 + 1, 1000, 1000)).toEqual([3, 4])
   })
@@ -357,21 +356,21 @@ describe('tiles', () => {
 describe('labels', () => {
   const label = (x: number, width: number, rank = 1) => ({ x, width, rank })
 
-  test('go to the lowest row with room, and are dropped where there is none', () => {
+  test('take the bottommost free row, or are dropped if there is none', () => {
     expect(assignLabelRows([label(0, 50), label(20, 50), label(30, 50), label(60, 50)], 2)).toEqual([
       1, 0, -1, 1,
     ])
   })
 
-  test('commands give way to what is done to the cluster', () => {
+  test('faults take priority over client commands', () => {
     expect(assignLabelRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([-1, 0])
   })
 
-  test('what Raft assumes never to happen has its label before all others', () => {
+  test('storage loss takes priority over everything else', () => {
     expect(assignLabelRows([label(0, 50), label(20, 50), label(40, 50, 0)], 1)).toEqual([-1, -1, 0])
   })
 
-  test('stay in their rows wherever they scroll to', () => {
+  test('keep their rows when scrolled', () => {
     const labels = [label(0, 80), label(40, 30), label(90, 60), label(100, 10)]
     const moved = labels.map(({ x, ...rest }) => ({ ...rest, x: x - 7321 }))
     expect(assignLabelRows(moved, 2)).toEqual(assignLabelRows(labels, 2))
@@ -410,7 +409,7 @@ describe('message lines', () => {
     expect(getMessageLineStyle(message(0, 10, { kind, tone }))).toBe(look)
   })
 
-  test('a vote has its candidate’s colour, asked for and given; a refusal has not', () => {
+  test('vote requests and grants have a candidate, but other replies do not', () => {
     const candidate = (kind: MessageRecord['kind'], tone: MessageRecord['tone'] = 'plain') =>
       candidateOfVoteRecord(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
     expect([candidate('RequestVote'), candidate('RequestVoteReply', 'accepted')]).toEqual([3, 4])
@@ -424,7 +423,7 @@ describe('message lines', () => {
     expect(line.y2).toBeCloseTo((serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2)
   })
 
-  test('of a message that only one line of a trace shows, that half of the way is drawn', () => {
+  test('draws half a line if a trace has only the send or only the arrival', () => {
     const middle = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
     const unsent = message(0, 1000, { unseen: 'sending' })
     expect(computeMessageLine(unsent, layout)).toMatchObject({ y1: middle, y2: serverLaneY(layout, 2) })
@@ -444,13 +443,13 @@ describe('message lines', () => {
     expect(line.t1).toBeGreaterThan(0)
   })
 
-  test('the distance to a line ends at its ends', () => {
+  test('distance is measured to the segment, not its extension', () => {
     const line = { t1: 0, y1: 0, t2: 1000, y2: 10 }
     expect(distanceToMessageLine(line, 500, 5, 100)).toBeCloseTo(0)
     expect(distanceToMessageLine(line, 2000, 10, 100)).toBeCloseTo(10)
   })
 
-  test('the nearest message within reach is picked', () => {
+  test('picks the nearest message within the hit radius', () => {
     const index = new MessageIntervalIndex()
     index.update(records([message(0, 10_000), message(8000, 18_000)]), () => undefined)
     const y = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
@@ -459,7 +458,7 @@ describe('message lines', () => {
   })
 })
 
-test('for a projector lanes and terms fill the height, and words grow with it', () => {
+test('the presentation layout fits the height and scales its text', () => {
   const [small, large] = [computeTimelineLayout(150, 5, true), computeTimelineLayout(300, 5, true)]
   expect(small.fontSize).toBeGreaterThanOrEqual(20)
   expect(small.gap).toBeGreaterThanOrEqual(small.fontSize)
@@ -467,7 +466,7 @@ test('for a projector lanes and terms fill the height, and words grow with it', 
   expect(large.fontSize).toBe(2 * small.fontSize)
 })
 
-test('the whole of a run stays in view, and then the playhead is followed as near as before', () => {
+test('auto-fit keeps the whole run visible and restores the zoom afterward', () => {
   const camera = new TimelineCamera()
   const { perPixel } = camera
   camera.startAutoFit(900_000)
@@ -481,7 +480,7 @@ test('the whole of a run stays in view, and then the playhead is followed as nea
   expect(camera.xOf(5_000_000)).toBeLessThan(camera.width)
 })
 
-test('a story fits the timeline, also if it is there before the timeline is measured', () => {
+test('a fit requested before the timeline is measured applies once it is', () => {
   const camera = new TimelineCamera()
   camera.fit(900_000)
   camera.resize(0)
@@ -489,7 +488,7 @@ test('a story fits the timeline, also if it is there before the timeline is meas
   expect(camera.xOf(900_000)).toBeCloseTo(0.8 * 350)
 })
 
-test('the axis names round times, and the same ones wherever the window begins', () => {
+test('axis ticks are round and independent of the scroll position', () => {
   const ticks = computeAxisTicks({ start: 50_000, perPixel: 1000, width: 500 })
   expect(ticks).toEqual([100_000, 200_000, 300_000, 400_000, 500_000])
   expect(computeAxisTicks({ start: 99_999.7, perPixel: 1000, width: 500 })[0]).toBe(100_000)

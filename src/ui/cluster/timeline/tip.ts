@@ -21,13 +21,16 @@ const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
   stale: 'gave a stale answer',
 }
 
-/** The trace of another program may have only one of a message's two lines. */
+/** An imported trace may record only the send or only the arrival of a message. */
 const UNSEEN_SUFFIXES = {
   sending: ', no line shows that it was sent',
   arrival: ', no line shows that it arrived',
 }
 
-/** What the tip says of a time, and of the mark, sign or message there. */
+/**
+ * Returns the tooltip text for the hovered mark, icon or message, in that order of priority, or else just
+ * `time` (µs).
+ */
 export function formatTimelineTooltip(
   time: number,
   mark: InterventionMark | null,
@@ -44,10 +47,9 @@ export function formatTimelineTooltip(
   return `${text}  ${kind}${tone} ${formatNodeName(record.from)} → ${formatNodeName(record.to)}${end}`
 }
 
-/** How near to a sign the pointer has to be, in CSS pixels. */
 const ICON_HIT_RADIUS_PX = 6
 
-/** The sign nearest to a point. */
+/** Returns the lane icon nearest to (x, y) in CSS pixels, or `null` if none is close. */
 export function findLaneIconAt(
   icons: LaneIconIndex,
   layout: TimelineLayout,
@@ -68,7 +70,10 @@ export function findLaneIconAt(
   return best
 }
 
-/** Puts the tip beside the pointer, within a plot of this size. */
+/**
+ * Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS
+ * pixels.
+ */
 export function showTimelineTooltip(
   tip: HTMLElement,
   { x, y }: { readonly x: number; readonly y: number },

@@ -3,7 +3,10 @@ import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { timelineCamera } from './camera.ts'
 
-/** Keeps what stands in a box at its times on the timeline: each says its own in `data-at`, in µs. */
+/**
+ * Keeps each child of `container` positioned on the timeline at the time in its `data-at` attribute (µs),
+ * hiding it when out of view.
+ */
 export function useTimelineMarkerPositions(container: RefObject<HTMLElement | null>): void {
   const run = useRun()
   // Any render may add marks that have no position yet.

@@ -3,7 +3,7 @@ import { candidateColor } from '../../components/format.ts'
 import { candidateOfVoteMessage } from '../stage/cells.ts'
 import { getMessageGlyphKind, type MessageGlyphKind } from '../stage/flights.ts'
 
-/** The mark of a message, as on the stage. */
+/** A small SVG version of a message's glyph on the stage. */
 export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   const candidate = candidateOfVoteMessage(flight.message)
   return (
@@ -20,7 +20,7 @@ export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   )
 }
 
-/** A vote has the colour of its candidate. */
+/** Votes use their candidate's color. */
 const voteColors = (color: string) => ({ '--msg-vote': color, '--msg-accept': color }) as React.CSSProperties
 
 const STROKE = { fill: 'none', stroke: 'var(--surface)', strokeWidth: 1.6, strokeLinecap: 'round' } as const
@@ -35,7 +35,7 @@ const DIAMOND = {
   stroke: 'var(--msg-vote)',
   strokeWidth: 1.8,
 } as const
-/** A question that binds no server. */
+/** Marks pre-votes. */
 const DASHED = { strokeDasharray: '2.2 2' } as const
 const TICK = 'M-2.7.2-.9 2.1 2.9-2.2'
 const CROSS = 'M-2.3-2.3 2.3 2.3M2.3-2.3-2.3 2.3'

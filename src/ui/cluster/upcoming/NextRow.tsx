@@ -29,7 +29,7 @@ interface Props {
   readonly selected: boolean
 }
 
-/** Something that is due: in how long, what, and what can be done about it. */
+/** A list row for a scheduled event, with a countdown, a description and actions. */
 export const UpcomingEventRow = memo(function NextRow({ next, script, selected }: Props) {
   const run = useRun()
   const ahead = resolveUpcomingEvent(next, script)
@@ -62,7 +62,7 @@ export const UpcomingEventRow = memo(function NextRow({ next, script, selected }
   )
 }, arePropsEqual)
 
-/** Each frame brings new objects for the same things: a row is drawn anew only if its words would differ. */
+/** Compares by value, because every frame carries new event objects. */
 function arePropsEqual(a: Props, b: Props): boolean {
   return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
 }
@@ -80,7 +80,7 @@ function NowButton({ next }: { next: UpcomingEvent }) {
   )
 }
 
-/** How to make it happen at once; `null` for what cannot be. */
+/** Returns the intervention that fires a timer immediately, or `null` if there is none. */
 function triggerIntervention(next: UpcomingEvent): Intervention | null {
   switch (next.kind) {
     case 'Election':

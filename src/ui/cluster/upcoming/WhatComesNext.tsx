@@ -8,7 +8,7 @@ import { upcomingEventKey } from './ahead.ts'
 import { UpcomingEventRow } from './NextRow.tsx'
 import './next.css'
 
-/** What happens next, and ways to change it. */
+/** Side panel that lists the scheduled deliveries, timers and interventions, with actions to change them. */
 export function UpcomingEventsPanel() {
   const upcoming = useCalm((state) => state.frame?.upcoming ?? NO_EVENTS)
   const script = useCalm((state) => state.scenario.script)
@@ -29,7 +29,7 @@ export function UpcomingEventsPanel() {
   )
 }
 
-/** Where there are more messages than are drawn: how many. */
+/** Shows the total number of in-flight messages if there are too many to draw. */
 function OverflowNote() {
   const all = useCalm((state) => state.frame?.flightCount ?? 0)
   const drawn = useCalm((state) => state.frame?.flights.length ?? 0)

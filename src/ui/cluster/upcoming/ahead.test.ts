@@ -34,7 +34,7 @@ const arrival = (serial: number, at: number): UpcomingEvent => ({
   },
 })
 
-test('a message keeps its key when it is delayed, but is drawn anew', () => {
+test('a delayed message keeps its key but compares as changed', () => {
   const [before, after] = [arrival(3, 20), arrival(3, 70)]
   expect(upcomingEventKey(after)).toBe(upcomingEventKey(before))
   expect(isSameUpcomingEvent(before, after)).toBe(false)
@@ -52,7 +52,7 @@ test('two timers of one server have different keys', () => {
   expect(new Set(keys).size).toBe(4)
 })
 
-test('a line of the script that is gone is not foretold', () => {
+test('an intervention that was removed from the script resolves to null', () => {
   const act = { kind: 'Crash', server: serverId(4) } as const
   const next: UpcomingEvent = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
   expect(resolveUpcomingEvent(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })

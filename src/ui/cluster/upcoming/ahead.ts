@@ -4,7 +4,10 @@ import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 
-/** What words need of something that is due. `null` where the script has just lost the line that was due. */
+/**
+ * Replaces a scheduled intervention's script index with the intervention itself; other events pass through.
+ * Returns `null` if an edit just removed that script item.
+ */
 export function resolveUpcomingEvent(
   next: UpcomingEvent,
   script: readonly ScriptItem[],
@@ -14,7 +17,10 @@ export function resolveUpcomingEvent(
   return act === undefined ? null : { kind: 'Act', act }
 }
 
-/** The same for the same thing as long as it is due, so that its row stays. */
+/**
+ * Returns a React key for a scheduled event that stays the same across frames, even if the event is
+ * rescheduled.
+ */
 export function upcomingEventKey(next: UpcomingEvent): string {
   switch (next.kind) {
     case 'Arrival':
@@ -44,7 +50,7 @@ export function upcomingEventKey(next: UpcomingEvent): string {
   }
 }
 
-/** Whether two are the same thing, due at the same time: one of the same name may have been changed meanwhile. */
+/** Whether two scheduled events have the same identity, due time and displayed details. */
 export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean {
   if (a.kind !== b.kind || a.at !== b.at || upcomingEventKey(a) !== upcomingEventKey(b)) return false
   if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
@@ -54,6 +60,6 @@ export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean
   return a.kind !== 'ClientWait' || b.kind !== 'ClientWait' || a.operation.cause === b.operation.cause
 }
 
-/** After an edit, another message may have the place of one that was on its way. */
+/** Serial numbers are not enough: after an edit, a different message can have the same one. */
 export const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost
