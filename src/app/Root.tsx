@@ -1,33 +1,39 @@
 import { lazy, type ReactElement, Suspense, useLayoutEffect, useState } from 'react'
-import { Joining } from '../features/join/Joining.tsx'
+import { StandaloneQrCodeDialog } from '../features/join/Joining.tsx'
 import { currentRoute, onNavigation } from '../services/routing/navigation.ts'
 import type { Route } from '../services/routing/routes.ts'
 import { useRun } from '../ui/hooks/run-context.ts'
 import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
-import { App } from './App.tsx'
-import { openFile } from './open-file.ts'
-import { useFullScreen } from './screen.ts'
+import { SimulatorPage } from './App.tsx'
+import { openUserFile } from './open-file.ts'
+import { useFullscreenWhilePresenting } from './screen.ts'
 
-const Learn = lazy(() => import('../features/course/Learn.tsx').then((it) => ({ default: it.Learn })))
-const JoinPage = lazy(() => import('../features/join/JoinPage.tsx').then((it) => ({ default: it.JoinPage })))
+const CourseRoute = lazy(() =>
+  import('../features/course/Learn.tsx').then((module) => ({ default: module.CourseRoute })),
+)
+const JoinPage = lazy(() =>
+  import('../features/join/JoinPage.tsx').then((module) => ({ default: module.JoinPage })),
+)
 const LogBoard = lazy(() =>
-  import('../features/log-board/LogBoard.tsx').then((it) => ({ default: it.LogBoardPage })),
+  import('../features/log-board/LogBoard.tsx').then((module) => ({ default: module.LogBoardPage })),
 )
 const TracePage = lazy(() =>
-  import('../features/trace/TracePage.tsx').then((it) => ({ default: it.TracePage })),
+  import('../features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),
 )
-const Lectures = lazy(() =>
-  import('../features/lecture/Lectures.tsx').then((it) => ({ default: it.Lectures })),
+const LectureRoute = lazy(() =>
+  import('../features/lecture/Lectures.tsx').then((module) => ({ default: module.LectureRoute })),
 )
 const HandoutPage = lazy(() =>
-  import('../features/handout/HandoutPage.tsx').then((it) => ({ default: it.HandoutPage })),
+  import('../features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
 )
 const SpeakerPage = lazy(() =>
-  import('../features/presentation/speaker/SpeakerPage.tsx').then((it) => ({ default: it.SpeakerPage })),
+  import('../features/presentation/speaker/SpeakerPage.tsx').then((module) => ({
+    default: module.SpeakerPage,
+  })),
 )
 
 /** Renders the page of the current route. Every page but the simulator is loaded on demand. */
-export function Root() {
+export function AppRouter() {
   const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
   useLayoutEffect(
     () =>
@@ -36,7 +42,7 @@ export function Root() {
       }),
     [],
   )
-  useFullScreen()
+  useFullscreenWhilePresenting()
   const { player } = useRun()
   // The simulator's clock is stopped while another page is shown.
   useLayoutEffect(() => {
@@ -45,8 +51,8 @@ export function Root() {
     return () => player.stop()
   }, [player, route.kind])
   return (
-    <FileOpenerContext value={openFile}>
-      {route.kind === 'cluster' ? <App /> : <Suspense>{lazyPage(route, key)}</Suspense>}
+    <FileOpenerContext value={openUserFile}>
+      {route.kind === 'cluster' ? <SimulatorPage /> : <Suspense>{renderLazyPage(route, key)}</Suspense>}
     </FileOpenerContext>
   )
 }
@@ -55,21 +61,21 @@ export function Root() {
  * `key` changes with each navigation, so that a link to another step of the open lesson or lecture restarts
  * it there.
  */
-function lazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
+function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {
     case 'course':
     case 'lesson':
-      return <Learn key={key} route={route} />
+      return <CourseRoute key={key} route={route} />
     case 'lectures':
     case 'talk':
-      return <Lectures key={key} route={route} />
+      return <LectureRoute key={key} route={route} />
     case 'speaker':
       return <SpeakerPage key={key} presentationId={route.presentationId} />
     case 'board':
       return (
         <>
           <LogBoard route={route} />
-          <Joining />
+          <StandaloneQrCodeDialog />
         </>
       )
     case 'trace':
@@ -77,6 +83,6 @@ function lazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): Reac
     case 'join':
       return <JoinPage to={route.to} />
     case 'handout':
-      return <HandoutPage key={route.of} of={route.of} />
+      return <HandoutPage key={route.of} fragment={route.of} />
   }
 }

@@ -27,28 +27,30 @@ import { type SavedScenario, scenarioRepository } from '../services/persistence/
 import { loadTabScenario } from '../services/persistence/tab.ts'
 import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
 import { uiStore } from '../services/ui-state/page.ts'
-import { begin } from './begin.ts'
+import { startSession } from './begin.ts'
 
 let run = new Run()
 let port: ManualWorkerPort
 
 /** Creates an empty in-memory stand-in for Web Storage. */
-function storage() {
-  const kept = new Map<string, string>()
+function createFakeStorage() {
+  const items = new Map<string, string>()
   return {
-    kept,
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
-    removeItem: (key: string) => void kept.delete(key),
+    kept: items,
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+    removeItem: (key: string) => void items.delete(key),
   }
 }
-const place = {
+const fakeHistory = {
   state: null as unknown,
   address: '',
-  replaceState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
-  pushState: (state: unknown, _: string, address: string) => void Object.assign(place, { state, address }),
+  replaceState: (state: unknown, _: string, address: string) =>
+    void Object.assign(fakeHistory, { state, address }),
+  pushState: (state: unknown, _: string, address: string) =>
+    void Object.assign(fakeHistory, { state, address }),
 }
-vi.stubGlobal('history', place)
+vi.stubGlobal('history', fakeHistory)
 vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
 vi.stubGlobal('document', { addEventListener: () => undefined })
 vi.stubGlobal('addEventListener', () => undefined)
@@ -56,23 +58,23 @@ vi.stubGlobal('requestAnimationFrame', () => undefined)
 
 const crash = (server: number) => addIntervention(run, { kind: 'Crash', server: serverId(server) })
 const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
-const said = () => uiStore.getState().toast?.text ?? null
-const earlier = async () => (await listOtherSavedScenarios(run)).records.map(({ name }) => name)
+const toastText = () => uiStore.getState().toast?.text ?? null
+const otherSavedNames = async () => (await listOtherSavedScenarios(run)).records.map(({ name }) => name)
 const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
 /** Waits for pending writes, then reads the saved record of the open scenario. */
-async function kept(): Promise<SavedScenario | null> {
+async function readSaved(): Promise<SavedScenario | null> {
   await new Promise((resolve) => setTimeout(resolve, 20))
   return scenarioRepository.find(getOpenScenarioId(run))
 }
 
 /** Simulates a page load: either a reload of this tab or a new visit. */
-async function visit(how: 'reload' | 'new'): Promise<void> {
-  await kept()
-  if (how === 'new') place.state = null
+async function loadPage(how: 'reload' | 'new'): Promise<void> {
+  await readSaved()
+  if (how === 'new') fakeHistory.state = null
   run = new Run()
   run.state.setState({ playing: false })
-  await begin(run)
+  await startSession(run)
   run.start(() => {
     port = new ManualWorkerPort()
     return port
@@ -80,43 +82,43 @@ async function visit(how: 'reload' | 'new'): Promise<void> {
   await port.respondToAll()
 }
 
-async function show(ms: number): Promise<void> {
+async function seekToMs(ms: number): Promise<void> {
   seekToTime(run, millis(ms))
   await port.respondToAll()
 }
 
 beforeEach(async () => {
-  vi.stubGlobal('localStorage', storage())
-  vi.stubGlobal('sessionStorage', storage())
+  vi.stubGlobal('localStorage', createFakeStorage())
+  vi.stubGlobal('sessionStorage', createFakeStorage())
   for (const { id } of (await scenarioRepository.all()).records) await scenarioRepository.remove(id)
   setToast(null)
-  await visit('new')
+  await loadPage('new')
 })
 
 test('saves an edit immediately', async () => {
-  await show(500)
+  await seekToMs(500)
   crash(1)
   expect(loadTabScenario(getOpenScenarioId(run))?.journal).toMatch(/"Crash"/)
-  expect(await kept()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
+  expect(await readSaved()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
 })
 
 test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', async (how) => {
-  await show(500)
+  await seekToMs(500)
   for (const server of [1, 2, 3]) {
     crash(server)
     await port.respondToAll()
   }
-  await show(0)
+  await seekToMs(0)
   crash(4)
-  expect(said()).toBe('Your change replaced 3 later interventions.')
+  expect(toastText()).toBe('Your change replaced 3 later interventions.')
   await port.respondToAll()
-  await visit(how)
+  await loadPage(how)
   expect(script()).toEqual([4])
   undoEdit(run)
   expect(script()).toEqual([1, 2, 3])
   undoEdit(run)
   await port.respondToAll()
-  await visit(how)
+  await loadPage(how)
   expect(script()).toEqual([1, 2])
   redoEdit(run)
   redoEdit(run)
@@ -124,7 +126,7 @@ test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', a
 })
 
 test('an abandoned redo branch can be restored after a reload', async () => {
-  await show(500)
+  await seekToMs(500)
   crash(1)
   await port.respondToAll()
   crash(2)
@@ -133,7 +135,7 @@ test('an abandoned redo branch can be restored after a reload', async () => {
   await port.respondToAll()
   crash(3)
   await port.respondToAll()
-  await visit('reload')
+  await loadPage('reload')
   const [version, ...others] = listAbandonedVersions(run.state.getState())
   expect([version?.scenario.script.length, others]).toEqual([2, []])
   if (version !== undefined) restoreAbandonedVersion(run, version)
@@ -150,7 +152,7 @@ test('never saves the target of an unfinished seek as the position', async () =>
   renameScenario(run, 'Mine')
   await port.respond()
   saveOpenScenario(run)
-  const view = (await kept())?.view
+  const view = (await readSaved())?.view
   expect(reached).toBeGreaterThan(0)
   expect(view?.at).toBeGreaterThanOrEqual(reached)
   expect(view?.at).toBeLessThan(millis(1e6))
@@ -160,8 +162,8 @@ test('never saves the target of an unfinished seek as the position', async () =>
 
 describe('a saved scenario that is also open in another tab', () => {
   /** Simulates the other tab saving one more edit. */
-  const theirs = async () => {
-    const work = (await kept()) as SavedScenario
+  const editInOtherTab = async () => {
+    const work = (await readSaved()) as SavedScenario
     const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
     await scenarioRepository.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
   }
@@ -169,37 +171,44 @@ describe('a saved scenario that is also open in another tab', () => {
   test('is forked once both tabs have edited it, with a single toast', async () => {
     renameScenario(run, 'Mine')
     await port.respondToAll()
-    await theirs()
+    await editInOtherTab()
     renameScenario(run, 'Mine too')
-    await kept()
-    expect(said()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
-    expect([(await kept())?.name, await earlier()]).toEqual(['Mine too', ['Theirs']])
+    await readSaved()
+    expect(toastText()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
+    expect([(await readSaved())?.name, await otherSavedNames()]).toEqual(['Mine too', ['Theirs']])
     setToast(null)
     await port.respondToAll()
     renameScenario(run, 'Still mine')
-    expect([(await kept())?.name, await earlier(), said()]).toEqual(['Still mine', ['Theirs'], null])
+    expect([(await readSaved())?.name, await otherSavedNames(), toastText()]).toEqual([
+      'Still mine',
+      ['Theirs'],
+      null,
+    ])
   })
 
   test('keeps the other tab’s version if this tab has no new edits', async () => {
     renameScenario(run, 'Mine')
-    await theirs()
+    await editInOtherTab()
     saveOpenScenario(run)
-    expect((await kept())?.name).toBe('Theirs')
+    expect((await readSaved())?.name).toBe('Theirs')
   })
 })
 
 test('a reopened scenario keeps its ID and position', async () => {
-  await show(900)
+  await seekToMs(900)
   renameScenario(run, 'Mine')
   await port.respondToAll()
   const id = getOpenScenarioId(run)
   void openScenario(run, named('Another'))
   await port.respondToAll()
-  await kept()
-  expect([said(), await earlier()]).toEqual(['Your work ‘Mine’ is kept under Scenarios.', ['Mine']])
+  await readSaved()
+  expect([toastText(), await otherSavedNames()]).toEqual([
+    'Your work ‘Mine’ is kept under Scenarios.',
+    ['Mine'],
+  ])
   expect(await openSavedScenarioById(run, id)).toBe(true)
   await port.respondToAll()
-  expect([getOpenScenarioId(run), run.player.now, await earlier()]).toEqual([id, 900_000, []])
+  expect([getOpenScenarioId(run), run.player.now, await otherSavedNames()]).toEqual([id, 900_000, []])
 })
 
 test.for([
@@ -207,23 +216,26 @@ test.for([
   ['', '/', 'a plain address stays plain'],
 ])('restores the scenario in progress at fragment %s with URL %s: %s', async ([hash, address]) => {
   renameScenario(run, 'Mine')
-  await kept()
+  await readSaved()
   vi.stubGlobal('location', { hash, pathname: '/', search: '' })
-  await visit('new')
+  await loadPage('new')
   vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
-  expect([run.state.getState().scenario.name, place.address]).toEqual(['Mine', address])
+  expect([run.state.getState().scenario.name, fakeHistory.address]).toEqual(['Mine', address])
 })
 
 describe('scenarios saved in the legacy localStorage format', () => {
-  const old = (id: string, savedAt: number) => {
+  const legacyRecord = (id: string, savedAt: number) => {
     const file = JSON.stringify({ whitewater: 1, ...named(id) })
     return { id, name: id, servers: 5, savedAt, link: null, file }
   }
 
   test('are migrated, then removed from localStorage', async () => {
-    const before = storage()
-    before.kept.set('whitewater.current', JSON.stringify(old('Mine', 3)))
-    before.kept.set('whitewater.shelf', JSON.stringify([old('Second', 2), { format: 2 }, old('First', 1)]))
+    const before = createFakeStorage()
+    before.kept.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
+    before.kept.set(
+      'whitewater.shelf',
+      JSON.stringify([legacyRecord('Second', 2), { format: 2 }, legacyRecord('First', 1)]),
+    )
     const { records, unreadable } = await (async () => {
       await migrateLegacyScenarios(
         createSafeStorage(() => before),
@@ -237,12 +249,12 @@ describe('scenarios saved in the legacy localStorage format', () => {
       ['First', true],
     ])
     expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
-    expect(said()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
+    expect(toastText()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
     expect(before.kept.size).toBe(0)
   })
 
   test('stay in localStorage if the migration fails', async () => {
-    safeLocalStorage.set('whitewater.current', JSON.stringify(old('Mine', 3)))
+    safeLocalStorage.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
     vi.spyOn(scenarioRepository, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
     await migrateLegacyScenarios(safeLocalStorage, scenarioRepository)
     expect(safeLocalStorage.get('whitewater.current')).not.toBeNull()

@@ -40,22 +40,22 @@ const STARTUP_TIMEOUT_MS = 1000
  * the scenario from before a reload, the one in the URL, or the one last edited. Call once, before or after
  * `run.start()`.
  */
-export async function begin(run: Run): Promise<void> {
+export async function startSession(run: Run): Promise<void> {
   const navigation = currentNavigation()
   const isFresh = shouldOpenDefaultScenario()
   if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
   if (wasPresenting()) startPresenting()
-  keepSaving(run)
+  enableAutosave(run)
   watchProgress()
-  onNavigation((next) => void follow(run, next))
-  if (!isFresh) return openFirst(run, navigation)
+  onNavigation((next) => void handleNavigation(run, next))
+  if (!isFresh) return openInitialScenario(run, navigation)
   // A saved scenario may still exist after a browser crash. Not awaited, because creating the database would
   // delay every first visit.
-  void openFirst(run, navigation)
+  void openInitialScenario(run, navigation)
 }
 
 /** Saves every edit immediately, so that a crash cannot lose it. */
-function keepSaving(run: Run): void {
+function enableAutosave(run: Run): void {
   run.state.subscribe(({ edited, steps }, before) => {
     if (!edited || steps === before.steps) return
     // After an edit, the link in the URL no longer describes the scenario.
@@ -84,17 +84,17 @@ function watchProgress(): void {
 }
 
 /** Restores the comparison that was open before a reload, or else opens the one in the link. */
-async function openOther(): Promise<void> {
+async function restoreComparison(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
   if (restoreFeatureSession()) return
   await openLinkedComparison(route.link, signal)
 }
 
-async function openFirst(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
+async function openInitialScenario(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
   try {
-    if (workId !== null && (await openPlace(run, workId, signal))) return await openOther()
-    await openLinkOrWork(run, getScenarioLink(route), signal)
+    if (workId !== null && (await restoreHistoryEntry(run, workId, signal))) return await restoreComparison()
+    await openLinkOrResume(run, getScenarioLink(route), signal)
   } catch {
     showToast('The page could not open what was here before. Look for it under Scenarios.', 'bad')
   } finally {
@@ -104,36 +104,38 @@ async function openFirst(run: Run, { route, workId, signal }: RouteNavigation): 
 }
 
 /** Opens the right scenario after Back, Forward or a link pasted into the address bar. */
-async function follow(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
+async function handleNavigation(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
   if (workId === getOpenScenarioId(run)) return
-  if (workId !== null && (await openPlace(run, workId, signal))) return
+  if (workId !== null && (await restoreHistoryEntry(run, workId, signal))) return
   const link = getScenarioLink(route)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
 }
 
 /** Restores the scenario of a history entry. Resolves to false if the caller should open something else instead. */
-async function openPlace(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
-  const here = loadTabScenario(id)
+async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
+  const sessionCopy = loadTabScenario(id)
   // The session's copy may be stale after a browser crash or an edit in another tab.
-  const lookup = here?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
-  const newer = lookup.then((kept) => (here === null || isOutdatedSave(here, kept) ? kept : null))
-  const kept = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
+  const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
+  const newer = lookup.then((stored) =>
+    sessionCopy === null || isOutdatedSave(sessionCopy, stored) ? stored : null,
+  )
+  const stored = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
     void newer.then((late) => late !== null && offerSaved(run, late))
     return null
   })
-  const latest = kept ?? here
+  const latest = stored ?? sessionCopy
   return signal.aborted || (latest !== null && openSavedScenario(run, latest))
 }
 
 /** A link takes priority over the scenario in progress, unless that is an edited copy of the same link. */
-async function openLinkOrWork(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
+async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = migrateLegacyScenarios(safeLocalStorage, scenarioRepository).then(() =>
     scenarioRepository.inProgress(),
   )
-  const work = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
+  const saved = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
   const showsLink =
-    link !== null && work?.link !== link.fragment && (await openScenarioLink(run, link, signal))
+    link !== null && saved?.link !== link.fragment && (await openScenarioLink(run, link, signal))
   // Opening the link ended the initial navigation.
   const resumeSignal = showsLink ? currentNavigation().signal : signal
   const onFound = (found: SavedScenario | null) => {
@@ -143,14 +145,19 @@ async function openLinkOrWork(run: Run, link: ScenarioLink | null, signal: Abort
     if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, found)
     else resume(run, found, link)
   }
-  if (work !== undefined) return onFound(work)
+  if (saved !== undefined) return onFound(saved)
   const isExpected = currentFragment() === '' && safeLocalStorage.get(IN_PROGRESS_STORAGE_KEY) !== null
   if (isExpected)
-    void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => uiStore.getState().toast ?? showToast(NOT_LOADED))
+    void withTimeout(
+      lookup,
+      STORAGE_TIMEOUT_MS,
+      () => uiStore.getState().toast ?? showToast(NOT_LOADED_MESSAGE),
+    )
   void lookup.then(onFound)
 }
 
-const NOT_LOADED = 'Your saved work has not loaded yet because this browser’s storage is not responding.'
+const NOT_LOADED_MESSAGE =
+  'Your saved work has not loaded yet because this browser’s storage is not responding.'
 
 function offerSaved(run: Run, { id, name }: SavedScenario): void {
   showToast(`Your saved work ‘${formatScenarioTitle(name)}’ is now available.`, 'plain', {
@@ -159,16 +166,17 @@ function offerSaved(run: Run, { id, name }: SavedScenario): void {
   })
 }
 
-function resume(run: Run, work: SavedScenario, link: ScenarioLink | null): void {
+function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
   const { toast } = uiStore.getState()
-  const left = leftAt()
-  const hasMoved = left?.id === work.id && left.savedAt > work.savedAt
+  const lastPosition = readLastPosition()
+  const hasMoved = lastPosition?.id === saved.id && lastPosition.savedAt > saved.savedAt
   // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
   const isOpen =
-    (hasMoved && openSavedScenario(run, { ...work, view: left.view })) || openSavedScenario(run, work)
+    (hasMoved && openSavedScenario(run, { ...saved, view: lastPosition.view })) ||
+    openSavedScenario(run, saved)
   if (!isOpen) return
-  if (toast?.text !== NOT_LOADED) setToast(toast)
-  if (link !== null && work.link === link.fragment) {
+  if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
+  if (link !== null && saved.link === link.fragment) {
     showToast('You changed this scenario after you opened the link.', 'plain', {
       label: 'Open the link as it was',
       run: () => void openScenarioLink(run, link),
@@ -180,7 +188,7 @@ function resume(run: Run, work: SavedScenario, link: ScenarioLink | null): void 
  * Reads the position at which the page was closed. It is in localStorage, because only synchronous writes
  * finish during unload.
  */
-function leftAt(): {
+function readLastPosition(): {
   readonly id: unknown
   readonly savedAt: number
   readonly view: ScenarioViewState

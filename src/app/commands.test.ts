@@ -7,9 +7,9 @@ import { closeDialog, uiStore } from '../services/ui-state/page.ts'
 import { preferencesStore } from '../services/ui-state/preferences.ts'
 import {
   activateCommandScope,
-  commandTable,
   executeCommand,
   executeShortcut,
+  listUiCommands,
 } from '../ui/extensions/command-table.ts'
 import { registerFeatures } from '../ui/extensions/registry.ts'
 import { FEATURES } from './features.ts'
@@ -24,14 +24,14 @@ beforeEach(() => {
 })
 
 test('ids and default shortcuts are unique', () => {
-  const ids = commandTable().map(({ id }) => id)
-  const shortcuts = resolveCommands(commandTable(), {}).flatMap(({ keys = [] }) => keys)
+  const ids = listUiCommands().map(({ id }) => id)
+  const shortcuts = resolveCommands(listUiCommands(), {}).flatMap(({ keys = [] }) => keys)
   expect(ids).toEqual([...new Set(ids)])
   expect(shortcuts).toEqual([...new Set(shortcuts)])
 })
 
 test('every shortcut can be typed', () => {
-  for (const shortcut of commandTable().flatMap(({ keys = [] }) => keys)) {
+  for (const shortcut of listUiCommands().flatMap(({ keys = [] }) => keys)) {
     const key = shortcut.replace(/.*\+/, '').replace('Space', ' ')
     const held = { ctrlKey: shortcut.includes('Control'), shiftKey: shortcut.includes('Shift') }
     expect(shortcutFromKeyEvent({ key, ...held, metaKey: false, altKey: false })).toBe(shortcut)

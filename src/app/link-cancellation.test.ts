@@ -6,7 +6,7 @@ import { openScenario } from '../services/persistence/current.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'
 import { stubHistory } from '../services/routing/testing/fake-history.ts'
 import { loadLinkedScenario } from '../services/sharing/library-address.ts'
-import { begin } from './begin.ts'
+import { startSession } from './begin.ts'
 
 vi.mock('../services/sharing/library-address.ts')
 vi.stubGlobal('document', new EventTarget())
@@ -32,7 +32,7 @@ function followSlowLink(name: string): () => Promise<void> {
 
 beforeAll(() => {
   stubHistory()
-  return begin(run)
+  return startSession(run)
 })
 beforeEach(() => followSlowLink('initial')())
 

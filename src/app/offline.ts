@@ -3,17 +3,17 @@ import { isPresenting, showToast, uiStore } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 
 /** Keeps precaching from competing with the initial page load. */
-const LATER_MS = 4000
+const REGISTRATION_DELAY_MS = 4000
 
 /**
  * Registers the service worker so that the app works offline. Updates are offered in a toast and never force
  * a reload.
  */
-export function workOffline(): void {
+export function enableOfflineSupport(): void {
   // The single-file build and the development server have no service worker.
   if (document.querySelector('link[rel=manifest]') === null || !import.meta.env.PROD) return
   if (!('serviceWorker' in navigator)) return
-  setTimeout(() => void register().catch(() => undefined), LATER_MS)
+  setTimeout(() => void register().catch(() => undefined), REGISTRATION_DELAY_MS)
 }
 
 // The plugin's `registerSW` is not used: it reloads every tab when one of them accepts an update.
@@ -38,11 +38,11 @@ function offerUpdate(): void {
 }
 
 /** Runs `callback` now, or as soon as present mode ends. */
-function whenNotPresenting(deed: () => void): void {
-  if (!isPresenting()) return deed()
-  const stop = uiStore.subscribe(() => {
+function whenNotPresenting(callback: () => void): void {
+  if (!isPresenting()) return callback()
+  const unsubscribe = uiStore.subscribe(() => {
     if (isPresenting()) return
-    stop()
-    deed()
+    unsubscribe()
+    callback()
   })
 }

@@ -1,7 +1,7 @@
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
 import { isLectureFile } from '../core/scenario/lecture-mark.ts'
 import type { Run } from '../engine/client/run/run.ts'
-import { openLecture } from '../features/lecture/state/lecture-files.ts'
+import { importLectureFile } from '../features/lecture/state/lecture-files.ts'
 import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace.ts'
 import { startTraceCheck } from '../features/trace/state/trace-check.ts'
 import { pausePlayback } from '../services/actions/navigate.ts'
@@ -11,24 +11,24 @@ import { TRACE_URL_FRAGMENT } from '../services/routing/routes.ts'
 import { showToast } from '../services/ui-state/page.ts'
 
 /** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
-export async function openFile(run: Run, file: File): Promise<boolean> {
-  const beginning = await file
+export async function openUserFile(run: Run, file: File): Promise<boolean> {
+  const prefix = await file
     .slice(0, TRACE_SNIFF_BYTES)
     .text()
     .catch(() => '')
-  if (isTraceFile(file.name, beginning)) {
+  if (isTraceFile(file.name, prefix)) {
     startTraceCheck(file.name, { kind: 'file', file })
     navigate(TRACE_URL_FRAGMENT)
     return true
   }
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {
-    const [size, most] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
-    showToast(`This file is too large for a scenario: ${size} MB, and at most ${most} MB are read.`, 'bad')
+    const [size, maxSize] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
+    showToast(`This file is too large for a scenario: ${size} MB, and at most ${maxSize} MB are read.`, 'bad')
     return false
   }
   const text = await file.text().catch(() => null)
   if (text !== null && isLectureFile(text)) {
-    return openLecture(text)
+    return importLectureFile(text)
   }
   const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {

@@ -9,7 +9,7 @@ const FULLSCREEN_EXIT_MS = 1000
 /**
  * Keeps the page in full screen during present mode. Does nothing without the Fullscreen API, as on iPhones.
  */
-export function useFullScreen(): void {
+export function useFullscreenWhilePresenting(): void {
   const presenting = useUiState(isPresenting)
   useEffect(() => {
     if (!presenting) {
@@ -19,13 +19,13 @@ export function useFullScreen(): void {
     // Full screen requires a user gesture, so after a reload it has to wait for a key or click.
     let needsGesture = navigator.userActivation?.isActive === false
     let lastEscapeAt = -Infinity
-    if (!needsGesture) fillScreen()
+    if (!needsGesture) enterFullscreen()
     const onGesture = (event: Event) => {
       if (event instanceof KeyboardEvent && event.key === 'Escape') {
         if (event.isTrusted) lastEscapeAt = performance.now()
       } else if (needsGesture) {
         needsGesture = false
-        fillScreen()
+        enterFullscreen()
       }
     }
     // Without Keyboard Lock, Escape leaves full screen and may never reach the page. Forward it, so that it closes
@@ -47,7 +47,7 @@ export function useFullScreen(): void {
   }, [presenting])
 }
 
-function fillScreen(): void {
+function enterFullscreen(): void {
   // Keyboard Lock, where supported, lets Escape close one layer at a time instead of leaving full screen.
   const { keyboard } = navigator as { keyboard?: { lock?(keys: readonly string[]): Promise<void> } }
   document.documentElement
@@ -56,7 +56,7 @@ function fillScreen(): void {
     .catch(() => undefined)
 }
 
-export function useDocumentTitle(): void {
+export function useScenarioTitle(): void {
   const name = useRunState(({ scenario }) => scenario.name)
   useEffect(() => {
     document.title = `${formatScenarioTitle(name)} — Whitewater`

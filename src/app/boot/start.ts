@@ -1,16 +1,16 @@
 import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
 import { initPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
-import { tellMissing } from './missing.ts'
+import { showAppLoadError } from './missing.ts'
 
 /** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
 // Start the worker first: the browser cannot start one while the main thread is busy rendering.
-const first = isEmbedded ? null : startSimulationWorker()
+const initialWorker = isEmbedded ? null : startSimulationWorker()
 initPreferences()
-if (!rejectOldBrowser()) start().catch(tellMissing)
+if (!rejectOldBrowser()) start().catch(showAppLoadError)
 
 async function start(): Promise<void> {
-  const { embed, open } = await import('../main.tsx')
-  await (first === null ? embed() : open(first))
+  const { mountEmbed, mountApp } = await import('../main.tsx')
+  await (initialWorker === null ? mountEmbed() : mountApp(initialWorker))
 }

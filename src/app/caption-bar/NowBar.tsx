@@ -1,31 +1,31 @@
 import { X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
-import { attemptOf } from '../../features/course/state/challenge.ts'
+import { getChallengeStore } from '../../features/course/state/challenge.ts'
 import { courseProgressStore, dismissWelcome } from '../../services/persistence/progress.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useWayBack } from './use-way-back.ts'
+import { useReturnAction } from './use-way-back.ts'
 
 /**
  * The bar below the stage. Describes the latest event, next to the active challenge, a return button or the
  * welcome prompt.
  */
-export function NowBar() {
-  const back = useWayBack()
-  const isTrying = useStore(attemptOf(useRun()), (attempt) => attempt.challenge !== null)
+export function CaptionBar() {
+  const back = useReturnAction()
+  const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   return (
     <section className="now" aria-label="Now">
       <EventCaption />
-      {isTrying ? (
+      {hasChallenge ? (
         <ChallengeBar />
       ) : back === null ? (
-        <Welcome />
+        <WelcomePrompt />
       ) : (
-        <Button look="primary" onClick={back.go}>
+        <Button variant="primary" onClick={back.go}>
           {back.label}
         </Button>
       )}
@@ -34,10 +34,10 @@ export function NowBar() {
 }
 
 /** Offers the introductory lesson until the user accepts or dismisses it. */
-function Welcome() {
+function WelcomePrompt() {
   const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
   if (isWelcomed) return null
-  const begin = () => {
+  const startIntroLesson = () => {
     dismissWelcome()
     navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
@@ -46,10 +46,10 @@ function Welcome() {
       <p>
         <b>New to Raft?</b> <span>See how servers agree on one list.</span>
       </p>
-      <Button look="primary" onClick={begin}>
+      <Button variant="primary" onClick={startIntroLesson}>
         Show me, 3 min
       </Button>
-      <Button look="quiet" small label="Not now" onClick={dismissWelcome}>
+      <Button variant="quiet" small label="Not now" onClick={dismissWelcome}>
         <X aria-hidden="true" />
       </Button>
     </aside>

@@ -6,13 +6,13 @@ import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { Notice } from '../../ui/components/Notice.tsx'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { UnsafeNotice } from './UnsafeNotice.tsx'
+import { BrokenRulesBadge } from './UnsafeNotice.tsx'
 import '../../ui/workspace/header.css'
 
 /** The simulator's title bar: logo, scenario name, toasts and main navigation. */
-export function Header() {
+export function SimulatorHeader() {
   const name = useRunState(({ scenario }) => scenario.name)
   const edited = useRunState((state) => state.edited)
   const isUnsafe = useRunState((state) => countUnsafeSettings(state) > 0)
@@ -34,41 +34,41 @@ export function Header() {
         {formatScenarioTitle(name)}
         {edited && <span className="header-edited"> · edited</span>}
       </button>
-      {isUnsafe && <UnsafeNotice />}
-      <Notice />
+      {isUnsafe && <BrokenRulesBadge />}
+      <ToastRegion />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
+        <Button variant="quiet" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
           Learn
         </Button>
-        <CommandButton command="dialog.scenarios" look="quiet" aria-label="Scenarios">
+        <CommandButton command="dialog.scenarios" variant="quiet" aria-label="Scenarios">
           <LibraryBig className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Scenarios</span>
         </CommandButton>
         <CommandButton
           command="dialog.rules"
           hideShortcut
-          look="quiet"
+          variant="quiet"
           className="header-spare"
           aria-label="Rules"
         >
           <Scale className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Rules</span>
         </CommandButton>
-        <CommandButton command="dialog.settings" look="quiet" className="header-wide">
+        <CommandButton command="dialog.settings" variant="quiet" className="header-wide">
           Settings
         </CommandButton>
-        <CommandButton command="page.theme" look="quiet" className="header-spare" iconOnly>
+        <CommandButton command="page.theme" variant="quiet" className="header-spare" iconOnly>
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
         </CommandButton>
-        <CommandButton command="dialog.keys" look="quiet" className="header-wide" label="Keys">
+        <CommandButton command="dialog.keys" variant="quiet" className="header-wide" label="Keys">
           <Keyboard aria-hidden="true" />
         </CommandButton>
         <CommandButton command="presentation.toggle" className="header-present" aria-label="Present">
           <Presentation className="header-narrow" aria-hidden="true" />
           <span className="header-wide">Present</span>
         </CommandButton>
-        <CommandButton command="dialog.share" look="primary">
+        <CommandButton command="dialog.share" variant="primary">
           <span>
             Share<span className="header-wide"> link</span>
           </span>

@@ -4,27 +4,27 @@ import { openDialog } from '../../services/ui-state/page.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
 /** Opens the Rules dialog at the first broken rule, or scrolls there if it is already open. */
-function show(): void {
+function showBrokenRules(): void {
   openDialog('rules')
   document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' })
 }
 
 /** Lists the Raft rules that the settings break, and opens the Rules dialog on click. */
-export function UnsafeNotice() {
+export function BrokenRulesBadge() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`
-  const which = names.join(', ')
+  const nameList = names.join(', ')
   return (
     <button
       type="button"
       className="header-unsafe"
-      aria-label={`Unsafe, ${count}: ${which}`}
+      aria-label={`Unsafe, ${count}: ${nameList}`}
       title={['Raft’s promises may not hold:', ...names].join('\n')}
-      onClick={show}
+      onClick={showBrokenRules}
     >
       <TriangleAlert aria-hidden="true" />
       <span className="header-unsafe-wide">
-        {count}: {which}
+        {count}: {nameList}
       </span>
       <span className="header-unsafe-narrow">{names.length}</span>
     </button>

@@ -11,49 +11,49 @@ import {
   formatFutureTitle,
 } from '../../content/narration/futures/answers.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { serverName } from '../../ui/components/format.ts'
-import { Section } from '../../ui/components/Section.tsx'
+import { formatServerName } from '../../ui/components/format.ts'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type Answer, watch, watchElection } from './ask.ts'
+import { type AskAnswer, compareWithElection, compareWithFuture } from './ask.ts'
 
 /**
  * Shows an answer in the Ask panel, with the number of simulated futures and a button to watch one. `null`
  * shows a loading message.
  */
-export function AnswerView({ answer }: { answer: Answer | null }) {
+export function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
   switch (answer?.kind) {
     case 'winners':
-      return <Winners candidacies={answer.candidacies} />
+      return <WinnersAnswer candidacies={answer.candidacies} />
     case 'loss':
-      return <Words words={describeEntryLossAnswer(answer)} answer={answer} />
+      return <TextAnswer description={describeEntryLossAnswer(answer)} answer={answer} />
     case 'commit':
-      return <Words words={describeCommitAnswer(answer)} answer={answer} />
+      return <TextAnswer description={describeCommitAnswer(answer)} answer={answer} />
     case 'progress':
-      return <Words words={describeProgressAnswer(answer)} answer={answer} />
+      return <TextAnswer description={describeProgressAnswer(answer)} answer={answer} />
     default:
       return <p className="asking-answer">Trying futures…</p>
   }
 }
 
-interface WordsProps {
-  readonly words: ExplainedAnswer
-  readonly answer: Exclude<Answer, { kind: 'winners' | 'election' }>
+interface TextAnswerProps {
+  readonly description: ExplainedAnswer
+  readonly answer: Exclude<AskAnswer, { kind: 'winners' | 'election' }>
 }
 
-function Words({ words, answer }: WordsProps) {
+function TextAnswer({ description, answer }: TextAnswerProps) {
   const run = useRun()
   const { tried, found } = answer
-  const { reasons, rule } = words
+  const { reasons, rule } = description
   return (
-    <div className="asking-answer" ref={bringIntoView}>
+    <div className="asking-answer" ref={revealQuestion}>
       <p>
-        <b>{words.answer}</b> {reasons.join(' ')} {rule !== null && <Section rule={rule} />}
+        <b>{description.answer}</b> {reasons.join(' ')} {rule !== null && <PaperSectionLink rule={rule} />}
       </p>
       {tried > 0 && (
         <p className="asking-foot">
           {found !== null && isSlotFilled('comparisonView') && (
-            <Button small onClick={() => watch(run, found.future, formatFutureTitle(answer))}>
+            <Button small onClick={() => compareWithFuture(run, found.future, formatFutureTitle(answer))}>
               <Play aria-hidden="true" />
               Watch it
             </Button>
@@ -65,18 +65,18 @@ function Words({ words, answer }: WordsProps) {
   )
 }
 
-function Winners({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
+function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
   const run = useRun()
   const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
   return (
-    <div className="asking-answer" ref={bringIntoView}>
+    <div className="asking-answer" ref={revealQuestion}>
       <p>
         <b>{describeElectionWinners(candidacies)}</b>
       </p>
       <ul className="asking-servers">
         {candidacies.map((candidacy) => {
           const { server, wins, instead } = candidacy
-          const name = serverName(server)
+          const name = formatServerName(server)
           return (
             <li key={server}>
               <span className={wins ? 'asking-mark good' : 'asking-mark'}>
@@ -88,9 +88,9 @@ function Winners({ candidacies }: { candidacies: readonly ElectionForecast[] }) 
               {(instead === null || instead === 'waits') && isSlotFilled('comparisonView') && (
                 <Button
                   small
-                  look="quiet"
+                  variant="quiet"
                   label={`Watch ${name}`}
-                  onClick={() => void watchElection(run, server)}
+                  onClick={() => void compareWithElection(run, server)}
                 >
                   <Play aria-hidden="true" />
                 </Button>
@@ -107,5 +107,5 @@ function Winners({ candidacies }: { candidacies: readonly ElectionForecast[] }) 
 }
 
 /** In a short panel, the answer may appear below the visible area. */
-const bringIntoView = (element: Element | null) =>
+const revealQuestion = (element: Element | null) =>
   element?.closest('.asking-question')?.scrollIntoView({ block: 'nearest' })

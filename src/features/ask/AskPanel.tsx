@@ -5,9 +5,15 @@ import type { LogEntryRef } from '../../analysis/queries/entry.ts'
 import { formatEntryPayload } from '../../core/raft/format-command.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
-import { AnswerView } from './AnswerView.tsx'
-import { ask, askingOf, chooseEntry, closeAnswer, type Topic } from './ask.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import { AskAnswerView } from './AnswerView.tsx'
+import {
+  type AskTopic,
+  askAboutCurrentState,
+  closeAskAnswer,
+  getAskPanelStore,
+  selectEntryToAskAbout,
+} from './ask.ts'
 import './asking.css'
 
 /**
@@ -15,8 +21,8 @@ import './asking.css'
  * simulating possible futures.
  */
 export function AskPanel() {
-  const frame = useCalm((state) => state.frame)
-  const chosen = useStore(askingOf(useRun()), ({ entry }) => entry)
+  const frame = useThrottledRunState((state) => state.frame)
+  const chosen = useStore(getAskPanelStore(useRun()), ({ entry }) => entry)
   if (frame === null) return null
   if (frame.end !== null)
     return (
@@ -24,71 +30,72 @@ export function AskPanel() {
         <p>The run ends here, so there is no future to try.</p>
       </div>
     )
-  const entries = entriesIn(frame)
-  const entry = entries.find((one) => isSame(one, chosen)) ?? usualEntry(frame, entries)
+  const entries = listDistinctEntries(frame)
+  const entry = entries.find((item) => isSameEntry(item, chosen)) ?? pickDefaultEntry(frame, entries)
   return (
     <div className="panel asking">
       <section aria-labelledby="asking-title">
         <h3 id="asking-title">
           Ask about this moment <small>answered by trying what can happen next</small>
         </h3>
-        <Question topic="winners" entry={null}>
+        <QuestionRow topic="winners" entry={null}>
           Who can win an election now?
-        </Question>
-        <Question topic="progress" entry={null}>
+        </QuestionRow>
+        <QuestionRow topic="progress" entry={null}>
           Can the cluster still make progress?
-        </Question>
+        </QuestionRow>
       </section>
       {entry !== null && (
         <section aria-labelledby="asking-entry">
           <h3 id="asking-entry">
             Ask about an entry <small>choose it here or in the logs</small>
           </h3>
-          <EntryChoice entries={entries} entry={entry} />
-          <Question topic="loss" entry={entry}>
+          <EntrySelect entries={entries} entry={entry} />
+          <QuestionRow topic="loss" entry={entry}>
             Can this entry still be lost?
-          </Question>
-          <Question topic="commit" entry={entry}>
+          </QuestionRow>
+          <QuestionRow topic="commit" entry={entry}>
             What must happen before it is committed?
-          </Question>
+          </QuestionRow>
         </section>
       )}
     </div>
   )
 }
 
-function Question({
+function QuestionRow({
   topic,
   entry,
   children,
 }: {
-  topic: Topic
+  topic: AskTopic
   entry: LogEntryRef | null
   children: ReactNode
 }) {
   const run = useRun()
-  const asking = useStore(askingOf(run))
-  const scenario = useCalm((state) => state.scenario)
-  const events = useCalm(({ frame }) => frame?.events ?? 0)
+  const askState = useStore(getAskPanelStore(run))
+  const scenario = useThrottledRunState((state) => state.scenario)
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   // An answer is valid only at the position where it was computed.
-  const isHere = asking.scenario === null || (asking.scenario === scenario && asking.events === events)
-  const isOpen = asking.topic === topic && isHere
+  const isCurrent =
+    askState.scenario === null || (askState.scenario === scenario && askState.events === events)
+  const isOpen = askState.topic === topic && isCurrent
   return (
     <div className="asking-question">
       <button
         type="button"
         aria-expanded={isOpen}
-        onClick={() => (isOpen ? closeAnswer(run) : void ask(run, topic, entry))}
+        onClick={() => (isOpen ? closeAskAnswer(run) : void askAboutCurrentState(run, topic, entry))}
       >
         <ChevronRight aria-hidden="true" />
         {children}
       </button>
-      <div role="status">{isOpen && <AnswerView answer={asking.answer} />}</div>
+      <div role="status">{isOpen && <AskAnswerView answer={askState.answer} />}</div>
     </div>
   )
 }
 
-function EntryChoice({ entries, entry }: { entries: readonly LogEntry[]; entry: LogEntry }) {
+function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: LogEntry }) {
   const run = useRun()
   return (
     <select
@@ -96,38 +103,39 @@ function EntryChoice({ entries, entry }: { entries: readonly LogEntry[]; entry: 
       aria-label="Entry"
       value={entries.indexOf(entry)}
       onChange={({ target }) => {
-        const wanted = entries[Number(target.value)]
-        if (wanted !== undefined) chooseEntry(run, wanted)
+        const selected = entries[Number(target.value)]
+        if (selected !== undefined) selectEntryToAskAbout(run, selected)
       }}
     >
-      {entries.map((one, i) => (
-        <option key={`${one.index} ${one.term}`} value={i}>
-          {`Entry ${one.index}, term ${one.term}${textOf(one)}`}
+      {entries.map((item, i) => (
+        <option key={`${item.index} ${item.term}`} value={i}>
+          {`Entry ${item.index}, term ${item.term}${formatCommandSuffix(item)}`}
         </option>
       ))}
     </select>
   )
 }
 
-const textOf = ({ command }: LogEntry): string => {
+const formatCommandSuffix = ({ command }: LogEntry): string => {
   const text = command.kind === 'Configuration' ? 'members' : formatEntryPayload(command)
   return text === '' ? '' : `: ${text}`
 }
 
 /** Returns the distinct entries of all logs, sorted by index and then term. */
-function entriesIn({ servers }: Frame): readonly LogEntry[] {
+function listDistinctEntries({ servers }: Frame): readonly LogEntry[] {
   const found = new Map<string, LogEntry>()
-  for (const { entries } of servers) for (const one of entries) found.set(`${one.index} ${one.term}`, one)
+  for (const { entries } of servers) for (const item of entries) found.set(`${item.index} ${item.term}`, item)
   return [...found.values()].sort((a, b) => a.index - b.index || a.term - b.term)
 }
 
 /** Picks the first entry that is neither committed nor on every server, or else the last entry. */
-const usualEntry = ({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null =>
-  entries.find((one) => one.index > committed && !servers.every((server) => hasIt(server, one))) ??
+const pickDefaultEntry = ({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null =>
+  entries.find((item) => item.index > committed && !servers.every((server) => storesEntry(server, item))) ??
   entries.at(-1) ??
   null
 
-const hasIt = ({ entries }: ServerFrame, one: LogEntryRef): boolean =>
-  entries.some((other) => isSame(other, one))
+const storesEntry = ({ entries }: ServerFrame, item: LogEntryRef): boolean =>
+  entries.some((other) => isSameEntry(other, item))
 
-const isSame = (a: LogEntryRef, b: LogEntryRef | null): boolean => a.index === b?.index && a.term === b.term
+const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
+  a.index === b?.index && a.term === b.term

@@ -14,78 +14,87 @@ import { activeComparison, isPresenting, startComparison, uiStore } from '../../
  * The questions in the Ask panel. `winners` and `progress` concern the cluster; `loss` and `commit` concern
  * one log entry.
  */
-export type Topic = 'winners' | 'progress' | 'loss' | 'commit'
+export type AskTopic = 'winners' | 'progress' | 'loss' | 'commit'
 
 /** The simulation worker's answer to a question in the Ask panel. */
-export type Answer =
+export type AskAnswer =
   ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
 /** The Ask panel's open question and its answer. */
-export interface Asking {
-  readonly topic: Topic | null
+export interface AskPanelState {
+  readonly topic: AskTopic | null
   /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null
   /** `null` while the answer is being computed. */
-  readonly answer: Answer | null
+  readonly answer: AskAnswer | null
   /** The answer applies to this scenario after `events` events. */
   readonly scenario: Scenario | null
   readonly events: number
 }
 
-const NOTHING: Asking = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
+const INITIAL_STATE: AskPanelState = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
 
 /** Returns the Ask panel's store for a run. */
-export const askingOf = memoizePerRun(() => createSafeStore<Asking>(NOTHING))
+export const getAskPanelStore = memoizePerRun(() => createSafeStore<AskPanelState>(INITIAL_STATE))
 
 /** Whether the Ask panel is visible, in which case clicking a log entry selects it. */
-export const isAsking = (): boolean => {
+export const isAskPanelVisible = (): boolean => {
   return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
 /** Selects the log entry to ask about. If a question about an entry is open, answers it again for this one. */
-export function chooseEntry(run: Run, { index, term }: LogEntryRef): void {
+export function selectEntryToAskAbout(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
-  const asking = askingOf(run)
-  asking.setState({ entry })
-  const { topic } = asking.getState()
-  if (topic === 'loss' || topic === 'commit') void ask(run, topic, entry)
+  const store = getAskPanelStore(run)
+  store.setState({ entry })
+  const { topic } = store.getState()
+  if (topic === 'loss' || topic === 'commit') void askAboutCurrentState(run, topic, entry)
 }
 
-export const closeAnswer = (run: Run): void => askingOf(run).setState({ topic: null, answer: null })
+export const closeAskAnswer = (run: Run): void =>
+  getAskPanelStore(run).setState({ topic: null, answer: null })
 
 /**
  * Pauses playback, computes the answer for the current position and stores it, unless another question was
  * asked meanwhile.
  */
-export async function ask(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<void> {
+export async function askAboutCurrentState(
+  run: Run,
+  topic: AskTopic,
+  entry: LogEntryRef | null,
+): Promise<void> {
   pausePlayback(run)
-  const asking = askingOf(run)
-  asking.setState({ topic, answer: null, scenario: null })
+  const store = getAskPanelStore(run)
+  store.setState({ topic, answer: null, scenario: null })
   await run.player.settled()
   const { frame, scenario } = run.state.getState()
   if (frame === null) return
-  asking.setState({ scenario, events: frame.events })
-  const answer = await answerOf(run, topic, entry)
-  const now = asking.getState()
-  if (now.topic === topic && now.scenario === scenario && now.events === frame.events)
-    asking.setState({ answer })
+  store.setState({ scenario, events: frame.events })
+  const answer = await computeAnswer(run, topic, entry)
+  const latest = store.getState()
+  if (latest.topic === topic && latest.scenario === scenario && latest.events === frame.events)
+    store.setState({ answer })
 }
 
-async function answerOf(run: Run, topic: Topic, entry: LogEntryRef | null): Promise<Answer | null> {
+async function computeAnswer(
+  run: Run,
+  topic: AskTopic,
+  entry: LogEntryRef | null,
+): Promise<AskAnswer | null> {
   const position = toSeekPosition(getViewStateToSave(run))
   if (topic === 'winners') {
     const found = await run.request({ kind: 'winners', position })
     return found && { kind: 'winners', ...found }
   }
-  if (topic === 'progress') return futures(run, { kind: 'progress' })
-  return entry && futures(run, { kind: topic, entry })
+  if (topic === 'progress') return queryFutures(run, { kind: 'progress' })
+  return entry && queryFutures(run, { kind: topic, entry })
 }
 
-const futures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
+const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
   run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
 
 /** Plays a simulated future side by side with the current run. */
-export function watch(run: Run, { script, until }: FutureScript, title: string): void {
+export function compareWithFuture(run: Run, { script, until }: FutureScript, title: string): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
   const past = scenario.script.slice(0, frame.scriptDone)
@@ -94,7 +103,8 @@ export function watch(run: Run, { script, until }: FutureScript, title: string):
 }
 
 /** Plays a future in which `server` starts an election, side by side with the current run. */
-export async function watchElection(run: Run, server: ServerId): Promise<void> {
-  const answer = await futures(run, { kind: 'election', server })
-  if (answer?.kind === 'election') watch(run, answer.future, `${formatNodeName(server)} starts an election`)
+export async function compareWithElection(run: Run, server: ServerId): Promise<void> {
+  const answer = await queryFutures(run, { kind: 'election', server })
+  if (answer?.kind === 'election')
+    compareWithFuture(run, answer.future, `${formatNodeName(server)} starts an election`)
 }

@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 import { AskButton } from './AskButton.tsx'
 import { AskDialog } from './AskDialog.tsx'
 import { AskPanel } from './AskPanel.tsx'
-import { chooseEntry, isAsking } from './ask.ts'
+import { isAskPanelVisible, selectEntryToAskAbout } from './ask.ts'
 
 /** Answers questions about the current state by simulating possible futures. */
 export const askFeature: Feature = {
@@ -12,8 +12,8 @@ export const askFeature: Feature = {
   panels: [{ id: 'ask', label: 'Ask', Body: AskPanel }],
   slots: { tourToolbar: AskButton },
   onLogEntryClick(run, entry) {
-    if (!isAsking()) return false
-    chooseEntry(run, entry)
+    if (!isAskPanelVisible()) return false
+    selectEntryToAskAbout(run, entry)
     return true
   },
 }

@@ -5,48 +5,55 @@ import type { SafetyPropertyId } from '../../core/check/properties.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
-import { Figures } from './Figures.tsx'
-import { leaveFinder, startFinding, stopFinding, type Wanted } from './find.ts'
-import { Outcome } from './Outcome.tsx'
-import { useFinder } from './use-finder.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import { SearchMetrics } from './Figures.tsx'
+import {
+  resetViolationSearch,
+  startViolationSearch,
+  stopViolationSearch,
+  type ViolationSearchTarget,
+} from './find.ts'
+import { SearchStatus } from './Outcome.tsx'
+import { useSearchState } from './use-finder.ts'
 import './find.css'
 
-const IDS = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
-const PROMISES = IDS.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
-const OTHERS = IDS.filter((id) => !PROMISES.includes(id))
+const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
+const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
+const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.includes(id))
 
 /**
  * Dialog that searches for a scenario that violates a safety property under the current settings, and opens
  * it.
  */
-export function FindDialog() {
+export function FindViolationDialog() {
   const run = useRun()
-  const [wanted, setWanted] = useState<Wanted>('best')
-  const brokenHere = useCalm(describeActiveUnsafeVariants)
+  const [target, setTarget] = useState<ViolationSearchTarget>('best')
+  const currentlyBroken = useThrottledRunState(describeActiveUnsafeVariants)
   // Results refer to the settings with which the search started, which may have changed since.
-  const subject = useFinder((state) => state.subject)
-  const broken = subject?.broken ?? brokenHere
-  const sessions = useCalm(({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions)
-  const kind = useFinder((state) => state.kind)
+  const subject = useSearchState((state) => state.input)
+  const broken = subject?.broken ?? currentlyBroken
+  const sessions = useThrottledRunState(
+    ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
+  )
+  const kind = useSearchState((state) => state.kind)
   const isBusy = kind === 'searching' || kind === 'shrinking'
-  useEffect(() => () => leaveFinder(run), [run])
-  const lookFor = (next: Wanted) => {
-    setWanted(next)
-    leaveFinder(run)
+  useEffect(() => () => resetViolationSearch(run), [run])
+  const changeTarget = (next: ViolationSearchTarget) => {
+    setTarget(next)
+    resetViolationSearch(run)
   }
   return (
     <DialogFrame
       title="Find a violation"
-      about="Tries faults, timings and commands with the rules and settings as they are now, on clusters of several sizes, until one breaks a promise. Message loss, the no-op and whatever else a correct cluster bears are varied as well. What is found is made simple, and opens."
+      description="Tries faults, timings and commands with the rules and settings as they are now, on clusters of several sizes, until one breaks a promise. Message loss, the no-op and whatever else a correct cluster bears are varied as well. What is found is made simple, and opens."
       shape="side"
-      foot={
+      footer={
         isBusy ? (
-          <Button onClick={() => stopFinding(run)}>
+          <Button onClick={() => stopViolationSearch(run)}>
             <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open it as it is' : 'Stop'}
           </Button>
         ) : (
-          <Button look="primary" onClick={() => startFinding(run, wanted)}>
+          <Button variant="primary" onClick={() => startViolationSearch(run, target)}>
             {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
             {kind === 'idle' ? 'Start' : 'Search on'}
           </Button>
@@ -54,17 +61,17 @@ export function FindDialog() {
       }
     >
       <div className="find">
-        {subject !== null && broken !== brokenHere && (
+        {subject !== null && broken !== currentlyBroken && (
           <p className="find-note">
             The cluster on the screen has changed since. This was found with the cluster as it was when the
             search began.
           </p>
         )}
-        <Broken names={broken} />
-        <LookFor value={wanted} anyBroken={broken !== ''} fixed={isBusy} onChange={lookFor} />
-        <Outcome anyBroken={broken !== ''} isBest={wanted === 'best'} />
-        <Figures />
-        {!sessions && !wantsSessions(wanted) && (
+        <BrokenRuleList names={broken} />
+        <TargetSelect value={target} anyBroken={broken !== ''} disabled={isBusy} onChange={changeTarget} />
+        <SearchStatus anyBroken={broken !== ''} isBest={target === 'best'} />
+        <SearchMetrics />
+        {!sessions && !dependsOnSessions(target) && (
           <p className="find-note">
             Client sessions are off: nothing keeps a command that is sent again from being applied again (§8).
             The search does not count that as a violation, nor anything else that clients see
@@ -76,14 +83,18 @@ export function FindDialog() {
   )
 }
 
-const wantsSessions = (wanted: Wanted): boolean => wanted === 'ExactlyOnce' || wanted === 'Linearizability'
+const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
+  target === 'ExactlyOnce' || target === 'Linearizability'
 
 /** In a long list of broken rules, those after this many are summarized in one line. */
-const SHOWN = 4
+const MAX_LISTED_RULES = 4
 
-function Broken({ names }: { names: string }) {
+function BrokenRuleList({ names }: { names: string }) {
   const all = names.split('\n')
-  const [first, rest] = all.length > SHOWN + 1 ? [all.slice(0, SHOWN), all.slice(SHOWN)] : [all, []]
+  const [first, rest] =
+    all.length > MAX_LISTED_RULES + 1
+      ? [all.slice(0, MAX_LISTED_RULES), all.slice(MAX_LISTED_RULES)]
+      : [all, []]
   return (
     <section className="find-broken" aria-label="Rules broken now">
       <h3>Rules broken now</h3>
@@ -106,19 +117,19 @@ function Broken({ names }: { names: string }) {
   )
 }
 
-interface LookForProps {
-  readonly value: Wanted
+interface TargetSelectProps {
+  readonly value: ViolationSearchTarget
   readonly anyBroken: boolean
-  readonly fixed: boolean
-  readonly onChange: (wanted: Wanted) => void
+  readonly disabled: boolean
+  readonly onChange: (target: ViolationSearchTarget) => void
 }
 
-function LookFor({ value, anyBroken, fixed, onChange }: LookForProps) {
+function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProps) {
   const id = useId()
   const options = (ids: readonly SafetyPropertyId[]) =>
-    ids.map((one) => (
-      <option key={one} value={one}>
-        {SAFETY_PROPERTY_TEXT[one].name}
+    ids.map((property) => (
+      <option key={property} value={property}>
+        {SAFETY_PROPERTY_TEXT[property].name}
       </option>
     ))
   return (
@@ -128,13 +139,13 @@ function LookFor({ value, anyBroken, fixed, onChange }: LookForProps) {
         id={id}
         className="field"
         value={value}
-        disabled={fixed}
-        onChange={({ currentTarget }) => onChange(currentTarget.value as Wanted)}
+        disabled={disabled}
+        onChange={({ currentTarget }) => onChange(currentTarget.value as ViolationSearchTarget)}
       >
         <option value="best">{anyBroken ? 'The clearest effect of what is broken' : 'Anything'}</option>
         {anyBroken && <option value="any">Anything, also the breach of the rule itself</option>}
-        <optgroup label="Safety properties">{options(PROMISES)}</optgroup>
-        <optgroup label="Conditions and promises to clients">{options(OTHERS)}</optgroup>
+        <optgroup label="Safety properties">{options(FIGURE_3_PROPERTIES)}</optgroup>
+        <optgroup label="Conditions and promises to clients">{options(OTHER_PROPERTIES)}</optgroup>
       </select>
     </div>
   )

@@ -1,22 +1,22 @@
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { SafetyPropertyId } from '../../core/check/properties.ts'
-import type { Finder } from './find.ts'
-import { useFinder } from './use-finder.ts'
-import { counted, triedText } from './words.ts'
+import type { ViolationSearchState } from './find.ts'
+import { useSearchState } from './use-finder.ts'
+import { formatQuantity, formatStats } from './words.ts'
 
 /** Describes the search's progress or result, and any worker failure. */
-export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
-  const state = useFinder((now) => now)
+export function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
+  const state = useSearchState((current) => current)
   return (
     <>
       <p className="find-outcome" role="status">
-        {outcomeText(state, anyBroken)}
+        {describeStatus(state, anyBroken)}
       </p>
-      {isBest && <LooksFor {...state} />}
-      {state.lost !== null && (
+      {isBest && <TargetProperties {...state} />}
+      {state.workerError !== null && (
         <p className="find-lost">
-          {state.lost} {state.kind === 'searching' && 'The others go on.'}
+          {state.workerError} {state.kind === 'searching' && 'The others go on.'}
         </p>
       )}
     </>
@@ -24,15 +24,15 @@ export function Outcome({ anyBroken, isBest }: { anyBroken: boolean; isBest: boo
 }
 
 /** Names the safety properties that the broken rules are expected to violate. */
-function LooksFor({ kind, looksFor }: Finder) {
+function TargetProperties({ kind, looksFor }: ViolationSearchState) {
   if (kind === 'idle' || looksFor === null) return null
-  const names = looksFor.map((one) =>
-    one in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[one as SafetyPropertyId].name : one,
+  const names = looksFor.map((target) =>
+    target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
   )
   return <p className="find-looks">Looks for a breach of {names.join(' or ')}.</p>
 }
 
-function outcomeText({ kind, tried, found, workers }: Finder, anyBroken: boolean): string {
+function describeStatus({ kind, tried, found, workers }: ViolationSearchState, anyBroken: boolean): string {
   switch (kind) {
     case 'idle':
       return ''
@@ -43,16 +43,16 @@ function outcomeText({ kind, tried, found, workers }: Finder, anyBroken: boolean
           : 'No violation so far. However long it goes on, that will be no proof.'
       }`
     case 'shrinking': {
-      const scenarios = counted(tried.scenarios, 'scenario')
+      const scenarios = formatQuantity(tried.scenarios, 'scenario')
       const sizes = found === null ? '' : `: ${found.from} → ${found.to} interventions`
       return `Found after ${scenarios} in ${tried.seconds.toFixed(1)} s. Making it simpler${sizes}.`
     }
     case 'stopped':
       return anyBroken
-        ? `Nothing found in ${triedText(tried)}. That does not make it safe: search on, or look for something else.`
-        : `No violation in ${triedText(tried)}. That is no proof: it says what was tried, and there is always more to try.`
+        ? `Nothing found in ${formatStats(tried)}. That does not make it safe: search on, or look for something else.`
+        : `No violation in ${formatStats(tried)}. That is no proof: it says what was tried, and there is always more to try.`
     case 'failed':
-      return `The search had to stop after ${triedText(tried)}: no worker is left.`
+      return `The search had to stop after ${formatStats(tried)}: no worker is left.`
     default:
       return unreachable(kind)
   }

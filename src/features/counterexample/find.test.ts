@@ -5,12 +5,17 @@ import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
 import { openDialog, uiStore } from '../../services/ui-state/page.ts'
-import { finderOf, leaveFinder, startFinding, stopFinding } from './find.ts'
-import type { SearchJob, SearchReport } from './worker/search-messages.ts'
+import {
+  getViolationSearchStore,
+  resetViolationSearch,
+  startViolationSearch,
+  stopViolationSearch,
+} from './find.ts'
+import type { SearchWorkerReport, SearchWorkerRequest } from './worker/search-messages.ts'
 
 const run = new Run()
 
-type FakeSearcher = FakeWorker<SearchJob, SearchReport>
+type FakeSearcher = FakeWorker<SearchWorkerRequest, SearchWorkerReport>
 
 /** The search handles a failure in a microtask. */
 async function crash(index: number, message: string): Promise<void> {
@@ -19,12 +24,12 @@ async function crash(index: number, message: string): Promise<void> {
 }
 
 /** Returns the text of the opened counterexample's first step. */
-const opening = () => run.state.getState().scenario.stops[0]?.text
+const firstStepText = () => run.state.getState().scenario.stops[0]?.text
 
 let workers: FakeSearcher[]
-const worker = (who: number) => workers[who] as FakeSearcher
-const cores = (n: number) => vi.stubGlobal('navigator', { hardwareConcurrency: n })
-const figures = () => vi.advanceTimersByTime(200)
+const worker = (workerIndex: number) => workers[workerIndex] as FakeSearcher
+const stubCoreCount = (n: number) => vi.stubGlobal('navigator', { hardwareConcurrency: n })
+const advanceToStatsUpdate = () => vi.advanceTimersByTime(200)
 
 vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
 vi.stubGlobal('history', {
@@ -61,15 +66,15 @@ const found: CounterexampleScenario = {
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
-  leaveFinder(run)
+  resetViolationSearch(run)
   workers = stubWorkers()
-  cores(4)
+  stubCoreCount(4)
   openDialog('find')
 })
 
 describe('counterexample search', () => {
   test('splits the work among workers, using the current settings', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     expect(workers).toHaveLength(3)
     expect(workers.map(({ requests }) => requests[0])).toEqual(
       [0, 1, 2].map((first) =>
@@ -82,85 +87,92 @@ describe('counterexample search', () => {
         }),
       ),
     )
-    expect(finderOf(run).getState()).toMatchObject({ kind: 'searching', workers: 3 })
+    expect(getViolationSearchStore(run).getState()).toMatchObject({ kind: 'searching', workers: 3 })
   })
 
   test('sums the progress of all workers', () => {
-    startFinding(run, 'any')
+    startViolationSearch(run, 'any')
     worker(0).respond({ kind: 'begun', looksFor: ['OneVote'] })
     worker(0).respond({ kind: 'tried', scenarios: 100, events: 9000 })
     worker(2).respond({ kind: 'tried', scenarios: 50, events: 5000 })
     worker(2).respond({ kind: 'tried', scenarios: 60, events: 6000 })
-    figures()
-    expect(finderOf(run).getState()).toMatchObject({
+    advanceToStatsUpdate()
+    expect(getViolationSearchStore(run).getState()).toMatchObject({
       looksFor: ['OneVote'],
       tried: { scenarios: 160, events: 15_000, seconds: 0.15 },
     })
   })
 
   test('stops immediately and keeps its statistics', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     worker(1).respond({ kind: 'tried', scenarios: 10, events: 900 })
-    stopFinding(run)
+    stopViolationSearch(run)
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
-    expect(finderOf(run).getState()).toMatchObject({ kind: 'stopped', tried: { scenarios: 10, events: 900 } })
+    expect(getViolationSearchStore(run).getState()).toMatchObject({
+      kind: 'stopped',
+      tried: { scenarios: 10, events: 900 },
+    })
     worker(1).respond({ kind: 'tried', scenarios: 999, events: 999 })
-    figures()
-    expect(finderOf(run).getState().tried.scenarios).toBe(10)
+    advanceToStatsUpdate()
+    expect(getViolationSearchStore(run).getState().tried.scenarios).toBe(10)
   })
 
   test('cancels the previous search and uses a new seed when restarted', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     const [first] = worker(0).requests
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, true, false, false, false])
     worker(0).respond({ kind: 'found', scenario: 1, size: 5 })
-    expect(finderOf(run).getState().kind).toBe('searching')
+    expect(getViolationSearchStore(run).getState().kind).toBe('searching')
     const [second] = worker(3).requests
     expect(second?.kind === 'search' && first?.kind === 'search' && second.seed !== first.seed).toBe(true)
   })
 
   test('reports how the counterexample differs from the current cluster', () => {
     run.state.setState(({ scenario }) => ({ scenario: { ...scenario, servers: 5 } }))
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 3, size: 4 })
-    for (const who of [1, 2]) worker(who).respond({ kind: 'done' })
+    for (const workerIndex of [1, 2]) worker(workerIndex).respond({ kind: 'done' })
     const settings = { ...run.state.getState().scenario.settings, noOp: false }
     const other = { ...found, scenario: { ...found.scenario, servers: 3, settings } }
     worker(0).respond({ kind: 'shrunk', found: other, size: 2, link: null })
-    expect(opening()).toContain('Unlike the cluster before: no-op off, 3 servers.')
+    expect(firstStepText()).toContain('Unlike the cluster before: no-op off, 3 servers.')
   })
 
   test('picks the counterexample with the lowest scenario index', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     worker(2).respond({ kind: 'found', scenario: 80, size: 20 })
-    for (const who of [0, 1]) expect(worker(who).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 80 })
+    for (const workerIndex of [0, 1])
+      expect(worker(workerIndex).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 80 })
     worker(0).respond({ kind: 'found', scenario: 30, size: 12 })
     expect(worker(1).requests.at(-1)).toEqual({ kind: 'upTo', scenario: 30 })
-    expect(finderOf(run).getState().kind).toBe('searching')
+    expect(getViolationSearchStore(run).getState().kind).toBe('searching')
     worker(1).respond({ kind: 'done' })
-    expect(finderOf(run).getState()).toMatchObject({ kind: 'shrinking', found: { from: 12, to: 12 } })
+    expect(getViolationSearchStore(run).getState()).toMatchObject({
+      kind: 'shrinking',
+      found: { from: 12, to: 12 },
+    })
     expect(workers.map(({ requests }) => requests.at(-1)?.kind)).toEqual(['shrink', 'upTo', 'search'])
     worker(0).respond({ kind: 'shrinking', size: 7 })
-    expect(finderOf(run).getState().found).toEqual({ from: 12, to: 7 })
+    expect(getViolationSearchStore(run).getState().found).toEqual({ from: 12, to: 7 })
   })
 
   test('opens a partly shrunk counterexample when stopped', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 30, size: 12 })
-    expect(finderOf(run).getState().kind).toBe('searching')
-    stopFinding(run)
-    expect(finderOf(run).getState().kind).toBe('shrinking')
+    expect(getViolationSearchStore(run).getState().kind).toBe('searching')
+    stopViolationSearch(run)
+    expect(getViolationSearchStore(run).getState().kind).toBe('shrinking')
     expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'enough' }])
     worker(0).respond({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
     expect(uiStore.getState().dialog).toBeNull()
-    expect(opening()).toContain('Made simpler: 12 → 12 interventions.')
+    expect(firstStepText()).toContain('Made simpler: 12 → 12 interventions.')
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
   test('opens the counterexample at time 0, with its tour and its link in the URL', () => {
-    cores(2)
-    startFinding(run, 'best')
+    stubCoreCount(2)
+    startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'tried', scenarios: 500, events: 50_000 })
     worker(0).respond({ kind: 'found', scenario: 499, size: 23 })
     expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
@@ -175,38 +187,38 @@ describe('counterexample search', () => {
     })
     expect([selection, slowdown, playing]).toEqual([null, 50, false])
     expect(location.hash).toBe('#w1.abc')
-    expect(opening()).toMatch(
+    expect(firstStepText()).toMatch(
       /^Found after 500 scenarios in .* s\. Made simpler: 23 → 5 interventions\. This is how it comes about\.$/,
     )
     expect(worker(0).isTerminated).toBe(true)
   })
 
   test('terminates the workers and opens nothing after a reset', () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     const before = run.state.getState().scenario
-    leaveFinder(run)
+    resetViolationSearch(run)
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
     worker(0).respond({ kind: 'shrunk', found, size: 5, link: null })
     expect(run.state.getState().scenario).toBe(before)
-    expect(finderOf(run).getState().kind).toBe('idle')
+    expect(getViolationSearchStore(run).getState().kind).toBe('idle')
   })
 })
 
 describe('worker failures', () => {
   test('are reported while the other workers continue', async () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     await crash(1, 'no memory')
-    expect(finderOf(run).getState()).toMatchObject({
+    expect(getViolationSearchStore(run).getState()).toMatchObject({
       kind: 'searching',
-      lost: expect.stringContaining('no memory'),
+      workerError: expect.stringContaining('no memory'),
     })
     worker(0).respond({ kind: 'found', scenario: 9, size: 4 })
     worker(2).respond({ kind: 'done' })
-    expect(finderOf(run).getState().kind).toBe('shrinking')
+    expect(getViolationSearchStore(run).getState().kind).toBe('shrinking')
   })
 
   test('fall back to the next counterexample if the best one is lost', async () => {
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 9, size: 4 })
     worker(1).respond({ kind: 'found', scenario: 4, size: 4 })
     worker(2).respond({ kind: 'done' })
@@ -216,20 +228,20 @@ describe('worker failures', () => {
   })
 
   test('fail the search when no worker is left', async () => {
-    cores(3)
-    startFinding(run, 'best')
+    stubCoreCount(3)
+    startViolationSearch(run, 'best')
     await crash(0, 'no memory')
     await crash(1, 'no memory')
-    expect(finderOf(run).getState().kind).toBe('failed')
+    expect(getViolationSearchStore(run).getState().kind).toBe('failed')
   })
 
   test('are reported when a worker cannot be created', async () => {
     stubWorkers(new Error('forbidden here'))
-    startFinding(run, 'best')
+    startViolationSearch(run, 'best')
     await Promise.resolve()
-    expect(finderOf(run).getState()).toMatchObject({
+    expect(getViolationSearchStore(run).getState()).toMatchObject({
       kind: 'failed',
-      lost: expect.stringContaining('forbidden here'),
+      workerError: expect.stringContaining('forbidden here'),
     })
   })
 })

@@ -14,30 +14,30 @@ import { pausePlayback } from '../../services/actions/navigate.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
 import { openScenario } from '../../services/persistence/current.ts'
 import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/page.ts'
-import type { SearchJob, SearchReport } from './worker/search-messages.ts'
+import type { SearchWorkerReport, SearchWorkerRequest } from './worker/search-messages.ts'
 
 /**
  * What to search for: one kind of violation, the clearest effect of the broken rules (`best`), or any
  * violation (`any`).
  */
-export type Wanted = SearchFindingKind | 'best' | 'any'
+export type ViolationSearchTarget = SearchFindingKind | 'best' | 'any'
 
 /** Totals over all workers of a counterexample search. `seconds` is wall-clock time. */
-export interface Tried {
+export interface ViolationSearchStats {
   readonly scenarios: number
   readonly events: number
   readonly seconds: number
 }
 
 /** The number of interventions in a counterexample before (`from`) and after (`to`) shrinking. */
-export interface Found {
+export interface ShrinkProgress {
   readonly from: number
   readonly to: number
 }
 
 /** The search target and cluster configuration, captured when the search starts. */
-export interface Subject {
-  readonly wanted: Wanted
+export interface SearchInput {
+  readonly wanted: ViolationSearchTarget
   readonly servers: number
   readonly settings: Settings
   readonly clocks: readonly number[]
@@ -46,47 +46,47 @@ export interface Subject {
 }
 
 /** The status and progress of a counterexample search, as shown in its dialog. */
-export interface Finder {
+export interface ViolationSearchState {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
-  readonly subject: Subject | null
+  readonly input: SearchInput | null
   /** The kinds of violation being searched for, or `null` for all of them. */
   readonly looksFor: readonly SearchFindingKind[] | null
-  readonly tried: Tried
-  readonly found: Found | null
+  readonly tried: ViolationSearchStats
+  readonly found: ShrinkProgress | null
   /** The number of workers started. */
   readonly workers: number
-  readonly lost: string | null
+  readonly workerError: string | null
 }
 
-const NOTHING: Tried = { scenarios: 0, events: 0, seconds: 0 }
-const IDLE: Finder = {
+const EMPTY_STATS: ViolationSearchStats = { scenarios: 0, events: 0, seconds: 0 }
+const IDLE: ViolationSearchState = {
   kind: 'idle',
-  subject: null,
+  input: null,
   looksFor: null,
-  tried: NOTHING,
+  tried: EMPTY_STATS,
   found: null,
   workers: 0,
-  lost: null,
+  workerError: null,
 }
 
 /** Chosen because it quickly finds a small counterexample for Figure 8 of the paper. */
 const FIRST_SEED = 6
 
 /** Per-run search state: the store, the active coordinator and the next seed. */
-const searchOf = memoizePerRun(() => ({
-  state: createStore<Finder>()(() => IDLE),
-  hunt: null as Hunt | null,
+const getSearchSession = memoizePerRun(() => ({
+  state: createStore<ViolationSearchState>()(() => IDLE),
+  coordinator: null as SearchCoordinator | null,
   /** Incremented for each search, so the first is reproducible and later ones try new scenarios. */
   seed: FIRST_SEED,
 }))
 
 /** Returns the store with the state of a run's counterexample search. */
-export const finderOf = (run: Run) => searchOf(run).state
+export const getViolationSearchStore = (run: Run) => getSearchSession(run).state
 
-const TELL_MS = 150
+const STATS_INTERVAL_MS = 150
 
 interface Candidate {
-  readonly who: number
+  readonly workerIndex: number
   readonly scenario: number
   readonly size: number
 }
@@ -95,14 +95,14 @@ interface Candidate {
  * Runs one search on a worker pool. The counterexample with the lowest scenario index wins, so the result
  * does not depend on the number of workers.
  */
-class Hunt {
+class SearchCoordinator {
   private readonly run: Run
-  private readonly finder: ReturnType<typeof finderOf>
-  private readonly pool: WorkerPool<SearchJob>
-  private readonly tried = new Map<number, { scenarios: number; events: number }>()
-  private readonly atWork = new Set<number>()
+  private readonly store: ReturnType<typeof getViolationSearchStore>
+  private readonly pool: WorkerPool<SearchWorkerRequest>
+  private readonly statsByWorker = new Map<number, { scenarios: number; events: number }>()
+  private readonly activeWorkers = new Set<number>()
   /** Totals of the stopped searches that this one continues. */
-  private readonly before: Tried
+  private readonly previousStats: ViolationSearchStats
   private candidates: Candidate[] = []
   private winner: Candidate | null = null
   private readonly startedAt = performance.now()
@@ -110,16 +110,16 @@ class Hunt {
   private seconds: number | null = null
   private readonly timer: ReturnType<typeof setInterval>
 
-  constructor(run: Run, subject: Subject, before: Tried, seed: number) {
-    const { wanted, settings, clocks } = subject
+  constructor(run: Run, input: SearchInput, before: ViolationSearchStats, seed: number) {
+    const { wanted, settings, clocks } = input
     const size = workerPoolSize()
     this.run = run
-    this.finder = finderOf(run)
-    this.before = before
-    this.finder.setState({ ...IDLE, kind: 'searching', subject, tried: before, workers: size })
-    this.timer = setInterval(() => this.tell(), TELL_MS)
-    for (let who = 0; who < size; who++) this.atWork.add(who)
-    this.pool = startWorkerPool<SearchJob, SearchReport>({
+    this.store = getViolationSearchStore(run)
+    this.previousStats = before
+    this.store.setState({ ...IDLE, kind: 'searching', input, tried: before, workers: size })
+    this.timer = setInterval(() => this.publishStats(), STATS_INTERVAL_MS)
+    for (let workerIndex = 0; workerIndex < size; workerIndex++) this.activeWorkers.add(workerIndex)
+    this.pool = startWorkerPool<SearchWorkerRequest, SearchWorkerReport>({
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/searcher.ts', import.meta.url), { type: 'module' }),
@@ -127,120 +127,121 @@ class Hunt {
         ),
       size,
       job: (first, stride) => ({ kind: 'search', settings, clocks, wanted, seed, first, stride }),
-      onReport: (report, who) => this.hear(report, who),
+      onReport: (report, workerIndex) => this.handleReport(report, workerIndex),
       // Deferred, because a failure to create a worker is reported before `this.pool` is assigned.
-      onFail: (message, who) => queueMicrotask(() => this.lose(who, message)),
+      onFail: (message, workerIndex) => queueMicrotask(() => this.handleWorkerFailure(workerIndex, message)),
     })
   }
 
   stop(): void {
     clearInterval(this.timer)
     this.pool.stop()
-    this.seconds ??= this.elapsed()
-    this.tell()
+    this.seconds ??= this.elapsedSeconds()
+    this.publishStats()
   }
 
   /** Opens the best counterexample so far without further shrinking. Returns false if there is none. */
-  settle(): boolean {
+  acceptBest(): boolean {
     const best = this.winner ?? this.best()
     if (best === undefined) return false
-    if (this.winner === null) this.simplify(best)
-    this.pool.post(best.who, { kind: 'enough' })
+    if (this.winner === null) this.startShrinking(best)
+    this.pool.post(best.workerIndex, { kind: 'enough' })
     return true
   }
 
-  private elapsed(): number {
+  private elapsedSeconds(): number {
     return (performance.now() - this.startedAt) / 1000
   }
 
-  private tell(): void {
-    let { scenarios, events } = this.before
-    for (const part of this.tried.values()) {
+  private publishStats(): void {
+    let { scenarios, events } = this.previousStats
+    for (const part of this.statsByWorker.values()) {
       scenarios += part.scenarios
       events += part.events
     }
-    const seconds = this.before.seconds + (this.seconds ?? this.elapsed())
-    this.finder.setState({ tried: { scenarios, events, seconds } })
+    const seconds = this.previousStats.seconds + (this.seconds ?? this.elapsedSeconds())
+    this.store.setState({ tried: { scenarios, events, seconds } })
   }
 
-  private hear(report: SearchReport, who: number): void {
+  private handleReport(report: SearchWorkerReport, workerIndex: number): void {
     switch (report.kind) {
       case 'begun':
-        return this.finder.setState({ looksFor: report.looksFor })
+        return this.store.setState({ looksFor: report.looksFor })
       case 'tried':
-        return void this.tried.set(who, report)
+        return void this.statsByWorker.set(workerIndex, report)
       case 'found':
-        this.candidates.push({ who, scenario: report.scenario, size: report.size })
-        return this.rest(who)
+        this.candidates.push({ workerIndex, scenario: report.scenario, size: report.size })
+        return this.markIdle(workerIndex)
       case 'done':
-        return this.rest(who)
+        return this.markIdle(workerIndex)
       case 'shrinking': {
         const from = this.winner?.size ?? report.size
-        return this.finder.setState({ found: { from, to: report.size } })
+        return this.store.setState({ found: { from, to: report.size } })
       }
       case 'shrunk':
-        end(this.run)
-        return void open(this.run, report.found, report.link)
+        stopCoordinator(this.run)
+        return void openCounterexample(this.run, report.found, report.link)
       default:
         return unreachable(report)
     }
   }
 
-  private rest(who: number): void {
-    this.atWork.delete(who)
-    this.decide()
+  private markIdle(workerIndex: number): void {
+    this.activeWorkers.delete(workerIndex)
+    this.pickWinner()
   }
 
-  private lose(who: number, message: string): void {
-    if (searchOf(this.run).hunt !== this) return
-    this.finder.setState({ lost: message })
-    this.candidates = this.candidates.filter((one) => one.who !== who)
-    if (this.winner?.who === who) this.winner = null
-    this.rest(who)
+  private handleWorkerFailure(workerIndex: number, message: string): void {
+    if (getSearchSession(this.run).coordinator !== this) return
+    this.store.setState({ workerError: message })
+    this.candidates = this.candidates.filter((candidate) => candidate.workerIndex !== workerIndex)
+    if (this.winner?.workerIndex === workerIndex) this.winner = null
+    this.markIdle(workerIndex)
   }
 
   /** Starts shrinking the best candidate once no worker can still find one with a lower index. */
-  private decide(): void {
+  private pickWinner(): void {
     const best = this.best()
     if (best === undefined) {
-      if (this.atWork.size > 0) return
-      end(this.run)
-      return this.finder.setState({ kind: 'failed' })
+      if (this.activeWorkers.size > 0) return
+      stopCoordinator(this.run)
+      return this.store.setState({ kind: 'failed' })
     }
-    for (const who of this.atWork) this.pool.post(who, { kind: 'upTo', scenario: best.scenario })
-    if (this.atWork.size === 0 && this.winner === null) this.simplify(best)
+    for (const workerIndex of this.activeWorkers)
+      this.pool.post(workerIndex, { kind: 'upTo', scenario: best.scenario })
+    if (this.activeWorkers.size === 0 && this.winner === null) this.startShrinking(best)
   }
 
   private best(): Candidate | undefined {
     return this.candidates.toSorted((a, b) => a.scenario - b.scenario)[0]
   }
 
-  private simplify(best: Candidate): void {
+  private startShrinking(best: Candidate): void {
     this.winner = best
-    this.seconds = this.elapsed()
-    this.tell()
-    this.finder.setState({ kind: 'shrinking', found: { from: best.size, to: best.size } })
-    this.pool.post(best.who, { kind: 'shrink' })
+    this.seconds = this.elapsedSeconds()
+    this.publishStats()
+    this.store.setState({ kind: 'shrinking', found: { from: best.size, to: best.size } })
+    this.pool.post(best.workerIndex, { kind: 'shrink' })
   }
 }
 
-function end(run: Run): void {
-  const search = searchOf(run)
-  search.hunt?.stop()
-  search.hunt = null
+function stopCoordinator(run: Run): void {
+  const search = getSearchSession(run)
+  search.coordinator?.stop()
+  search.coordinator = null
 }
 
 /** Starts a counterexample search with the settings at the current position, canceling any running search. */
-export function startFinding(run: Run, wanted: Wanted): void {
-  end(run)
-  const subject = subjectNow(run, wanted)
-  const { kind, subject: last, tried } = finderOf(run).getState()
-  const goesOn = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(subject)
-  const search = searchOf(run)
-  search.hunt = new Hunt(run, subject, goesOn ? tried : NOTHING, search.seed++)
+export function startViolationSearch(run: Run, wanted: ViolationSearchTarget): void {
+  stopCoordinator(run)
+  const input = captureSearchInput(run, wanted)
+  const { kind, input: last, tried } = getViolationSearchStore(run).getState()
+  const isContinuation = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(input)
+  const search = getSearchSession(run)
+  search.coordinator = new SearchCoordinator(run, input, isContinuation ? tried : EMPTY_STATS, search.seed++)
 }
 
-function subjectNow(run: Run, wanted: Wanted): Subject {
+function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInput {
   const state = run.state.getState()
   const { frame, scenario } = state
   const clocks = frame?.servers.map(({ clockRate }) => clockRate) ?? []
@@ -249,7 +250,10 @@ function subjectNow(run: Run, wanted: Wanted): Subject {
 }
 
 /** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */
-function differenceText({ servers, settings }: Subject, found: CounterexampleScenario['scenario']): string {
+function describeDifferences(
+  { servers, settings }: SearchInput,
+  found: CounterexampleScenario['scenario'],
+): string {
   const other = diffSettings(settings, found.settings)
   const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
   const size = found.servers === 1 ? 'one server' : `${found.servers} servers`
@@ -257,25 +261,29 @@ function differenceText({ servers, settings }: Subject, found: CounterexampleSce
 }
 
 /** Stops the search and opens the best counterexample so far. If there is none, the statistics stay visible. */
-export function stopFinding(run: Run): void {
-  const { hunt } = searchOf(run)
-  if (hunt === null || hunt.settle()) return
-  end(run)
-  finderOf(run).setState({ kind: 'stopped' })
+export function stopViolationSearch(run: Run): void {
+  const { coordinator } = getSearchSession(run)
+  if (coordinator === null || coordinator.acceptBest()) return
+  stopCoordinator(run)
+  getViolationSearchStore(run).setState({ kind: 'stopped' })
 }
 
 /** Cancels any running counterexample search and clears its results. */
-export function leaveFinder(run: Run): void {
-  end(run)
-  finderOf(run).setState(IDLE, true)
+export function resetViolationSearch(run: Run): void {
+  stopCoordinator(run)
+  getViolationSearchStore(run).setState(IDLE, true)
 }
 
 /** Opens a counterexample paused at time 0, with an introductory step added to its tour. */
-function open(run: Run, { scenario }: CounterexampleScenario, link: string | null): Promise<void> {
-  const { tried, found, subject } = finderOf(run).getState()
-  const differs = subject === null ? '' : differenceText(subject, scenario)
+function openCounterexample(
+  run: Run,
+  { scenario }: CounterexampleScenario,
+  link: string | null,
+): Promise<void> {
+  const { tried, found, input } = getViolationSearchStore(run).getState()
+  const differs = input === null ? '' : describeDifferences(input, scenario)
   const start = { at: 0 as Micros, skip: 0 }
-  const text = found === null ? '' : openingText(tried, found, differs)
+  const text = found === null ? '' : formatIntroduction(tried, found, differs)
   const stops = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.stops]
   closeDialog()
   pausePlayback(run)
@@ -286,7 +294,11 @@ function open(run: Run, { scenario }: CounterexampleScenario, link: string | nul
   )
 }
 
-const openingText = ({ scenarios, seconds }: Tried, { from, to }: Found, differs: string): string =>
+const formatIntroduction = (
+  { scenarios, seconds }: ViolationSearchStats,
+  { from, to }: ShrinkProgress,
+  differs: string,
+): string =>
   [
     `Found after ${pluralize(scenarios, 'scenario')} in ${seconds.toFixed(1)} s.`,
     `Made simpler: ${from} → ${to} interventions.`,

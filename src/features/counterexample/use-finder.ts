@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type Finder, finderOf } from './find.ts'
+import { getViolationSearchStore, type ViolationSearchState } from './find.ts'
 
-export function useFinder<T>(selector: (state: Finder) => T): T {
-  return useStore(finderOf(useRun()), selector)
+export function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {
+  return useStore(getViolationSearchStore(useRun()), selector)
 }

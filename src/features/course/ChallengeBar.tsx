@@ -5,7 +5,7 @@ import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { attemptOf, leaveChallenge, showHint } from './state/challenge.ts'
+import { getChallengeStore, leaveChallenge, showNextChallengeHint } from './state/challenge.ts'
 import './challenge-bar.css'
 
 /**
@@ -14,7 +14,7 @@ import './challenge-bar.css'
  */
 export function ChallengeBar() {
   const run = useRun()
-  const { challenge, isSolved, hints } = useStore(attemptOf(run))
+  const { challenge, isSolved, hints } = useStore(getChallengeStore(run))
   if (challenge === null) return null
   const shown = challenge.hints.slice(0, hints)
   return (
@@ -34,14 +34,14 @@ export function ChallengeBar() {
       {isSolved ? (
         <>
           <Button onClick={() => openDialog('share')}>Share it</Button>
-          <Button look="primary" onClick={() => navigate(`${COURSE_URL_FRAGMENT}/challenges`)}>
+          <Button variant="primary" onClick={() => navigate(`${COURSE_URL_FRAGMENT}/challenges`)}>
             Next challenge
           </Button>
         </>
       ) : (
-        hints < challenge.hints.length && <Button onClick={() => showHint(run)}>Hint</Button>
+        hints < challenge.hints.length && <Button onClick={() => showNextChallengeHint(run)}>Hint</Button>
       )}
-      <Button look="quiet" small label="Leave the challenge" onClick={() => leaveChallenge(run)}>
+      <Button variant="quiet" small label="Leave the challenge" onClick={() => leaveChallenge(run)}>
         <X aria-hidden="true" />
       </Button>
     </aside>

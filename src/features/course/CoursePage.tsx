@@ -7,8 +7,8 @@ import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { handoutUrlFragment, lessonUrlFragment } from '../../services/routing/routes.ts'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { Vignette } from '../../ui/course/Vignette.tsx'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
+import { ClusterThumbnail } from '../../ui/course/Vignette.tsx'
 
 interface Props {
   readonly part: 'lessons' | 'challenges'
@@ -20,9 +20,9 @@ export function CoursePage({ part, onTry }: Props) {
   const done = useStore(courseProgressStore, (state) => state.done)
   const isLessons = part === 'lessons'
   return (
-    <CourseFrame part={isLessons ? 'Lessons' : 'Challenges'} title="Learn Raft by running it">
+    <CourseLayout activeTab={isLessons ? 'Lessons' : 'Challenges'} title="Learn Raft by running it">
       {isLessons ? <Lessons done={done} /> : <Challenges done={done} onTry={onTry} />}
-    </CourseFrame>
+    </CourseLayout>
   )
 }
 
@@ -54,7 +54,7 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
 }
 
 function Lessons({ done }: { done: readonly string[] }) {
-  const [wanted, setWanted] = useState('')
+  const [query, setQuery] = useState('')
   const field = useId()
   const [first, ...others] = COURSE_LESSONS
   return (
@@ -70,14 +70,14 @@ function Lessons({ done }: { done: readonly string[] }) {
           id={field}
           type="search"
           placeholder="What do you want to know?"
-          value={wanted}
-          onChange={(event) => setWanted(event.target.value)}
+          value={query}
+          onChange={(event) => setQuery(event.target.value)}
         />
       </label>
-      {wanted.trim() !== '' && <Answers wanted={wanted} />}
+      {query.trim() !== '' && <SearchResults query={query} />}
       {first !== undefined && (
         <a className="learn-first" href={lessonUrlFragment(first.id)}>
-          <Vignette picture={first.thumbnail} />
+          <ClusterThumbnail picture={first.thumbnail} />
           <span>
             <b>{first.title}</b>
             <span>{first.description}</span>
@@ -90,7 +90,7 @@ function Lessons({ done }: { done: readonly string[] }) {
           key={chapter}
           name={chapter}
           done={done}
-          lessons={others.filter((one) => one.chapter === chapter)}
+          lessons={others.filter((lesson) => lesson.chapter === chapter)}
         />
       ))}
     </>
@@ -116,7 +116,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
         {lessons.map((lesson) => (
           <div key={lesson.id} className="learn-lesson">
             <a className="learn-card" href={lessonUrlFragment(lesson.id)}>
-              <Vignette picture={lesson.thumbnail} />
+              <ClusterThumbnail picture={lesson.thumbnail} />
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>
               <span className="learn-foot">
@@ -145,8 +145,8 @@ function Chapter({ name, lessons, done }: ChapterProps) {
 }
 
 /** Lists the questions that contain every word of the query, each linked to the lesson step that answers it. */
-function Answers({ wanted }: { wanted: string }) {
-  const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
+function SearchResults({ query }: { query: string }) {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean)
   const found = RAFT_FAQ.filter(({ text, lesson }) => {
     const all = `${text} ${COURSE_LESSONS.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
     return words.every((word) => all.includes(word))

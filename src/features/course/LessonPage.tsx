@@ -8,24 +8,27 @@ import { COURSE_URL_FRAGMENT, lessonUrlFragment } from '../../services/routing/r
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
 
-interface Props {
+interface LessonPageProps {
   readonly id: string
-  readonly stop: number
+  readonly step: number
 }
 
 /** Plays the lesson `id` from the given 1-based step, or shows a not-found page. */
-export function LessonPage({ id, stop }: Props) {
+export function LessonPage({ id, step }: LessonPageProps) {
   const lesson = findLesson(id)
-  return lesson === undefined ? <NoLesson /> : <Taught key={id} lesson={lesson} stop={stop} />
+  return lesson === undefined ? <LessonNotFound /> : <LessonTour key={id} lesson={lesson} step={step} />
 }
 
-const TO_CHALLENGES = { label: 'Try a challenge', go: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`) }
+const CHALLENGES_ACTION = {
+  label: 'Try a challenge',
+  go: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
+}
 
-function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
+function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
   const acts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
   const onStop = useCallback(
-    (stop: number, isLast: boolean) => {
-      replaceFragment(lessonUrlFragment(lesson.id, stop))
+    (step: number, isLast: boolean) => {
+      replaceFragment(lessonUrlFragment(lesson.id, step))
       if (isLast) markCourseItemDone(lesson.id)
     },
     [lesson],
@@ -33,25 +36,25 @@ function Taught({ lesson, stop }: { lesson: Lesson; stop: number }) {
   const next = COURSE_LESSONS[COURSE_LESSONS.indexOf(lesson) + 1]
   return (
     <TourPage
-      acts={acts}
-      stop={stop}
-      onStop={onStop}
-      home={{ label: 'All lessons', address: COURSE_URL_FRAGMENT }}
-      onward={
+      parts={acts}
+      initialStep={step}
+      onStepChange={onStop}
+      home={{ label: 'All lessons', fragment: COURSE_URL_FRAGMENT }}
+      endAction={
         next === undefined
-          ? TO_CHALLENGES
+          ? CHALLENGES_ACTION
           : { label: 'Next lesson', go: () => navigate(lessonUrlFragment(next.id)) }
       }
     />
   )
 }
 
-function NoLesson() {
+function LessonNotFound() {
   return (
     <main className="lesson-missing">
       <h1>There is no such lesson</h1>
       <p>It may have been renamed. All lessons are in the course.</p>
-      <Button look="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
+      <Button variant="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
         All lessons
       </Button>
     </main>

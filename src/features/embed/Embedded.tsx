@@ -4,54 +4,54 @@ import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { Area } from '../../ui/errors/Area.tsx'
-import { isSlotFilled, Slot } from '../../ui/extensions/registry.ts'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { FeatureSlot, isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { useIsAtStop, useTour } from '../../ui/hooks/use-tour.ts'
-import { StopWords } from '../../ui/tour/StopWords.tsx'
-import { Ways } from '../../ui/tour/Ways.tsx'
-import type { Told } from './find-told.ts'
+import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
+import { TourStepContent } from '../../ui/tour/StopWords.tsx'
+import { TourNavigation } from '../../ui/tour/Ways.tsx'
+import type { EmbedContent } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
 
 interface Props {
-  readonly told: Told
+  readonly content: EmbedContent
   readonly options: EmbedOptions
   /** URL of the same content in the full application. */
-  readonly address: string
+  readonly fullAppUrl: string
 }
 
 /**
  * The compact player in the embed iframe: the stage and a caption, with optional logs and playback controls.
  */
-export function Embedded({ told, options, address }: Props) {
-  const hasStory = useTour((tour) => tour.entries.length > 0)
-  if (told.other !== null && isSlotFilled('comparisonView'))
+export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
+  const hasTour = useTour((tour) => tour.entries.length > 0)
+  if (content.comparison !== null && isSlotFilled('comparisonView'))
     return (
       <div className="embed-pair">
-        <Slot name="comparisonView" whatIf={told.other} onExplore={null} />
+        <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />
       </div>
     )
   return (
     <main className={options.hasLogs ? 'embed with-logs' : 'embed'}>
       <div className="embed-stage">
-        <Area name="The cluster">
+        <PanelErrorBoundary name="The cluster">
           <ClusterStage isLesson />
-        </Area>
+        </PanelErrorBoundary>
       </div>
       {options.hasLogs && (
         <div className="embed-logs">
-          <Area name="The log view">
+          <PanelErrorBoundary name="The log view">
             <LogMatrix plain />
-          </Area>
+          </PanelErrorBoundary>
         </div>
       )}
-      <Words />
+      <EmbedCaption />
       {options.hasControls && (
         <footer className="embed-foot">
-          {hasStory ? <Ways onward={null} /> : <Steps />}
+          {hasTour ? <TourNavigation endAction={null} /> : <PlaybackButtons />}
           <a
             className="button quiet icon"
-            href={address}
+            href={fullAppUrl}
             target="_blank"
             rel="noreferrer"
             title="Open in full"
@@ -65,29 +65,29 @@ export function Embedded({ told, options, address }: Props) {
   )
 }
 
-function Words(): ReactNode {
-  const isAtStop = useIsAtStop()
-  const isComing = useRunState(({ frame }) => frame === null)
+function EmbedCaption(): ReactNode {
+  const isAtStop = useIsAtTourStep()
+  const isLoading = useRunState(({ frame }) => frame === null)
   return (
     <section className="embed-words" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
-      {isAtStop ? <StopWords /> : !isComing && <EventCaption />}
+      {isAtStop ? <TourStepContent /> : !isLoading && <EventCaption />}
     </section>
   )
 }
 
-function Steps() {
+function PlaybackButtons() {
   const playing = useRunState((state) => state.playing)
   const isFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
     <div className="embed-steps">
-      <CommandButton command="time.previousEvent" hideShortcut look="quiet" iconOnly disabled={isFirst}>
+      <CommandButton command="time.previousEvent" hideShortcut variant="quiet" iconOnly disabled={isFirst}>
         <ChevronLeft />
       </CommandButton>
-      <CommandButton command="time.play" hideShortcut look="primary" disabled={isLast && !playing}>
+      <CommandButton command="time.play" hideShortcut variant="primary" disabled={isLast && !playing}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />} {playing ? 'Pause' : 'Play'}
       </CommandButton>
-      <CommandButton command="time.nextEvent" hideShortcut look="quiet" iconOnly disabled={isLast}>
+      <CommandButton command="time.nextEvent" hideShortcut variant="quiet" iconOnly disabled={isLast}>
         <ChevronRight />
       </CommandButton>
     </div>

@@ -8,18 +8,21 @@ import type { ComparisonOptions } from '../../services/ui-state/page.ts'
 import type { EmbedOptions } from './options.ts'
 
 /** The scenario, lesson or comparison shown in an embed iframe. */
-export interface Told {
+export interface EmbedContent {
   readonly scenario: Scenario
   /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
   readonly lesson: { readonly acts: readonly TourPartWithScenes[]; readonly stop: number } | null
   /** A second scenario to show side by side, if any. */
-  readonly other: ComparisonOptions | null
+  readonly comparison: ComparisonOptions | null
 }
 
 const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Share dialog.'
 
 /** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
-export async function findTold(fragment: string, { from }: EmbedOptions): Promise<Told | string> {
+export async function loadEmbedContent(
+  fragment: string,
+  { from }: EmbedOptions,
+): Promise<EmbedContent | string> {
   const route = parseRoute(fragment)
   if (route.kind !== 'lesson' && getScenarioLink(route) === null) return NO_SCENARIO
   const content = await loadRouteContent(route)
@@ -29,7 +32,7 @@ export async function findTold(fragment: string, { from }: EmbedOptions): Promis
     const scenario = parts[0]?.scenes[0]
     return scenario === undefined
       ? NO_SCENARIO
-      : { scenario, lesson: { acts: parts, stop: stop - 1 }, other: null }
+      : { scenario, lesson: { acts: parts, stop: stop - 1 }, comparison: null }
   }
   const { scenario, link } = content
   const other = link.comparison && (await loadLinkedScenario(link.comparison))
@@ -37,6 +40,6 @@ export async function findTold(fragment: string, { from }: EmbedOptions): Promis
   return {
     scenario: { ...scenario, view },
     lesson: null,
-    other: other?.ok === true ? { scenario: other.scenario } : null,
+    comparison: other?.ok === true ? { scenario: other.scenario } : null,
   }
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { embedOptions } from './options.ts'
+import { parseEmbedOptions } from './options.ts'
 
 describe('parseEmbedOptions', () => {
   test('returns the defaults for an empty query', () => {
-    expect(embedOptions('')).toEqual({
+    expect(parseEmbedOptions('')).toEqual({
       theme: null,
       hasControls: true,
       hasLogs: true,
@@ -18,7 +18,7 @@ describe('parseEmbedOptions', () => {
   test('reads every option', () => {
     const query =
       '?theme=dark&controls=no&logs=no&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
-    expect(embedOptions(query)).toEqual({
+    expect(parseEmbedOptions(query)).toEqual({
       theme: 'dark',
       hasControls: false,
       hasLogs: false,
@@ -33,7 +33,7 @@ describe('parseEmbedOptions', () => {
   test.each(['?from=-1&to=x', '?from=&to=', '?from=1e99&to=Infinity', '?from=20&to=10', '?theme=pink'])(
     'ignores invalid values: %s',
     (query) => {
-      const { theme, to } = embedOptions(query)
+      const { theme, to } = parseEmbedOptions(query)
       expect({ theme, to }).toEqual({ theme: null, to: null })
     },
   )

@@ -18,27 +18,27 @@ export interface EmbedOptions {
 }
 
 /** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
-export function embedOptions(query: string): EmbedOptions {
-  const asked = new URLSearchParams(query)
-  const theme = asked.get('theme')
-  const [from, to] = [msIn(asked, 'from'), msIn(asked, 'to')]
+export function parseEmbedOptions(query: string): EmbedOptions {
+  const params = new URLSearchParams(query)
+  const theme = params.get('theme')
+  const [from, to] = [parseMillis(params, 'from'), parseMillis(params, 'to')]
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : null,
-    hasControls: asked.get('controls') !== 'no',
-    hasLogs: asked.get('logs') !== 'no',
-    autoplay: asked.get('autoplay') === 'yes',
+    hasControls: params.get('controls') !== 'no',
+    hasLogs: params.get('logs') !== 'no',
+    autoplay: params.get('autoplay') === 'yes',
     from,
     to: to !== null && to > (from ?? 0) ? to : null,
-    host: asked.get('host'),
-    isOnSlide: asked.get('slide') === 'yes',
+    host: params.get('host'),
+    isOnSlide: params.get('slide') === 'yes',
   }
 }
 
-function msIn(asked: URLSearchParams, name: string): number | null {
-  const text = asked.get(name)
+function parseMillis(params: URLSearchParams, name: string): number | null {
+  const text = params.get(name)
   const ms = text === null || text.trim() === '' ? Number.NaN : Number(text)
-  return ms >= 0 && ms <= LATEST_MS ? ms : null
+  return ms >= 0 && ms <= MAX_TIME_MS ? ms : null
 }
 
 /** Upper limit for `from` and `to`: one hour of simulated time. */
-const LATEST_MS = 3_600_000
+const MAX_TIME_MS = 3_600_000

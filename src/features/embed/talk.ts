@@ -9,47 +9,50 @@ import { pausePlayback, startPlayback, stepByEvent } from '../../services/action
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** Posts a message to the embedding page. docs/embed.md lists the message types. */
-type Tell = (what: string, about?: Readonly<Record<string, unknown>>) => void
+type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
 
 /** After a long seek, only this many of the most recent events are posted. */
-const MOST_EVENTS = 200
+const MAX_POSTED_EVENTS = 200
 
 /**
  * Posts a run's events, playback changes and tour steps to the embedding page. Returns an unsubscribe
  * function.
  */
-export function report(run: Run, tell: Tell): () => void {
+export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
   const tour = getTourStore(run)
   let isReady = false
-  let lastStop = -1
-  const tellStop = () => {
-    const now = tour.getState()
-    const stop = isAtTourStep(run, now) ? now.index : -1
-    if (stop !== lastStop && stop >= 0) tell('stop', { number: stop + 1, of: now.entries.length })
-    lastStop = stop
+  let lastStep = -1
+  const postStep = () => {
+    const tourState = tour.getState()
+    const step = isAtTourStep(run, tourState) ? tourState.index : -1
+    if (step !== lastStep && step >= 0) post('stop', { number: step + 1, of: tourState.entries.length })
+    lastStep = step
   }
-  const follow = ({ frame, scenario, playing }: RunState, before: Pick<RunState, 'frame' | 'playing'>) => {
+  const onStateChange = (
+    { frame, scenario, playing }: RunState,
+    before: Pick<RunState, 'frame' | 'playing'>,
+  ) => {
     if (frame === null) return
     if (!isReady)
-      tell('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
-    if (isReady && frame !== before.frame) tellEvents(run, frame, before.frame, tell)
+      post('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
+    if (isReady && frame !== before.frame) postEvents(run, frame, before.frame, post)
     isReady = true
-    if (playing !== before.playing) tell(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
-    tellStop()
+    if (playing !== before.playing) post(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
+    postStep()
   }
-  const stops = [run.state.subscribe(follow), tour.subscribe(tellStop)]
-  follow(run.state.getState(), { frame: null, playing: run.state.getState().playing })
+  const cleanups = [run.state.subscribe(onStateChange), tour.subscribe(postStep)]
+  onStateChange(run.state.getState(), { frame: null, playing: run.state.getState().playing })
   return () => {
-    for (const stop of stops) stop()
+    for (const stop of cleanups) stop()
   }
 }
 
-function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: Tell): void {
+function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: PostToHost): void {
   if (before === null || before.epoch !== frame.epoch || frame.events <= before.events) return
   const facts = records.facts.slice(records.factsUpTo(before.events), records.factsUpTo(frame.events))
-  for (const { at, fact } of facts.slice(-MOST_EVENTS)) {
+  for (const { at, fact } of facts.slice(-MAX_POSTED_EVENTS)) {
     const sentence = describeFact(fact)
-    say('event', {
+    post('event', {
       ms: at / 1000,
       who: sentence.subject,
       sentence: toPlainText(sentence),
@@ -57,13 +60,17 @@ function tellEvents({ records }: Run, frame: Frame, before: Frame | null, say: T
     })
   }
   if (frame.violation !== null)
-    say('violation', { ms: frame.at / 1000, sentence: describeViolation(frame.violation)[0] })
-  if (frame.end !== null && before.end === null) say('ended', { ms: frame.end.at / 1000 })
+    post('violation', { ms: frame.at / 1000, sentence: describeViolation(frame.violation)[0] })
+  if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
 
 /** Executes a command from the embedding page. Returns an error message, or `null` on success. */
-export function obey(run: Run, order: Readonly<Record<string, unknown>>, tell: Tell): string | null {
-  switch (order['whitewater']) {
+export function executeHostPageCommand(
+  run: Run,
+  command: Readonly<Record<string, unknown>>,
+  post: PostToHost,
+): string | null {
+  switch (command['whitewater']) {
     case 'play':
       startPlayback(run)
       return null
@@ -71,25 +78,25 @@ export function obey(run: Run, order: Readonly<Record<string, unknown>>, tell: T
       pausePlayback(run)
       return null
     case 'step':
-      if (order['by'] !== 1 && order['by'] !== -1) return '“step” needs “by”: 1 or -1.'
-      stepByEvent(run, order['by'])
+      if (command['by'] !== 1 && command['by'] !== -1) return '“step” needs “by”: 1 or -1.'
+      stepByEvent(run, command['by'])
       return null
     case 'seek': {
-      const { ms } = order
+      const { ms } = command
       if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) return '“seek” needs “ms”: a time from 0 on.'
       pausePlayback(run)
       void run.player.seek({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
       return null
     }
     case 'state':
-      tell('state', { ...stateOf(run), id: order['id'] })
+      post('state', { ...summarizeState(run), id: command['id'] })
       return null
     default:
-      return `There is no “${order['whitewater']}”. Ask for load, play, pause, step, seek or state.`
+      return `There is no “${command['whitewater']}”. Ask for load, play, pause, step, seek or state.`
   }
 }
 
-function stateOf(run: Run) {
+function summarizeState(run: Run) {
   const { frame, playing } = run.state.getState()
   const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({
     name: `S${id}`,

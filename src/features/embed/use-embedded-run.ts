@@ -2,41 +2,41 @@ import { useEffect, useState } from 'react'
 import { Run } from '../../engine/client/run/run.ts'
 import { pausePlayback } from '../../services/actions/navigate.ts'
 import { startTour } from '../../services/tour/tour.ts'
-import { findTold, type Told } from './find-told.ts'
+import { type EmbedContent, loadEmbedContent } from './find-told.ts'
 import type { EmbedOptions } from './options.ts'
 
-export interface Shown {
+export interface EmbeddedRun {
   readonly run: Run
-  readonly told: Told
+  readonly content: EmbedContent
 }
 
 /**
  * Creates a paused run for the content at a URL fragment. Returns `null` while loading and an error message
  * on failure.
  */
-export function useEmbeddedRun(fragment: string, options: EmbedOptions): Shown | string | null {
-  const [shown, setShown] = useState<Shown | string | null>(null)
+export function useEmbeddedRun(fragment: string, options: EmbedOptions): EmbeddedRun | string | null {
+  const [result, setResult] = useState<EmbeddedRun | string | null>(null)
   useEffect(() => {
     let run: Run | null = null
-    let gone = false
-    void findTold(fragment, options)
+    let isCanceled = false
+    void loadEmbedContent(fragment, options)
       .catch(() => 'This could not be loaded. Check the connection, then reload the page.')
-      .then((told) => {
-        if (gone) return
-        if (typeof told === 'string') return setShown(told)
-        run = begin(told)
-        setShown({ run, told })
+      .then((content) => {
+        if (isCanceled) return
+        if (typeof content === 'string') return setResult(content)
+        run = createRun(content)
+        setResult({ run, content })
       })
     return () => {
-      gone = true
-      setShown(null)
+      isCanceled = true
+      setResult(null)
       run?.close()
     }
   }, [fragment, options])
-  return shown
+  return result
 }
 
-function begin({ scenario, lesson }: Told): Run {
+function createRun({ scenario, lesson }: EmbedContent): Run {
   const run = new Run(scenario)
   pausePlayback(run)
   run.player.start()

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import { hostAt } from './host.ts'
+import { connectToHostPage } from './host.ts'
 import type { EmbedOptions } from './options.ts'
 
 /** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */
-export function useIsSeen(options: EmbedOptions): boolean {
+export function useIsVisible(options: EmbedOptions): boolean {
   const [isInView, setInView] = useState(false)
   const [isSlideShown, setSlideShown] = useState(!options.isOnSlide)
   useEffect(() => {
@@ -14,7 +14,7 @@ export function useIsSeen(options: EmbedOptions): boolean {
         setSlideShown(data === 'slide:start')
     }
     addEventListener('message', onMessage)
-    if (options.isOnSlide) hostAt(options.host)?.tell('listening')
+    if (options.isOnSlide) connectToHostPage(options.host)?.post('listening')
     return () => {
       observer.disconnect()
       removeEventListener('message', onMessage)

@@ -7,16 +7,20 @@ import type { EmbedOptions } from './options.ts'
 /**
  * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the `to` option's time.
  */
-export function usePlayWhileSeen(run: Run | null, isSeen: boolean, { autoplay, to }: EmbedOptions): void {
-  const goesOn = useRef(autoplay)
+export function usePlayWhileVisible(
+  run: Run | null,
+  isVisible: boolean,
+  { autoplay, to }: EmbedOptions,
+): void {
+  const shouldResume = useRef(autoplay)
   useEffect(() => {
-    if (run === null || !isSeen) return
-    if (goesOn.current) void run.player.settled().then(() => startPlayback(run))
+    if (run === null || !isVisible) return
+    if (shouldResume.current) void run.player.settled().then(() => startPlayback(run))
     return () => {
-      goesOn.current = run.state.getState().playing
+      shouldResume.current = run.state.getState().playing
       pausePlayback(run)
     }
-  }, [run, isSeen])
+  }, [run, isVisible])
   useEffect(() => {
     if (run === null || to === null) return
     const end = (to * 1000) as Micros

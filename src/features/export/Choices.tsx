@@ -1,28 +1,28 @@
 import { useId } from 'react'
 
-interface Props<T extends string | number> {
+interface OptionGroupProps<T extends string | number> {
   readonly title: string
-  readonly all: readonly T[]
-  readonly names: Readonly<Record<T, string>>
+  readonly options: readonly T[]
+  readonly labels: Readonly<Record<T, string>>
 }
 
 /** A labeled group of radio buttons, styled as a segmented control. */
-export function Choice<T extends string | number>({
+export function RadioGroupField<T extends string | number>({
   title,
-  all,
-  names,
-  chosen,
-  onChoose,
-}: Props<T> & { readonly chosen: T; readonly onChoose: (one: T) => void }) {
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
   const id = useId()
   return (
     <div className="picture-choice">
       <b id={id}>{title}</b>
       <div className="segments" role="radiogroup" aria-labelledby={id}>
-        {all.map((one) => (
-          <label key={one}>
-            <input type="radio" name={id} checked={one === chosen} onChange={() => onChoose(one)} />
-            <span>{names[one]}</span>
+        {options.map((option) => (
+          <label key={option}>
+            <input type="radio" name={id} checked={option === value} onChange={() => onChange(option)} />
+            <span>{labels[option]}</span>
           </label>
         ))}
       </div>
@@ -31,27 +31,30 @@ export function Choice<T extends string | number>({
 }
 
 /** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
-export function Choices<T extends string | number>({
+export function CheckboxGroupField<T extends string | number>({
   title,
-  all,
-  names,
-  chosen,
-  onChoose,
-}: Props<T> & { readonly chosen: readonly T[]; readonly onChoose: (some: readonly T[]) => void }) {
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & {
+  readonly value: readonly T[]
+  readonly onChange: (values: readonly T[]) => void
+}) {
   return (
     <fieldset className="picture-choice">
       <legend>{title}</legend>
       <div className="picture-ticks">
-        {all.map((one) => (
-          <label key={one}>
+        {options.map((option) => (
+          <label key={option}>
             <input
               type="checkbox"
-              checked={chosen.includes(one)}
+              checked={value.includes(option)}
               onChange={({ currentTarget: { checked } }) =>
-                onChoose(all.filter((other) => (other === one ? checked : chosen.includes(other))))
+                onChange(options.filter((other) => (other === option ? checked : value.includes(other))))
               }
             />
-            {names[one]}
+            {labels[option]}
           </label>
         ))}
       </div>

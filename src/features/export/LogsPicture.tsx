@@ -5,71 +5,79 @@ import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { formatCompactConfiguration } from '../../ui/cluster/selectors/members.ts'
 import { CROWN_SVG_PATH } from '../../ui/cluster/stage/ServerGlyph.tsx'
-import { serverName, termColor } from '../../ui/components/format.ts'
+import { formatServerName, termColor } from '../../ui/components/format.ts'
 
-const NAMES = 58
-const TOP = 24
-const PITCH = 42
-const CELL = 32
-const KEY = 20
-const GAP = 3
-const LETTER = 6.9
-const NARROWEST = 47
-const WIDEST = 92
+const NAME_WIDTH_PX = 58
+const HEADER_HEIGHT_PX = 24
+const ROW_HEIGHT_PX = 42
+const CELL_HEIGHT_PX = 32
+const LEGEND_HEIGHT_PX = 20
+const CELL_GAP_PX = 3
+const CHAR_WIDTH_PX = 6.9
+const MIN_COLUMN_WIDTH_PX = 47
+const MAX_COLUMN_WIDTH_PX = 92
 
 /** The pixel size and column layout of the logs in an exported image. */
-export interface LogsLayout {
+export interface LogsImageLayout {
   readonly width: number
   readonly height: number
-  readonly column: number
+  readonly columnWidth: number
   readonly columns: number
 }
 
 /** The visible range of log indexes. */
-interface View extends Pick<LogsLayout, 'column' | 'columns'> {
+interface VisibleRange extends Pick<LogsImageLayout, 'column' | 'columns'> {
   /** The log index in the first column. */
   readonly first: number
 }
 
 /** Chooses a column width and count that fit the logs into `maxWidth` pixels. */
-export function layOutLogs({ servers }: Frame, room: number): LogsLayout {
+export function layOutLogsImage({ servers }: Frame, maxWidth: number): LogsImageLayout {
   const longest = Math.max(0, ...servers.map(({ lastIndex }) => lastIndex))
-  const letters = Math.max(
+  const maxLabelLength = Math.max(
     0,
-    ...servers.flatMap(({ entries }) => entries.map((entry) => wordsOf(entry).length)),
+    ...servers.flatMap(({ entries }) => entries.map((entry) => formatEntryLabel(entry).length)),
   )
-  const column = Math.min(WIDEST, Math.max(NARROWEST, Math.ceil(letters * LETTER + 14)))
-  const most = Math.max(1, Math.floor((room - NAMES) / column))
+  const columnWidth = Math.min(
+    MAX_COLUMN_WIDTH_PX,
+    Math.max(MIN_COLUMN_WIDTH_PX, Math.ceil(maxLabelLength * CHAR_WIDTH_PX + 14)),
+  )
+  const maxColumns = Math.max(1, Math.floor((maxWidth - NAME_WIDTH_PX) / columnWidth))
   // Leave empty columns to suggest that the logs can grow.
-  const columns = Math.min(most, Math.max(longest + 1, 6))
-  return { width: NAMES + columns * column, height: TOP + servers.length * PITCH + KEY, column, columns }
+  const columns = Math.min(maxColumns, Math.max(longest + 1, 6))
+  return {
+    width: NAME_WIDTH_PX + columns * columnWidth,
+    height: HEADER_HEIGHT_PX + servers.length * ROW_HEIGHT_PX + LEGEND_HEIGHT_PX,
+    columnWidth,
+    columns,
+  }
 }
 
-const wordsOf = ({ command }: LogEntry): string =>
+const formatEntryLabel = ({ command }: LogEntry): string =>
   command.kind === 'Configuration'
     ? formatCompactConfiguration(command.configuration)
     : formatEntryPayload(command)
 
 /** Renders the last entries of every server's log as a static SVG for export. */
-export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayout }) {
+export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLayout }) {
   const { servers } = frame
-  const { column, columns, width, height } = layout
+  const { columnWidth, columns, width, height } = layout
   const first = Math.max(1, Math.max(...servers.map(({ lastIndex }) => lastIndex)) - columns + 1)
-  const view = { column, columns, first }
+  const view = { column: columnWidth, columns, first }
   const leader = listLeaders(servers)[0] ?? null
   return (
     <svg className="logs-picture" width={width} height={height}>
       <title>Logs</title>
       {Array.from({ length: columns }, (_, i) => (
-        <text key={i} className="index" x={NAMES + (i + 0.5) * column - GAP / 2} y={14}>
+        <text key={i} className="index" x={NAME_WIDTH_PX + (i + 0.5) * columnWidth - CELL_GAP_PX / 2} y={14}>
           {first + i}
         </text>
       ))}
       {servers.map((server, i) => (
-        <g key={server.id} transform={`translate(0 ${TOP + i * PITCH})`}>
-          <Name server={server} />
+        <g key={server.id} transform={`translate(0 ${HEADER_HEIGHT_PX + i * ROW_HEIGHT_PX})`}>
+          <ServerLabel server={server} />
           <Row server={server} view={view} />
-          <Marks
+          <IndexMarkers
             server={server}
             peer={leader?.peers.find(({ id }) => id === server.id) ?? null}
             view={view}
@@ -77,7 +85,7 @@ export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayou
         </g>
       ))}
       {leader !== null && leader.peers.length > 0 && (
-        <g transform={`translate(${NAMES} ${height - 6})`}>
+        <g transform={`translate(${NAME_WIDTH_PX} ${height - 6})`}>
           <path className="next" d="M0 0h10l-5-6z" />
           <text className="key" x={14}>
             next entry to send
@@ -92,12 +100,12 @@ export function LogsPicture({ frame, layout }: { frame: Frame; layout: LogsLayou
   )
 }
 
-function Name({ server: { id, state, role, currentTerm } }: { server: ServerFrame }) {
+function ServerLabel({ server: { id, state, role, currentTerm } }: { server: ServerFrame }) {
   const leads = role === 'leader' && state !== 'down'
   return (
     <g style={{ fill: leads ? termColor(currentTerm) : state === 'down' ? 'var(--ink-3)' : 'var(--ink)' }}>
       <text className="name" x={4} y={21}>
-        {serverName(id)}
+        {formatServerName(id)}
       </text>
       {leads && <path transform="translate(27 10) scale(0.6)" d={CROWN_SVG_PATH} />}
       {state !== 'up' && (
@@ -109,21 +117,27 @@ function Name({ server: { id, state, role, currentTerm } }: { server: ServerFram
   )
 }
 
-function Row({ server, view }: { server: ServerFrame; view: View }) {
+function Row({ server, view }: { server: ServerFrame; view: VisibleRange }) {
   const { entries, snapshot, state } = server
-  const { first, columns, column } = view
+  const { first, columns, columnWidth } = view
   const base = snapshot?.lastIncludedIndex ?? 0
-  const xOf = (index: number) => NAMES + (index - first) * column
+  const xOf = (index: number) => NAME_WIDTH_PX + (index - first) * columnWidth
   return (
     <g opacity={state === 'down' ? 0.55 : undefined}>
       {snapshot !== null && base >= first && (
         <g style={{ '--term': termColor(snapshot.lastIncludedTerm) } as CSSProperties}>
-          <rect className="snapshot" x={NAMES} width={xOf(base + 1) - NAMES - GAP} height={CELL} rx={5} />
+          <rect
+            className="snapshot"
+            x={NAME_WIDTH_PX}
+            width={xOf(base + 1) - NAME_WIDTH_PX - CELL_GAP_PX}
+            height={CELL_HEIGHT_PX}
+            rx={5}
+          />
           <path
             className="snapshot"
-            d={`M${NAMES + 6} 7H${xOf(base + 1) - GAP - 6}M${NAMES + 6} 25H${xOf(base + 1) - GAP - 6}`}
+            d={`M${NAME_WIDTH_PX + 6} 7H${xOf(base + 1) - CELL_GAP_PX - 6}M${NAME_WIDTH_PX + 6} 25H${xOf(base + 1) - CELL_GAP_PX - 6}`}
           />
-          <text className="words" x={NAMES + 8} y={20} style={{ textAnchor: 'start' }}>
+          <text className="words" x={NAME_WIDTH_PX + 8} y={20} style={{ textAnchor: 'start' }}>
             {base - first < 1 ? `…${base}` : `snapshot to ${base}, term ${snapshot.lastIncludedTerm}`}
           </text>
         </g>
@@ -131,7 +145,13 @@ function Row({ server, view }: { server: ServerFrame; view: View }) {
       {entries
         .filter(({ index }) => index >= first && index < first + columns)
         .map((entry) => (
-          <Cell key={entry.index} server={server} entry={entry} x={xOf(entry.index)} width={column - GAP} />
+          <Cell
+            key={entry.index}
+            server={server}
+            entry={entry}
+            x={xOf(entry.index)}
+            width={columnWidth - CELL_GAP_PX}
+          />
         ))}
     </g>
   )
@@ -153,13 +173,13 @@ function Cell({
   const { index, term } = entry
   const isDoomed = pendingTruncationIndex !== null && index >= pendingTruncationIndex
   const isWritten = index <= (writing?.durableIndex ?? lastIndex)
-  const look = !isWritten ? 'unwritten' : index <= commitIndex ? 'committed' : 'open'
-  const words = wordsOf(entry)
-  const room = Math.floor((width - 8) / LETTER)
-  const shown = words.length > room ? `${words.slice(0, room - 1)}…` : words
+  const status = !isWritten ? 'unwritten' : index <= commitIndex ? 'committed' : 'open'
+  const label = formatEntryLabel(entry)
+  const maxChars = Math.floor((width - 8) / CHAR_WIDTH_PX)
+  const shown = label.length > maxChars ? `${label.slice(0, maxChars - 1)}…` : label
   return (
     <g style={{ '--term': termColor(term) } as CSSProperties}>
-      <rect className={look} x={x} width={width} height={CELL} rx={5} />
+      <rect className={status} x={x} width={width} height={CELL_HEIGHT_PX} rx={5} />
       <text className="term" x={x + 5} y={12}>
         {term}
       </text>
@@ -172,21 +192,29 @@ function Cell({
 }
 
 /** Draws the commitIndex bar, and the leader's nextIndex and matchIndex markers below the row. */
-function Marks({ server, peer, view }: { server: ServerFrame; peer: PeerFrame | null; view: View }) {
-  const { first, columns, column } = view
-  const isIn = (index: number) => index >= first && index < first + columns
-  const middle = (index: number) => NAMES + (index - first + 0.5) * column - GAP / 2
+function IndexMarkers({
+  server,
+  peer,
+  view,
+}: {
+  server: ServerFrame
+  peer: PeerFrame | null
+  view: VisibleRange
+}) {
+  const { first, columns, columnWidth } = view
+  const isVisible = (index: number) => index >= first && index < first + columns
+  const middle = (index: number) => NAME_WIDTH_PX + (index - first + 0.5) * columnWidth - CELL_GAP_PX / 2
   const { commitIndex } = server
   return (
     <>
-      {commitIndex > 0 && isIn(commitIndex) && (
-        <path className="commit" d={`M${middle(commitIndex + 0.5)} -3V${CELL + 3}`} />
+      {commitIndex > 0 && isVisible(commitIndex) && (
+        <path className="commit" d={`M${middle(commitIndex + 0.5)} -3V${CELL_HEIGHT_PX + 3}`} />
       )}
-      {peer !== null && isIn(peer.nextIndex) && (
-        <path className="next" d={`M${middle(peer.nextIndex) - 5} ${CELL + 7}h10l-5-6z`} />
+      {peer !== null && isVisible(peer.nextIndex) && (
+        <path className="next" d={`M${middle(peer.nextIndex) - 5} ${CELL_HEIGHT_PX + 7}h10l-5-6z`} />
       )}
-      {peer !== null && peer.matchIndex > 0 && isIn(peer.matchIndex) && (
-        <circle className="match" cx={middle(peer.matchIndex)} cy={CELL + 4} r={3} />
+      {peer !== null && peer.matchIndex > 0 && isVisible(peer.matchIndex) && (
+        <circle className="match" cx={middle(peer.matchIndex)} cy={CELL_HEIGHT_PX + 4} r={3} />
       )}
     </>
   )

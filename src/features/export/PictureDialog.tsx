@@ -7,142 +7,151 @@ import { formatScenarioTitle, toScenarioFileName } from '../../services/persiste
 import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { Choice, Choices } from './Choices.tsx'
-import { arrange, Easel, INKS, type Ink, type Moment, PARTS, type Part, type Picture } from './draw.tsx'
-import { addressOf, asPng, copyPicture } from './files.ts'
-import { fontsAreHere } from './letters.ts'
-import { canMakeVideo } from './reels.ts'
-import { type Span, SpanFields, usualSpan, whyNoFilm } from './SpanFields.tsx'
-import { useFilm } from './use-film.ts'
+import { CheckboxGroupField, RadioGroupField } from './Choices.tsx'
+import {
+  IMAGE_SECTIONS,
+  IMAGE_THEMES,
+  ImageRenderer,
+  type ImageSection,
+  type ImageSourceState,
+  type ImageTheme,
+  layOutImage,
+  type SvgImage,
+} from './draw.tsx'
+import { copyImageToClipboard, rasterizeToPng, svgToDataUrl } from './files.ts'
+import { loadExportFonts } from './letters.ts'
+import { canEncodeVideo } from './reels.ts'
+import { getDefaultVideoRange, type VideoRange, VideoRangeFields, validateVideoRange } from './SpanFields.tsx'
+import { useVideoExport } from './use-film.ts'
 import './picture-dialog.css'
 
-const PART_NAMES = { stage: 'Servers', logs: 'Logs', timeline: 'Timeline' } as const
-const INK_NAMES = { light: 'Light', dark: 'Dark', black: 'Black on white' } as const
-const FORMS = ['svg', 'png', 'video', 'gif'] as const
-const FORM_NAMES = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as const
+const SECTION_LABELS = { stage: 'Servers', logs: 'Logs', timeline: 'Timeline' } as const
+const THEME_LABELS = { light: 'Light', dark: 'Dark', black: 'Black on white' } as const
+const FORMATS = ['svg', 'png', 'video', 'gif'] as const
+const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as const
 const SCALES = [1, 2, 4] as const
 
-interface Wanted {
-  readonly parts: readonly Part[]
-  readonly ink: Ink
-  readonly form: (typeof FORMS)[number]
+interface ExportOptions {
+  readonly sections: readonly ImageSection[]
+  readonly theme: ImageTheme
+  readonly format: (typeof FORMATS)[number]
   /** PNG pixels per SVG unit. */
   readonly scale: (typeof SCALES)[number]
 }
 
 /** Remembered between openings of the dialog, so that a series of exports looks consistent. */
-let last: Wanted = { parts: ['stage', 'logs'], ink: 'light', form: 'svg', scale: 2 }
+let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', format: 'svg', scale: 2 }
 
-const COLUMNS = 24
+const MAX_LOG_COLUMNS = 24
 
 /** Dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
-export function PictureDialog() {
+export function ExportDialog() {
   const run = useRun()
-  const moment = useMoment(run)
-  const [wanted, setWanted] = useState(last)
-  const [chosenSpan, setSpan] = useState<Span | null>(null)
-  const { parts, ink, form, scale } = wanted
-  const want = (change: Partial<Wanted>) => {
-    last = { ...wanted, ...change }
-    setWanted(last)
+  const source = usePausedState(run)
+  const [options, setOptions] = useState(lastOptions)
+  const [chosenRange, setRange] = useState<VideoRange | null>(null)
+  const { sections, theme, format, scale } = options
+  const updateOptions = (change: Partial<ExportOptions>) => {
+    lastOptions = { ...options, ...change }
+    setOptions(lastOptions)
   }
-  const picture = usePicture(run, moment, parts, ink)
-  const { making, make } = useFilm(run, COLUMNS)
+  const image = useRenderedImage(run, source, sections, theme)
+  const { progress, exportVideo } = useVideoExport(run, MAX_LOG_COLUMNS)
   const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
-  const isFilm = form === 'video' || form === 'gif'
-  const span = chosenSpan ?? usualSpan(run, moment?.now ?? 0)
+  const isVideo = format === 'video' || format === 'gif'
+  const range = chosenRange ?? getDefaultVideoRange(run, source?.now ?? 0)
   const save = () => {
-    if (picture === null) return
-    if (isFilm) void make({ ...span, parts, ink, form }, name)
-    else void savePicture(picture, `${name}.${form}`, form === 'png' ? scale : null)
+    if (image === null) return
+    if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
+    else void downloadImage(image, `${name}.${format}`, format === 'png' ? scale : null)
   }
   // One button both starts and cancels a video export, so that it keeps the focus.
-  const ways = (
+  const actions = (
     <div className="picture-ways">
       {making !== null && <progress value={making.done} aria-label="Making the film" />}
       <Button
         key="main"
-        look={making === null ? 'primary' : 'plain'}
-        whyNot={isFilm && making === null ? whyNoFilm(span) : null}
-        onClick={making?.cancel ?? save}
+        variant={progress === null ? 'primary' : 'plain'}
+        disabledReason={isVideo && progress === null ? validateVideoRange(range) : null}
+        onClick={progress?.cancel ?? save}
       >
-        {making === null && <Download aria-hidden="true" />}
-        {making === null ? 'Save' : 'Cancel'}
+        {progress === null && <Download aria-hidden="true" />}
+        {progress === null ? 'Save' : 'Cancel'}
       </Button>
-      {!isFilm && (
-        <Button onClick={() => picture !== null && void copyPicture(picture, scale)}>
+      {!isVideo && (
+        <Button onClick={() => image !== null && void copyImageToClipboard(image, scale)}>
           <Copy aria-hidden="true" /> Copy
         </Button>
       )}
     </div>
   )
   return (
-    <DialogFrame title="Save picture or film" shape="wide" foot={ways}>
+    <DialogFrame title="Save picture or film" shape="wide" footer={actions}>
       <div className="picture-desk">
         <div className="picture-preview">
-          {making !== null ? (
-            <Unfinished canvas={making.canvas} />
+          {progress !== null ? (
+            <VideoPreview canvas={progress.canvas} />
           ) : (
-            picture !== null && <img src={addressOf(picture.svg)} alt="As it will be saved" />
+            image !== null && <img src={svgToDataUrl(image.svg)} alt="As it will be saved" />
           )}
         </div>
-        <fieldset className="picture-choices" disabled={making !== null}>
-          <Choices
+        <fieldset className="picture-choices" disabled={progress !== null}>
+          <CheckboxGroupField
             title="Show"
-            all={PARTS}
-            names={PART_NAMES}
-            chosen={parts}
-            onChoose={(chosen) => chosen.length > 0 && want({ parts: chosen })}
+            options={IMAGE_SECTIONS}
+            labels={SECTION_LABELS}
+            value={sections}
+            onChange={(chosen) => chosen.length > 0 && updateOptions({ sections: chosen })}
           />
-          <Choice
+          <RadioGroupField
             title="Colours"
-            all={INKS}
-            names={INK_NAMES}
-            chosen={ink}
-            onChoose={(one) => want({ ink: one })}
+            options={IMAGE_THEMES}
+            labels={THEME_LABELS}
+            value={theme}
+            onChange={(value) => updateOptions({ theme: value })}
           />
-          <Choice
+          <RadioGroupField
             title="File"
-            all={FORMS.filter((one) => one !== 'video' || canMakeVideo())}
-            names={FORM_NAMES}
-            chosen={form}
-            onChoose={(one) => want({ form: one })}
+            options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
+            labels={FORMAT_LABELS}
+            value={format}
+            onChange={(value) => updateOptions({ format: value })}
           />
-          {form === 'png' && picture !== null && (
-            <Choice
+          {format === 'png' && image !== null && (
+            <RadioGroupField
               title="Size in pixels"
-              all={SCALES}
-              names={sizesOf(picture)}
-              chosen={scale}
-              onChoose={(one) => want({ scale: one })}
+              options={SCALES}
+              labels={formatSizeLabels(image)}
+              value={scale}
+              onChange={(value) => updateOptions({ scale: value })}
             />
           )}
-          {isFilm && moment !== null && <SpanFields span={span} onChange={setSpan} />}
+          {isVideo && source !== null && <VideoRangeFields range={range} onChange={setRange} />}
         </fieldset>
       </div>
     </DialogFrame>
   )
 }
 
-const sizesOf = ({ width, height }: Picture): Readonly<Record<(typeof SCALES)[number], string>> => {
+const formatSizeLabels = ({ width, height }: SvgImage): Readonly<Record<(typeof SCALES)[number], string>> => {
   const size = (scale: number) => `${width * scale} × ${height * scale}`
   return { 1: size(1), 2: size(2), 4: size(4) }
 }
 
 /** Shows the video frame that is being encoded. */
-function Unfinished({ canvas }: { canvas: HTMLCanvasElement }) {
+function VideoPreview({ canvas }: { canvas: HTMLCanvasElement }) {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => box.current?.replaceChildren(canvas), [canvas])
   return <div ref={box} className="picture-unfinished" />
 }
 
 /** Downloads the image as a PNG at `scale`, or as SVG if `scale` is `null`. */
-async function savePicture(picture: Picture, name: string, scale: number | null): Promise<void> {
+async function downloadImage(image: SvgImage, name: string, scale: number | null): Promise<void> {
   try {
-    if (scale === null) downloadFile(name, picture.svg, 'image/svg+xml')
-    else downloadFile(name, await asPng(picture, scale), 'image/png')
+    if (scale === null) downloadFile(name, image.svg, 'image/svg+xml')
+    else downloadFile(name, await rasterizeToPng(image, scale), 'image/png')
     showToast(`Saved as ${name}`)
   } catch {
     showToast('The picture could not be made. Try SVG instead.', 'bad')
@@ -153,39 +162,47 @@ async function savePicture(picture: Picture, name: string, scale: number | null)
  * Pauses playback and fetches the current frame with enough log entries for export. Returns `null` while
  * loading.
  */
-function useMoment(run: Run): Moment | null {
-  const [moment, setMoment] = useState<Moment | null>(null)
+function usePausedState(run: Run): ImageSourceState | null {
+  const [source, setSource] = useState<ImageSourceState | null>(null)
   useEffect(() => {
-    let gone = false
-    const look = async () => {
+    let isCanceled = false
+    const load = async () => {
       pausePlayback(run)
-      await Promise.all([run.player.settled(), fontsAreHere()])
+      await Promise.all([run.player.settled(), loadExportFonts()])
       const { frame } = run.state.getState()
       const { now } = run.player
       if (frame === null) return
-      const whole = await run.frameAt(run.player.currentPosition(frame), { first: 'head', columns: COLUMNS })
-      if (!gone) setMoment({ frame: whole ?? frame, now })
+      const fullFrame = await run.frameAt(run.player.currentPosition(frame), {
+        first: 'head',
+        columns: MAX_LOG_COLUMNS,
+      })
+      if (!isCanceled) setSource({ frame: fullFrame ?? frame, now })
     }
-    void look()
+    void load()
     return () => {
-      gone = true
+      isCanceled = true
     }
   }, [run])
-  return moment
+  return source
 }
 
-function usePicture(run: Run, moment: Moment | null, parts: readonly Part[], ink: Ink): Picture | null {
-  const [picture, setPicture] = useState<Picture | null>(null)
+function useRenderedImage(
+  run: Run,
+  source: ImageSourceState | null,
+  sections: readonly ImageSection[],
+  theme: ImageTheme,
+): SvgImage | null {
+  const [image, setImage] = useState<SvgImage | null>(null)
   useEffect(() => {
-    if (moment === null) return
+    if (source === null) return
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
-      const easel = new Easel(run, ink)
-      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${msText(moment.now)} ms`
-      setPicture(easel.draw(arrange(parts, moment.frame), moment, title))
-      easel.remove()
+      const renderer = new ImageRenderer(run, theme)
+      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillis(source.now)} ms`
+      setImage(renderer.render(layOutImage(sections, source.frame), source, title))
+      renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, moment, parts, ink])
-  return picture
+  }, [run, source, sections, theme])
+  return image
 }

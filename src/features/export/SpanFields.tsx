@@ -1,44 +1,50 @@
 import { useId } from 'react'
 import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { speedText } from '../../ui/components/format.ts'
-import { lengthOf } from './film.ts'
+import { formatPlaybackSpeed } from '../../ui/components/format.ts'
+import { getVideoDurationSeconds } from './film.ts'
 
 /** The range of simulated time to export, in µs, played at 1/slowdown of real speed. */
-export interface Span {
+export interface VideoRange {
   readonly from: number
   readonly to: number
   readonly slowdown: number
 }
 
-const USUAL = 8
-const LONGEST = 180
+const DEFAULT_VIDEO_SECONDS = 8
+const MAX_VIDEO_SECONDS = 180
 
 /**
  * Returns a video range that ends at `now` (µs) and starts no earlier than the previous tour step. If that
  * would be very short, the range starts at `now` instead.
  */
-export function usualSpan(run: Run, now: number): Span {
+export function getDefaultVideoRange(run: Run, now: number): VideoRange {
   const { scenario, slowdown } = run.state.getState()
-  const usual = (USUAL * 1e6) / slowdown
+  const defaultDuration = (DEFAULT_VIDEO_SECONDS * 1e6) / slowdown
   const times = scenario.stops.map(({ at }) => at)
-  const from = Math.max(0, now - usual, ...times.filter((at) => at < now))
-  if (now - from > usual / 8) return { from, to: now, slowdown }
-  return { from: now, to: Math.min(now + usual, ...times.filter((at) => at > now)), slowdown }
+  const from = Math.max(0, now - defaultDuration, ...times.filter((at) => at < now))
+  if (now - from > defaultDuration / 8) return { from, to: now, slowdown }
+  return { from: now, to: Math.min(now + defaultDuration, ...times.filter((at) => at > now)), slowdown }
 }
 
 /** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
-export function whyNoFilm({ from, to, slowdown }: Span): string | null {
+export function validateVideoRange({ from, to, slowdown }: VideoRange): string | null {
   if (!(from >= 0 && to > from)) return 'The film must end after it starts.'
-  if (lengthOf({ from, to, slowdown }) > LONGEST)
+  if (getVideoDurationSeconds({ from, to, slowdown }) > MAX_VIDEO_SECONDS)
     return 'A film can take three minutes. Choose less time, or more speed.'
   return null
 }
 
 /** Form fields for a video's start, end and speed, with the resulting duration or a validation error. */
-export function SpanFields({ span, onChange }: { span: Span; onChange: (span: Span) => void }) {
+export function VideoRangeFields({
+  range,
+  onChange,
+}: {
+  range: VideoRange
+  onChange: (range: VideoRange) => void
+}) {
   const id = useId()
-  const why = whyNoFilm(span)
+  const error = validateVideoRange(range)
   const field = (name: 'from' | 'to', label: string) => (
     <label>
       {label}
@@ -47,9 +53,9 @@ export function SpanFields({ span, onChange }: { span: Span; onChange: (span: Sp
         type="number"
         min={0}
         step="any"
-        defaultValue={Math.round(span[name] / 100) / 10}
-        aria-invalid={why !== null}
-        onChange={({ currentTarget }) => onChange({ ...span, [name]: currentTarget.valueAsNumber * 1000 })}
+        defaultValue={Math.round(range[name] / 100) / 10}
+        aria-invalid={error !== null}
+        onChange={({ currentTarget }) => onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })}
       />
     </label>
   )
@@ -63,21 +69,21 @@ export function SpanFields({ span, onChange }: { span: Span; onChange: (span: Sp
           <select
             id={id}
             className="field"
-            value={span.slowdown}
-            onChange={({ currentTarget }) => onChange({ ...span, slowdown: Number(currentTarget.value) })}
+            value={range.slowdown}
+            onChange={({ currentTarget }) => onChange({ ...range, slowdown: Number(currentTarget.value) })}
           >
-            {[...new Set([...PLAYBACK_SLOWDOWNS, span.slowdown])]
+            {[...new Set([...PLAYBACK_SLOWDOWNS, range.slowdown])]
               .sort((a, b) => a - b)
               .map((slowdown) => (
                 <option key={slowdown} value={slowdown}>
-                  {speedText(slowdown)}
+                  {formatPlaybackSpeed(slowdown)}
                 </option>
               ))}
           </select>
         </label>
       </div>
       <p className="picture-note" role="status">
-        {why ?? `The film takes ${Math.round(lengthOf(span))} seconds.`}
+        {error ?? `The film takes ${Math.round(getVideoDurationSeconds(range))} seconds.`}
       </p>
     </div>
   )

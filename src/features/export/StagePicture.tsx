@@ -7,7 +7,7 @@ import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
 import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/glyph-size.ts'
 import { LeadershipTransferArrow } from '../../ui/cluster/stage/Transfer.tsx'
 
-interface Props {
+interface StageImageProps {
   readonly frame: Frame
   readonly layout: StageLayout
   /** The clients' state, serialized as the stage's client markers expect it. */
@@ -19,8 +19,8 @@ interface Props {
  * Renders the servers and their role labels as two SVG layers, so that messages can be drawn in between.
  * Omits selection and highlights.
  */
-export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlack }: Props) {
-  const speaker = findConfigurationSource(servers)
+export function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
+  const configServer = findConfigurationSource(servers)
   return (
     <>
       <ClusterDiagram
@@ -29,13 +29,17 @@ export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlac
         servers={servers}
         cuts={cuts}
         selection={null}
-        groups={NONE}
+        groups={NO_GROUPS}
         stageId="picture"
         isMonochrome={isBlack}
-        onPick={nothing}
+        onPick={noop}
       >
-        {speaker?.leaderState?.transfer != null && (
-          <LeadershipTransferArrow leader={speaker} transfer={speaker.leaderState.transfer} layout={layout} />
+        {configServer?.leaderState?.transfer != null && (
+          <LeadershipTransferArrow
+            leader={configServer}
+            transfer={configServer.leaderState.transfer}
+            layout={layout}
+          />
         )}
         <ClientGlyphs layout={layout} clients={clients} />
       </ClusterDiagram>
@@ -44,5 +48,5 @@ export function StagePicture({ frame: { servers, cuts }, layout, clients, isBlac
   )
 }
 
-const NONE: readonly number[] = []
-const nothing = () => undefined
+const NO_GROUPS: readonly number[] = []
+const noop = () => undefined

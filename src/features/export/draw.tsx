@@ -8,31 +8,35 @@ import { computeStageLayout } from '../../ui/cluster/stage/geometry.ts'
 import { drawInFlightMessages, drawMessageLosses, drawServerTimers } from '../../ui/cluster/stage/paint.ts'
 import { readStagePalette } from '../../ui/cluster/stage/palette.ts'
 import type { TimelineViewport } from '../../ui/cluster/timeline/view.ts'
-import { asSeen } from './as-seen.ts'
-import { painted } from './ink.ts'
-import { type LogsLayout, LogsPicture, layOutLogs } from './LogsPicture.tsx'
-import { StagePicture } from './StagePicture.tsx'
-import { drawn } from './svg-pen.ts'
-import { escaped } from './text.ts'
-import { TimelinePicture, timelineHeight, viewUpTo } from './timeline-picture.ts'
+import { serializeSvgElement } from './as-seen.ts'
+import { svgPaintAttributes } from './ink.ts'
+import { LogsImage, type LogsImageLayout, layOutLogsImage } from './LogsPicture.tsx'
+import { StageImage } from './StagePicture.tsx'
+import { recordCanvasAsSvg } from './svg-pen.ts'
+import { escapeXml } from './text.ts'
+import {
+  getTimelineImageHeight,
+  TimelineImageRenderer,
+  timelineViewportEndingAt,
+} from './timeline-picture.ts'
 import './picture.css'
 
 /** The views that an exported image can include, in layout order. */
-export const PARTS = ['stage', 'logs', 'timeline'] as const
-export type Part = (typeof PARTS)[number]
+export const IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
+export type ImageSection = (typeof IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
-export const INKS = ['light', 'dark', 'black'] as const
-export type Ink = (typeof INKS)[number]
+export const IMAGE_THEMES = ['light', 'dark', 'black'] as const
+export type ImageTheme = (typeof IMAGE_THEMES)[number]
 
 /** A standalone SVG document and its size in pixels. */
-export interface Picture {
+export interface SvgImage {
   readonly svg: string
   readonly width: number
   readonly height: number
 }
 
 /** The simulation state and time that an exported image shows. */
-export interface Moment {
+export interface ImageSourceState {
   readonly frame: Frame
   /** Simulated time in µs. */
   readonly now: number
@@ -42,16 +46,16 @@ export interface Moment {
   readonly slowdown?: number
 }
 
-const EDGE = 16
+const MARGIN_PX = 16
 /** Width of a section that has its row to itself. */
-const ALONE = 904
-const STAGE = 560
+const FULL_WIDTH_PX = 904
+const STAGE_HEIGHT_PX = 560
 /** The stage's size and the logs' maximum width when they share a row. */
-const BESIDE = { width: 640, height: 460, logs: 670 }
+const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
 const INSETS = { top: 14, bottom: 14 }
 
-interface Place {
-  readonly part: Part
+interface SectionBox {
+  readonly section: ImageSection
   readonly x: number
   readonly y: number
   readonly width: number
@@ -59,107 +63,107 @@ interface Place {
 }
 
 /** The size of an exported image and the positions of its sections, in pixels. Constant throughout a video. */
-export interface Arrangement {
-  readonly places: readonly Place[]
-  readonly logs: LogsLayout
+export interface ImageLayout {
+  readonly boxes: readonly SectionBox[]
+  readonly logs: LogsImageLayout
   readonly width: number
   readonly height: number
 }
 
 /** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
-export class Easel {
+export class ImageRenderer {
   private readonly run: Run
-  private readonly ink: Ink
-  private readonly timeline: TimelinePicture
-  private readonly box = document.createElement('div')
+  private readonly theme: ImageTheme
+  private readonly timeline: TimelineImageRenderer
+  private readonly container = document.createElement('div')
   private readonly root: Root
 
-  constructor(run: Run, ink: Ink) {
+  constructor(run: Run, theme: ImageTheme) {
     this.run = run
-    this.ink = ink
-    this.timeline = new TimelinePicture(run)
-    this.box.className = 'picture-easel stage'
-    this.box.dataset['theme'] = ink
-    this.box.inert = true
-    this.box.translate = false
-    document.body.append(this.box)
-    this.root = createRoot(this.box)
+    this.theme = theme
+    this.timeline = new TimelineImageRenderer(run)
+    this.container.className = 'picture-easel stage'
+    this.container.dataset['theme'] = theme
+    this.container.inert = true
+    this.container.translate = false
+    document.body.append(this.container)
+    this.root = createRoot(this.container)
   }
 
-  remove(): void {
+  dispose(): void {
     this.root.unmount()
-    this.box.remove()
+    this.container.remove()
   }
 
-  draw(
-    { places, logs, width, height }: Arrangement,
-    moment: Moment,
+  render(
+    { boxes, logs, width, height }: ImageLayout,
+    source: ImageSourceState,
     title: string,
     view?: TimelineViewport,
-  ): Picture {
-    const ground = painted('fill', getComputedStyle(this.box).getPropertyValue('--bg'))
-    const drawn = places.map((place) => {
-      const inside = this.part(place, moment, logs, view)
-      return `<g transform="translate(${place.x} ${place.y})">${inside}</g>`
+  ): SvgImage {
+    const background = svgPaintAttributes('fill', getComputedStyle(this.container).getPropertyValue('--bg'))
+    const groups = boxes.map((box) => {
+      const inside = this.renderSection(box, source, logs, view)
+      return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
     })
     const svg = [
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
-      title === '' ? '' : `<title>${escaped(title)}</title>`,
-      `<rect width="${width}" height="${height}"${ground}/>`,
-      ...drawn,
+      title === '' ? '' : `<title>${escapeXml(title)}</title>`,
+      `<rect width="${width}" height="${height}"${background}/>`,
+      ...groups,
       '</svg>',
     ].join('\n')
     return { svg, width, height }
   }
 
-  private part(
-    { part, width, height }: Place,
-    moment: Moment,
-    logs: LogsLayout,
+  private renderSection(
+    { section, width, height }: SectionBox,
+    source: ImageSourceState,
+    logs: LogsImageLayout,
     view?: TimelineViewport,
   ): string {
-    const { frame, now } = moment
-    switch (part) {
+    const { frame, now } = source
+    switch (section) {
       case 'stage':
-        return this.stage(moment, width, height)
+        return this.renderStage(source, width, height)
       case 'logs':
-        flushSync(() => this.root.render(<LogsPicture frame={frame} layout={logs} />))
-        return this.seen()[0] ?? ''
+        flushSync(() => this.root.render(<LogsImage frame={frame} layout={logs} />))
+        return this.serializeLayers()[0] ?? ''
       case 'timeline': {
-        const shown = view ?? viewUpTo(now, width)
-        return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.box)
+        const shown = view ?? timelineViewportEndingAt(now, width)
+        return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.container)
       }
     }
   }
 
-  private stage({ frame, now, slowdown }: Moment, width: number, height: number): string {
+  private renderStage({ frame, now, slowdown }: ImageSourceState, width: number, height: number): string {
     const layout = computeStageLayout(frame.servers.length, width, height, INSETS)
     const clients = serializeClientStatuses(this.run, frame.clients)
-    const isBlack = this.ink === 'black'
+    const isBlack = this.theme === 'black'
     flushSync(() =>
-      this.root.render(<StagePicture frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
+      this.root.render(<StageImage frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
     )
-    const [servers = '', roles = ''] = this.seen()
-    const moving = drawn((pen) => {
-      const easel = {
-        pen,
-        palette: readStagePalette(this.box),
+    const [servers = '', roles = ''] = this.serializeLayers()
+    const moving = recordCanvasAsSvg((context) => {
+      const target = {
+        pen: context,
+        palette: readStagePalette(this.container),
         sprites: null,
         layout,
         ratio: 1,
         trails: true,
         steps: false,
       }
-      const what = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
-      drawServerTimers(easel, what, now)
-      drawInFlightMessages(easel, what, now)
-      drawMessageLosses(easel, what, now)
+      const scene = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
+      drawServerTimers(target, scene, now)
+      drawInFlightMessages(target, scene, now)
+      drawMessageLosses(target, scene, now)
     })
     return servers + moving + roles
   }
 
-  private seen(): string[] {
-    return [...this.box.children].map((child) => asSeen(child))
+  private serializeLayers(): string[] {
+    return [...this.container.children].map((child) => serializeSvgElement(child))
   }
 }
 
@@ -167,24 +171,31 @@ export class Easel {
  * Lays out the selected sections of an exported image: the stage and logs side by side, with the timeline
  * below.
  */
-export function arrange(parts: readonly Part[], frame: Frame): Arrangement {
-  const has = (part: Part) => parts.includes(part)
-  const isBeside = has('stage') && has('logs')
-  const logs = layOutLogs(frame, isBeside ? BESIDE.logs : ALONE)
-  const stage = isBeside ? BESIDE : { width: ALONE, height: STAGE }
-  const high = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
-  const places: Place[] = []
-  if (has('stage')) places.push({ part: 'stage', x: EDGE, y: EDGE, width: stage.width, height: high })
+export function layOutImage(sections: readonly ImageSection[], frame: Frame): ImageLayout {
+  const has = (section: ImageSection) => sections.includes(section)
+  const isSideBySide = has('stage') && has('logs')
+  const logs = layOutLogsImage(frame, isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX)
+  const stage = isSideBySide ? SIDE_BY_SIDE_PX : { width: FULL_WIDTH_PX, height: STAGE_HEIGHT_PX }
+  const rowHeight = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
+  const boxes: SectionBox[] = []
+  if (has('stage'))
+    boxes.push({ section: 'stage', x: MARGIN_PX, y: MARGIN_PX, width: stage.width, height: rowHeight })
   if (has('logs')) {
-    const x = isBeside ? 2 * EDGE + stage.width : EDGE
-    places.push({ part: 'logs', x, y: EDGE + Math.round((high - logs.height) / 2), ...logs })
+    const x = isSideBySide ? 2 * MARGIN_PX + stage.width : MARGIN_PX
+    boxes.push({ section: 'logs', x, y: MARGIN_PX + Math.round((rowHeight - logs.height) / 2), ...logs })
   }
   if (has('timeline')) {
-    const width = Math.max(ALONE, ...places.map((place) => place.x + place.width - EDGE))
-    const height = timelineHeight(frame.servers.length)
-    places.push({ part: 'timeline', x: EDGE, y: high === 0 ? EDGE : high + 2 * EDGE, width, height })
+    const width = Math.max(FULL_WIDTH_PX, ...boxes.map((box) => box.x + box.width - MARGIN_PX))
+    const height = getTimelineImageHeight(frame.servers.length)
+    boxes.push({
+      section: 'timeline',
+      x: MARGIN_PX,
+      y: rowHeight === 0 ? MARGIN_PX : rowHeight + 2 * MARGIN_PX,
+      width,
+      height,
+    })
   }
-  const width = Math.max(...places.map((place) => place.x + place.width)) + EDGE
-  const height = Math.max(...places.map((place) => place.y + place.height)) + EDGE
-  return { places, logs, width, height }
+  const width = Math.max(...boxes.map((box) => box.x + box.width)) + MARGIN_PX
+  const height = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX
+  return { boxes, logs, width, height }
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../../engine/client/run/run.ts'
-import type { Pen } from '../../ui/canvas/painting.ts'
+import type { Context2D } from '../../ui/canvas/painting.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { ServerStatusIndex } from '../../ui/cluster/timeline/condition-index.ts'
 import { drawTimeAxis } from '../../ui/cluster/timeline/draw-axis.ts'
@@ -14,40 +14,44 @@ import { packMessageLines } from '../../ui/cluster/timeline/message-lines.ts'
 import { readTimelinePalette } from '../../ui/cluster/timeline/palette.ts'
 import { LaneIconIndex } from '../../ui/cluster/timeline/signs.ts'
 import type { TimelineViewport } from '../../ui/cluster/timeline/view.ts'
-import { serverName } from '../../ui/components/format.ts'
-import { number } from './numbers.ts'
-import { drawn } from './svg-pen.ts'
+import { formatServerName } from '../../ui/components/format.ts'
+import { formatSvgNumber } from './numbers.ts'
+import { recordCanvasAsSvg } from './svg-pen.ts'
 
 /** Width of the column of server names. */
-const NAMES = 46
+const NAME_WIDTH_PX = 46
 /** Padding at each end of the time axis, as a fraction of the visible duration. */
-const SPARE = 0.02
-const SHORTEST = 100_000
+const PADDING_RATIO = 0.02
+const MIN_DURATION_MICROS = 100_000
 /** Minimum distance between a tick label and either edge. */
-const INSET = 65
+const AXIS_INSET_PX = 65
 
 /** Returns the height in pixels of an exported timeline with one lane per server. */
-export const timelineHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
+export const getTimelineImageHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
 /**
  * Returns a viewport `width` pixels wide that ends at `now` (µs). It starts where the on-screen timeline
  * does, or has the same duration if `now` is scrolled out of view.
  */
-export function viewUpTo(now: number, width: number): TimelineViewport {
+export function timelineViewportEndingAt(now: number, width: number): TimelineViewport {
   const { start, span } = timelineCamera
   const isInView = now > start && now <= start + span
-  return viewBetween(Math.max(0, isInView ? start : now - span), now, width)
+  return timelineViewportBetween(Math.max(0, isInView ? start : now - span), now, width)
 }
 
 /** Returns a viewport that fits the time from `from` to `to` (µs) into a timeline `width` pixels wide. */
-export function viewBetween(from: number, to: number, width: number): TimelineViewport {
-  const length = Math.max(SHORTEST, to - from)
-  const plot = width - NAMES
-  return { start: from - SPARE * length, perPixel: ((1 + 2 * SPARE) * length) / plot, width: plot }
+export function timelineViewportBetween(from: number, to: number, width: number): TimelineViewport {
+  const length = Math.max(MIN_DURATION_MICROS, to - from)
+  const plot = width - NAME_WIDTH_PX
+  return {
+    start: from - PADDING_RATIO * length,
+    perPixel: ((1 + 2 * PADDING_RATIO) * length) / plot,
+    width: plot,
+  }
 }
 
 /** Renders a run's timeline, up to a given time, as SVG markup. */
-export class TimelinePicture {
+export class TimelineImageRenderer {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
   private readonly conditions = new ServerStatusIndex()
@@ -78,43 +82,43 @@ export class TimelinePicture {
       reigns: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
       signs: this.signs.within(view.start, Math.min(end, now)),
     }
-    const ground = (pen: Pen) => {
-      drawLaneGuides(pen, layout, palette, view)
+    const drawBackground = (context: Context2D) => {
+      drawLaneGuides(context, layout, palette, view)
       const { start, perPixel, width } = view
-      pen.translate(INSET, 0)
-      drawTimeAxis(pen, layout, palette, {
-        start: start + INSET * perPixel,
+      context.translate(AXIS_INSET_PX, 0)
+      drawTimeAxis(context, layout, palette, {
+        start: start + AXIS_INSET_PX * perPixel,
         perPixel,
-        width: width - 2 * INSET,
+        width: width - 2 * AXIS_INSET_PX,
       })
     }
-    const past = (pen: Pen) => {
-      drawMessageLines(pen, packMessageLines(this.messages, layout, view), layout, palette)
+    const drawHistory = (context: Context2D) => {
+      drawMessageLines(context, packMessageLines(this.messages, layout, view), layout, palette)
       drawInterventionMarks(
-        pen,
-        layOutInterventionMarks(pen, script, view.perPixel, layout, palette),
+        context,
+        layOutInterventionMarks(context, script, view.perPixel, layout, palette),
         layout,
         palette,
         view,
       )
-      drawServerLanes(pen, part, layout, palette, view)
-      drawTermBand(pen, part, layout, palette, view)
-      drawLaneIcons(pen, part.signs, layout, palette, view)
+      drawServerLanes(context, part, layout, palette, view)
+      drawTermBand(context, part, layout, palette, view)
+      drawLaneIcons(context, part.signs, layout, palette, view)
     }
-    const names = (pen: Pen) => {
-      pen.font = `650 12px ${palette['font-ui']}`
-      pen.textBaseline = 'middle'
-      pen.fillStyle = palette.ink
+    const drawLabels = (context: Context2D) => {
+      context.font = `650 12px ${palette['font-ui']}`
+      context.textBaseline = 'middle'
+      context.fillStyle = palette.ink
       for (let server = 1; server <= servers; server++)
-        pen.fillText(serverName(server), 4, serverLaneY(layout, server))
-      pen.font = `500 10.5px ${palette['font-ui']}`
-      pen.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
+        context.fillText(formatServerName(server), 4, serverLaneY(layout, server))
+      context.font = `500 10.5px ${palette['font-ui']}`
+      context.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
     }
-    const known = number(Math.max(0, Math.min(view.width, (now - view.start) / view.perPixel)))
+    const pastWidth = formatSvgNumber(Math.max(0, Math.min(view.width, (now - view.start) / view.perPixel)))
     return [
-      `<clipPath id="past"><path d="M0 0h${known}v${height}h-${known}z"/></clipPath>`,
-      drawn(names),
-      `<g transform="translate(${NAMES} 0)">${drawn(ground)}<g clip-path="url(#past)">${drawn(past)}</g></g>`,
+      `<clipPath id="past"><path d="M0 0h${pastWidth}v${height}h-${pastWidth}z"/></clipPath>`,
+      recordCanvasAsSvg(drawLabels),
+      `<g transform="translate(${NAME_WIDTH_PX} 0)">${recordCanvasAsSvg(drawBackground)}<g clip-path="url(#past)">${recordCanvasAsSvg(drawHistory)}</g></g>`,
     ].join('')
   }
 }

@@ -5,29 +5,29 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { findTold } from './find-told.ts'
-import { type Handout, Sheets } from './Sheets.tsx'
-import { type Pictured, takePictures } from './take-pictures.ts'
+import { loadHandoutSource } from './find-told.ts'
+import { type Handout, HandoutSheets } from './Sheets.tsx'
+import { captureHandoutSteps, type HandoutStep } from './take-pictures.ts'
 import './handout.css'
 
 /** Shows a printable handout for the lesson, lecture or scenario at a URL fragment. */
-export function HandoutPage({ of }: { of: string }) {
-  const handout = useHandout(of)
+export function HandoutPage({ fragment }: { fragment: string }) {
+  const handout = useHandout(fragment)
   const isReady = handout !== null && typeof handout !== 'string'
   return (
     <div className="handout">
       <header className="handout-head">
-        <Button look="quiet" onClick={() => navigate(of)}>
+        <Button variant="quiet" onClick={() => navigate(fragment)}>
           <ChevronLeft aria-hidden="true" /> Back
         </Button>
         <h1>Hand-out</h1>
-        <Button look="primary" disabled={!isReady} onClick={() => print()}>
+        <Button variant="primary" disabled={!isReady} onClick={() => print()}>
           <Printer aria-hidden="true" /> Print
         </Button>
       </header>
       <main aria-busy={handout === null}>
         {isReady ? (
-          <Sheets {...handout} />
+          <HandoutSheets {...handout} />
         ) : (
           <p className="handout-wait">
             {handout ?? 'Simulating …'} {handout !== null && <ReloadButton />}
@@ -42,31 +42,31 @@ export function HandoutPage({ of }: { of: string }) {
  * Returns the handout, an error message, or `null` while loading. It appears all at once, so that it cannot
  * be printed incomplete.
  */
-function useHandout(of: string): Handout | string | null {
-  const own = useRun()
+function useHandout(fragment: string): Handout | string | null {
+  const mainRun = useRun()
   const [handout, setHandout] = useState<Handout | string | null>(null)
   useEffect(() => {
-    let gone = false
-    void make(of, own)
+    let isCanceled = false
+    void buildHandout(fragment, mainRun)
       .catch(() => 'The hand-out could not be made. Reload the page to try again.')
-      .then((made) => {
-        if (!gone) setHandout(made)
+      .then((result) => {
+        if (!isCanceled) setHandout(result)
       })
     return () => {
-      gone = true
+      isCanceled = true
     }
-  }, [of, own])
+  }, [fragment, mainRun])
   return handout
 }
 
-async function make(of: string, own: Run): Promise<Handout | string> {
-  const told = await findTold(of, own)
-  if (typeof told === 'string') return told
+async function buildHandout(fragment: string, mainRun: Run): Promise<Handout | string> {
+  const source = await loadHandoutSource(fragment, mainRun)
+  if (typeof source === 'string') return source
   const parts: Handout['parts'][number][] = []
-  for (const { title, scenes } of told.acts) {
-    const pictures: Pictured[] = []
-    for (const scene of scenes) pictures.push(...(await takePictures(scene)))
-    parts.push({ title, pictures })
+  for (const { title, scenes } of source.acts) {
+    const steps: HandoutStep[] = []
+    for (const scene of scenes) steps.push(...(await captureHandoutSteps(scene)))
+    parts.push({ title, steps })
   }
-  return { parts, address: told.address }
+  return { parts, fragment: source.fragment }
 }

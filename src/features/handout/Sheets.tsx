@@ -1,34 +1,34 @@
 import { buildJoinUrl } from '../../services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
-import { Marked } from '../../ui/tour/Marked.tsx'
-import { QuestionOnPaper } from './Question.tsx'
-import { Solution } from './Solution.tsx'
-import { Still } from './Still.tsx'
-import type { Pictured } from './take-pictures.ts'
+import { TourMarkupText } from '../../ui/tour/Marked.tsx'
+import { PrintedQuestion } from './Question.tsx'
+import { PrintedSolution } from './Solution.tsx'
+import { HandoutFigure } from './Still.tsx'
+import type { HandoutStep } from './take-pictures.ts'
 
 /** The content of a printable handout, with one part per lesson or scenario. */
 export interface Handout {
-  readonly parts: readonly { readonly title: string; readonly pictures: readonly Pictured[] }[]
+  readonly parts: readonly { readonly title: string; readonly steps: readonly HandoutStep[] }[]
   /** URL fragment of the interactive version. */
-  readonly address: string
+  readonly fragment: string
 }
 
 /** Renders a handout's steps and questions, followed by the solutions on a separate page. */
-export function Sheets({ parts, address }: Handout) {
-  const numbered = number(parts)
-  const asked = numbered.flatMap(({ stops }) => stops.filter(({ picture }) => isAsked(picture)))
+export function HandoutSheets({ parts, fragment }: Handout) {
+  const numbered = numberSteps(parts)
+  const asked = numbered.flatMap(({ items }) => items.filter(({ picture }) => hasQuestion(picture)))
   return (
     // Always printed in the light theme.
     <article className="handout-paper" data-theme="light">
-      {numbered.map(({ title, stops }, i) => (
+      {numbered.map(({ title, items }, i) => (
         <section key={i}>
           <header>
             <h2>{title}</h2>
-            {i === 0 && <Code to={address} />}
+            {i === 0 && <HandoutQrCode to={fragment} />}
           </header>
           <ol>
-            {stops.map(({ number, picture }) => (
-              <Stop key={number} number={number} {...picture} />
+            {items.map(({ number, picture }) => (
+              <PrintedStep key={number} number={number} {...picture} />
             ))}
           </ol>
         </section>
@@ -41,7 +41,7 @@ export function Sheets({ parts, address }: Handout) {
           <ol>
             {asked.map(({ number, picture }) => (
               <li key={number} value={number}>
-                <Solution {...picture} />
+                <PrintedSolution {...picture} />
               </li>
             ))}
           </ol>
@@ -51,34 +51,35 @@ export function Sheets({ parts, address }: Handout) {
   )
 }
 
-const isAsked = ({ stop: { question } }: Pictured): boolean => question !== null && question.kind !== 'do'
+const hasQuestion = ({ stop: { question } }: HandoutStep): boolean =>
+  question !== null && question.kind !== 'do'
 
 /** Numbers the steps consecutively across all parts. */
-function number(parts: Handout['parts']) {
+function numberSteps(parts: Handout['parts']) {
   let last = 0
-  return parts.map(({ title, pictures }) => ({
+  return parts.map(({ title, steps }) => ({
     title,
-    stops: pictures.map((picture) => ({ number: ++last, picture })),
+    items: steps.map((picture) => ({ number: ++last, picture })),
   }))
 }
 
-function Stop({ number, stop, still, hasLogs }: Pictured & { number: number }) {
+function PrintedStep({ number, stop, frozenRun, hasLogs }: HandoutStep & { number: number }) {
   const { text, question } = stop
-  const servers = still.state.getState().frame?.servers ?? []
+  const servers = frozenRun.state.getState().frame?.servers ?? []
   return (
     <li value={number}>
       <p className="handout-text">
-        <Marked text={text} />
+        <TourMarkupText text={text} />
       </p>
-      <Still still={still} hasLogs={hasLogs}>
-        {question !== null && <QuestionOnPaper question={question} servers={servers} />}
-      </Still>
+      <HandoutFigure frozenRun={frozenRun} hasLogs={hasLogs}>
+        {question !== null && <PrintedQuestion question={question} servers={servers} />}
+      </HandoutFigure>
     </li>
   )
 }
 
 /** A QR code for the interactive version. Omitted for local files and links too long to scan reliably. */
-function Code({ to }: { to: string }) {
+function HandoutQrCode({ to }: { to: string }) {
   const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
   if (code === null || !isScannableWhenProjected(code)) return null
   return (

@@ -10,23 +10,28 @@ import { StageRenderer } from '../../ui/cluster/stage/stage-painting.ts'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 
 interface Props {
-  readonly still: Run
+  readonly frozenRun: Run
   readonly hasLogs: boolean
   /** Rendered below the logs. */
   readonly children?: ReactNode
 }
 
 /** A static, printable figure of a run's current frame: the stage, optionally with the logs next to it. */
-export function Still({ still, hasLogs, children }: Props) {
-  const { frame } = still.state.getState()
-  const layout = computeStageLayout(frame?.servers.length ?? 0, RING.width, RING.height, RING.free)
+export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
+  const { frame } = frozenRun.state.getState()
+  const layout = computeStageLayout(
+    frame?.servers.length ?? 0,
+    STAGE_BOX.width,
+    STAGE_BOX.height,
+    STAGE_BOX.insets,
+  )
   return (
-    <RunContext value={still}>
+    <RunContext value={frozenRun}>
       <div className="handout-still">
         {/* Inert, because the controls inside are only illustrations. */}
-        <div className="stage" style={{ width: RING.width, height: RING.height }} inert>
+        <div className="stage" style={{ width: STAGE_BOX.width, height: STAGE_BOX.height }} inert>
           <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson beside={null} />
-          <Flights layout={layout} />
+          <MessageLayer layout={layout} />
         </div>
         <div>
           {hasLogs && (
@@ -42,23 +47,23 @@ export function Still({ still, hasLogs, children }: Props) {
 }
 
 /** Size and insets in CSS pixels (96 per printed inch). */
-const RING = { width: 320, height: 226, free: { top: 2, bottom: 10 } }
+const STAGE_BOX = { width: 320, height: 226, insets: { top: 2, bottom: 10 } }
 /** Canvas pixels per CSS pixel, high enough for print. */
-const DOTS = 4
+const PRINT_PIXEL_RATIO = 4
 
 /** Draws the in-flight messages and timers. */
-function Flights({ layout }: { layout: StageLayout }) {
+function MessageLayer({ layout }: { layout: StageLayout }) {
   const run = useRun()
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
     const { frame } = run.state.getState()
     if (canvas.current === null || frame === null) return
     const { now } = run.player
-    const painting = new StageRenderer(canvas.current)
+    const renderer = new StageRenderer(canvas.current)
     const palette = readStagePalette(canvas.current)
-    painting.take({ kind: 'arrange', layout, palette, ratio: DOTS, calm: false })
-    painting.take({ kind: 'show', now, moment: packStageScene(run, frame, now) })
-    painting.paint()
+    renderer.receive({ kind: 'arrange', layout, palette, ratio: PRINT_PIXEL_RATIO, calm: false })
+    renderer.receive({ kind: 'show', now, moment: packStageScene(run, frame, now) })
+    renderer.paint()
   }, [run, layout])
   return <canvas className="stage-flights" ref={canvas} />
 }

@@ -7,63 +7,63 @@ import { addIntervention } from '../../services/actions/edit.ts'
 import { getTourStepPosition } from '../../services/tour/tour.ts'
 
 /** A tour step with the simulation results needed to print it. */
-export interface Pictured {
+export interface HandoutStep {
   readonly stop: TourStep
   /** A run frozen at this step, for components that read from `RunContext`. */
-  readonly still: Run
+  readonly frozenRun: Run
   readonly hasLogs: boolean
   /** Each server's election outcome for a `winners` question, otherwise `null`. */
   readonly candidacies: readonly ElectionForecast[] | null
   /** The frozen outcome of a `what if` question's intervention, otherwise `null`. */
-  readonly tried: Run | null
+  readonly whatIfRun: Run | null
 }
 
 /** Simulates a scenario and captures its state at each tour step. Rejects if the simulation fails. */
-export async function takePictures(scenario: Scenario): Promise<readonly Pictured[]> {
+export async function captureHandoutSteps(scenario: Scenario): Promise<readonly HandoutStep[]> {
   // As in present mode, show the logs unless the tour chooses its views. Lessons, whose scenarios are
   // unnamed, always choose.
-  const isSaid = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
+  const choosesViews = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
   const run = new Run(scenario)
-  run.player.setLogWindow({ first: logIndex(1), columns: MOST_COLUMNS })
+  run.player.setLogWindow({ first: logIndex(1), columns: MAX_LOG_COLUMNS })
   run.start()
   try {
-    const pictures: Pictured[] = []
+    const steps: HandoutStep[] = []
     for (const stop of scenario.stops) {
       await run.player.seek(getTourStepPosition(stop))
       const { question } = stop
-      const asked =
+      const request =
         question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(stop) } : null
-      const found = asked && (await run.request(asked))
-      const still = stillOf(run, scenario, stop)
-      const tried = question?.kind === 'what if' ? await tryOut(run, scenario, question) : null
-      const hasLogs = !isSaid || stop.shows.includes('logs')
-      pictures.push({ stop, still, hasLogs, candidacies: found?.candidacies ?? null, tried })
+      const response = request && (await run.request(request))
+      const frozenRun = freezeRun(run, scenario, stop)
+      const whatIfRun = question?.kind === 'what if' ? await simulateWhatIf(run, scenario, question) : null
+      const hasLogs = !choosesViews || stop.shows.includes('logs')
+      steps.push({ stop, frozenRun, hasLogs, candidacies: response?.candidacies ?? null, whatIfRun })
     }
-    return pictures
+    return steps
   } finally {
     run.close()
   }
 }
 
-const MOST_COLUMNS = 40
+const MAX_LOG_COLUMNS = 40
 
-async function tryOut(run: Run, scenario: Scenario, question: WhatIf): Promise<Run> {
+async function simulateWhatIf(run: Run, scenario: Scenario, question: WhatIfQuestion): Promise<Run> {
   run.keepsLaterInterventions = true
   addIntervention(run, question.act)
   await run.player.seek({ kind: 'time', at: question.until, skip: null })
-  const still = stillOf(run, scenario, null)
+  const frozenRun = freezeRun(run, scenario, null)
   await run.open(scenario)
-  return still
+  return frozenRun
 }
 
-type WhatIf = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
+type WhatIfQuestion = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
 
 /** Copies the current frame into a read-only run without a worker. */
-function stillOf({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
+function freezeRun({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
   const { frame } = state.getState()
   if (frame === null) throw new Error('the simulation has failed')
-  const still = new Run({ ...scenario, stops: stop === null ? [] : [stop] }, true)
-  still.state.setState({ frame, playing: false })
-  still.player.now = player.now
-  return still
+  const frozenRun = new Run({ ...scenario, stops: stop === null ? [] : [stop] }, true)
+  frozenRun.state.setState({ frame, playing: false })
+  frozenRun.player.now = player.now
+  return frozenRun
 }

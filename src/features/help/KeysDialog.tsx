@@ -3,20 +3,20 @@ import { useStore } from 'zustand'
 import { getKeyCapLabels } from '../../services/commands/keys.ts'
 import { preferencesStore, setSingleKeyShortcuts } from '../../services/ui-state/preferences.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { Switch } from '../../ui/components/Switch.tsx'
-import { commandTable } from '../../ui/extensions/command-table.ts'
+import { OnOffSwitch } from '../../ui/components/Switch.tsx'
+import { listUiCommands } from '../../ui/extensions/command-table.ts'
 import './keys-dialog.css'
 
-interface Row {
+interface ShortcutRow {
   readonly group: string
-  readonly does: string
+  readonly description: string
   /** The alternative shortcuts, each as a list of key labels. */
-  readonly ways: readonly (readonly string[])[]
+  readonly shortcuts: readonly (readonly string[])[]
 }
 
-function allRows(): readonly Row[] {
+function listShortcutRows(): readonly ShortcutRow[] {
   const mac = /Mac|iP(hone|ad)/.test(navigator.platform)
-  return commandTable()
+  return listUiCommands()
     .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
       group === undefined
@@ -26,12 +26,12 @@ function allRows(): readonly Row[] {
 }
 
 /** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
-export function KeysDialog() {
-  const rows = allRows()
+export function KeyboardShortcutsDialog() {
+  const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]
   return (
     <DialogFrame title="Keys" shape="wide">
-      <SingleKeys />
+      <SingleKeySwitch />
       <div className="keys">
         {groups.map((group) => (
           <section key={group}>
@@ -40,11 +40,11 @@ export function KeysDialog() {
               {rows
                 .filter((row) => row.group === group)
                 .map((row) => (
-                  <div key={row.does}>
+                  <div key={row.description}>
                     <dt>
-                      <Ways ways={row.ways} />
+                      <ShortcutList shortcuts={row.shortcuts} />
                     </dt>
-                    <dd>{row.does}</dd>
+                    <dd>{row.description}</dd>
                   </div>
                 ))}
             </dl>
@@ -55,7 +55,7 @@ export function KeysDialog() {
   )
 }
 
-function SingleKeys() {
+function SingleKeySwitch() {
   const id = useId()
   const isOn = useStore(preferencesStore, (state) => state.singleKeys)
   return (
@@ -64,17 +64,20 @@ function SingleKeys() {
         <b id={id}>Single-key shortcuts</b>
         <p>Turn them off if you dictate, or if you press keys by accident. The other keys still work.</p>
       </div>
-      <Switch labelId={id} value={isOn} fixed={false} onCommit={setSingleKeyShortcuts} />
+      <OnOffSwitch labelId={id} value={isOn} disabled={false} onCommit={setSingleKeyShortcuts} />
     </div>
   )
 }
 
-function Ways({ ways }: Pick<Row, 'ways'>) {
-  const shown = ways.length > 3 ? [ways[0], ways.at(-1)].filter((one) => one !== undefined) : ways
-  return shown.map((way, i) => (
-    <Fragment key={way.join()}>
-      {i > 0 && <span className="keys-or">{ways.length > 3 ? 'to' : 'or'}</span>}
-      {way.map((cap) => (
+function ShortcutList({ shortcuts }: Pick<ShortcutRow, 'ways'>) {
+  const shown =
+    shortcuts.length > 3
+      ? [shortcuts[0], shortcuts.at(-1)].filter((shortcut) => shortcut !== undefined)
+      : shortcuts
+  return shown.map((shortcut, i) => (
+    <Fragment key={shortcut.join()}>
+      {i > 0 && <span className="keys-or">{shortcuts.length > 3 ? 'to' : 'or'}</span>}
+      {shortcut.map((cap) => (
         <kbd className="keys-cap" key={cap}>
           {cap}
         </kbd>

@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { KeysDialog } from './KeysDialog.tsx'
+import { KeyboardShortcutsDialog } from './KeysDialog.tsx'
 
 /** Lists the keyboard shortcuts. */
 export const helpFeature: Feature = {
   commands: [createDialogCommand('keys', 'Show this list', { key: '?', order: 60 })],
-  dialogs: { keys: KeysDialog },
+  dialogs: { keys: KeyboardShortcutsDialog },
 }

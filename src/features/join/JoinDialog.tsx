@@ -8,32 +8,32 @@ import { createQrCode, isScannableWhenProjected, type QrCode } from '../../servi
 import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import type { Invitation } from './invitation.ts'
-import { TooLong } from './TooLong.tsx'
-import { useInvitation } from './use-invitation.ts'
+import type { LinkPreview } from './invitation.ts'
+import { DenseCodeWarning } from './TooLong.tsx'
+import { useLinkPreview } from './use-invitation.ts'
 import './join-dialog.css'
 
 /** Longer URLs are not shown as text, because nobody would type them. */
-const LONGEST_TYPED = 100
+const MAX_DISPLAYED_URL_LENGTH = 100
 /** Presentation remotes have no Escape key, so their navigation keys also close the dialog. */
-const CLOSING = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
+const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
 
 const close = () => closeDialog()
 
 /** Full-screen dialog with a QR code that links to the current page and position. */
-export function JoinDialog() {
-  const meeting = useMeeting()
+export function QrCodeDialog() {
+  const target = useJoinTarget()
   // The user's fallback choice when the QR code is too dense.
-  const [instead, setInstead] = useState<string | null>(null)
-  const [isWanted, setWanted] = useState(false)
+  const [fallback, setFallback] = useState<string | null>(null)
+  const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
-  const to = instead ?? meeting?.to ?? null
-  const invitation = useInvitation(to)
-  const address = to === null ? '' : buildJoinUrl(to)
-  const code = to === null ? null : createQrCode(address)
-  const isShown = code !== null && (isWanted || isScannableWhenProjected(code))
+  const to = fallback ?? target?.to ?? null
+  const preview = useLinkPreview(to)
+  const url = to === null ? '' : buildJoinUrl(to)
+  const code = to === null ? null : createQrCode(url)
+  const isShown = code !== null && (allowsDense || isScannableWhenProjected(code))
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!CLOSING.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
+    if (!CLOSE_KEYS.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
     close()
   }
@@ -48,21 +48,21 @@ export function JoinDialog() {
           finalFocus={false}
           onKeyDown={onKeyDown}
         >
-          {isShown && <Code code={code} address={address} />}
+          {isShown && <QrCodeFigure code={code} url={url} />}
           <div className="join-words">
-            <Words invitation={invitation} />
+            <PreviewHeading preview={preview} />
             {isShown && <p>Scan the code with your phone’s camera.</p>}
-            {meeting !== null && !isShown && (
-              <TooLong
-                length={address.length}
-                onOriginal={meeting.original === null ? null : () => setInstead(meeting.original)}
-                onAnyway={code === null ? null : () => setWanted(true)}
+            {target !== null && !isShown && (
+              <DenseCodeWarning
+                length={url.length}
+                onShowOriginal={target.original === null ? null : () => setFallback(target.original)}
+                onShowAnyway={code === null ? null : () => setAllowsDense(true)}
               />
             )}
           </div>
           <Dialog.Close
             render={
-              <Button look="quiet" label="Close" hotkey="Esc" className="join-close">
+              <Button variant="quiet" label="Close" hotkey="Esc" className="join-close">
                 <X aria-hidden="true" />
               </Button>
             }
@@ -74,14 +74,14 @@ export function JoinDialog() {
 }
 
 /** Pauses playback and returns the link to the current position, or `null` while it is being built. */
-function useMeeting(): JoinTarget | null {
+function useJoinTarget(): JoinTarget | null {
   const run = useRun()
-  const [meeting, setMeeting] = useState<JoinTarget | null>(null)
+  const [target, setTarget] = useState<JoinTarget | null>(null)
   useEffect(() => {
     pausePlayback(run)
-    let gone = false
+    let isCanceled = false
     getJoinTargetForRoute(run).then(
-      (found) => !gone && setMeeting(found),
+      (found) => !isCanceled && setTarget(found),
       () => {
         close()
         notifyChunkLoadError()
@@ -90,15 +90,15 @@ function useMeeting(): JoinTarget | null {
     // The QR code would be stale on another page.
     const unsubscribe = onNavigation(close)
     return () => {
-      gone = true
+      isCanceled = true
       unsubscribe()
     }
   }, [run])
-  return meeting
+  return target
 }
 
-function Words({ invitation }: { invitation: Invitation | string | null }) {
-  const { title, step } = typeof invitation === 'object' && invitation !== null ? invitation : NOTHING
+function PreviewHeading({ preview }: { preview: LinkPreview | string | null }) {
+  const { title, step } = typeof preview === 'object' && preview !== null ? preview : DEFAULT_HEADING
   return (
     <>
       <Dialog.Title className="join-title">{title}</Dialog.Title>
@@ -111,11 +111,11 @@ function Words({ invitation }: { invitation: Invitation | string | null }) {
   )
 }
 
-const NOTHING = { title: 'Join', step: null } as const
+const DEFAULT_HEADING = { title: 'Join', step: null } as const
 
-function Code({ code: { path, width }, address }: { code: QrCode; address: string }) {
-  const plain = address.replace(/^https?:\/\//, '')
-  const isTyped = plain.length <= LONGEST_TYPED && !/#.*\./.test(plain)
+function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
+  const displayUrl = url.replace(/^https?:\/\//, '')
+  const isTypeable = displayUrl.length <= MAX_DISPLAYED_URL_LENGTH && !/#.*\./.test(displayUrl)
   return (
     <>
       <svg
@@ -127,9 +127,9 @@ function Code({ code: { path, width }, address }: { code: QrCode; address: strin
       >
         <path d={path} />
       </svg>
-      {isTyped && (
-        <p className="join-address" style={{ '--length': plain.length } as CSSProperties}>
-          {plain}
+      {isTypeable && (
+        <p className="join-address" style={{ '--length': displayUrl.length } as CSSProperties}>
+          {displayUrl}
         </p>
       )}
     </>

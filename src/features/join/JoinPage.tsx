@@ -1,26 +1,26 @@
 import { useEffect } from 'react'
 import { lessonUrlFragment } from '../../services/routing/routes.ts'
-import { Vignette } from '../../ui/course/Vignette.tsx'
+import { ClusterThumbnail } from '../../ui/course/Vignette.tsx'
 import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
-import type { Invitation } from './invitation.ts'
-import { useInvitation } from './use-invitation.ts'
+import type { LinkPreview } from './invitation.ts'
+import { useLinkPreview } from './use-invitation.ts'
 import './join-page.css'
 
 const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
 
 /** Landing page for a scanned QR code. Summarizes the content at the URL fragment `to` and links to it. */
 export function JoinPage({ to }: { to: string }) {
-  const invitation = useInvitation(to)
-  const title = typeof invitation === 'string' ? 'This address does not work' : invitation?.title
+  const preview = useLinkPreview(to)
+  const title = typeof preview === 'string' ? 'This address does not work' : preview?.title
   useEffect(() => {
     if (title !== undefined) document.title = `${title} — Whitewater`
   }, [title])
   return (
-    <main className="join-page" aria-busy={invitation === null}>
-      {typeof invitation === 'string' ? (
+    <main className="join-page" aria-busy={preview === null}>
+      {typeof preview === 'string' ? (
         <>
           <h1>{title}</h1>
-          <p>{invitation}</p>
+          <p>{preview}</p>
           <ReloadButton />
           <p>Scan the code once more, or see first what this is about.</p>
           <a className="button primary" href={FIRST_LESSON}>
@@ -28,20 +28,20 @@ export function JoinPage({ to }: { to: string }) {
           </a>
         </>
       ) : (
-        invitation !== null && <Invited invitation={invitation} to={to} />
+        preview !== null && <PreviewCard preview={preview} to={to} />
       )}
     </main>
   )
 }
 
-function Invited({ invitation: { title, about, picture, step, start }, to }: InvitedProps) {
+function PreviewCard({ preview: { title, about, picture, step, start }, to }: PreviewCardProps) {
   const isLater = step !== null && step.at > 1
   return (
     <>
-      <Vignette picture={picture} />
+      <ClusterThumbnail picture={picture} />
       <h1>{title}</h1>
-      {about.map((words) => (
-        <p key={words}>{words}</p>
+      {about.map((paragraph) => (
+        <p key={paragraph}>{paragraph}</p>
       ))}
       <a className="button primary" href={to}>
         {isLater ? `Join at step ${step.at} of ${step.of}` : 'Start'}
@@ -55,7 +55,7 @@ function Invited({ invitation: { title, about, picture, step, start }, to }: Inv
   )
 }
 
-interface InvitedProps {
-  readonly invitation: Invitation
+interface PreviewCardProps {
+  readonly preview: LinkPreview
   readonly to: string
 }

@@ -1,9 +1,9 @@
 import { closeDialog, useUiState } from '../../services/ui-state/page.ts'
-import { Part } from '../../ui/errors/Part.tsx'
-import { JoinDialog } from './JoinDialog.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
+import { QrCodeDialog } from './JoinDialog.tsx'
 
 /** Renders the QR code dialog while it is open, for pages that do not render `ActiveDialog`. */
-export function Joining() {
+export function StandaloneQrCodeDialog() {
   const isOpen = useUiState(({ dialog }) => dialog === 'join')
-  return <Part onMissing={closeDialog}>{isOpen && <JoinDialog />}</Part>
+  return <ToastErrorBoundary onError={closeDialog}>{isOpen && <QrCodeDialog />}</ToastErrorBoundary>
 }

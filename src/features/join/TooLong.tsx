@@ -1,39 +1,39 @@
 import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { grouped } from '../../ui/components/format.ts'
+import { formatInteger } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-interface Props {
+interface DenseCodeWarningProps {
   /** The link's length in characters. */
   readonly length: number
   /** Shows the QR code of the unedited scenario. `null` if there is none. */
-  readonly onOriginal: (() => void) | null
+  readonly onShowOriginal: (() => void) | null
   /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
-  readonly onAnyway: (() => void) | null
+  readonly onShowAnyway: (() => void) | null
 }
 
 /** Offers alternatives when the QR code would be too dense to scan from a distance. */
-export function TooLong({ length, onOriginal, onAnyway }: Props) {
+export function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWarningProps) {
   const run = useRun()
   return (
     <>
       <p>
-        This scenario is too long for a code that the whole room can read. Its link has {grouped(length)}{' '}
-        characters.
+        This scenario is too long for a code that the whole room can read. Its link has{' '}
+        {formatInteger(length)} characters.
       </p>
       <div className="join-ways">
-        {onOriginal !== null && (
-          <Button look="primary" onClick={onOriginal}>
+        {onShowOriginal !== null && (
+          <Button variant="primary" onClick={onShowOriginal}>
             Show the code of the original scenario
           </Button>
         )}
         <Button
-          look={onOriginal === null ? 'primary' : 'plain'}
+          variant={onShowOriginal === null ? 'primary' : 'plain'}
           onClick={() => void downloadCurrentScenario(run)}
         >
           Save to a file, and send that
         </Button>
-        {onAnyway !== null && <Button onClick={onAnyway}>Show the fine code anyway</Button>}
+        {onShowAnyway !== null && <Button onClick={onShowAnyway}>Show the fine code anyway</Button>}
       </div>
     </>
   )

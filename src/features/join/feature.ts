@@ -1,11 +1,11 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { JoinButton } from './JoinButton.tsx'
-import { JoinDialog } from './JoinDialog.tsx'
+import { QrCodeButton } from './JoinButton.tsx'
+import { QrCodeDialog } from './JoinDialog.tsx'
 
 /** Shows a QR code that lets an audience open the current page. */
 export const joinFeature: Feature = {
   commands: [createDialogCommand('join', 'Show a QR code of this moment', { key: 'q', order: 40 })],
-  dialogs: { join: JoinDialog },
-  slots: { tourToolbar: JoinButton },
+  dialogs: { join: QrCodeDialog },
+  slots: { tourToolbar: QrCodeButton },
 }

@@ -4,10 +4,10 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { lectureTitle } from '../../services/lectures/lectures.ts'
 import { parseRoute, type ScenarioSource, scenarioUrlFragment } from '../../services/routing/routes.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 
 /** A summary of a link's content, written for people who are new to Raft. */
-export interface Invitation {
+export interface LinkPreview {
   readonly title: string
   /** One or two introductory paragraphs. */
   readonly about: readonly string[]
@@ -19,27 +19,27 @@ export interface Invitation {
   readonly start: string | null
 }
 
-const RAFT = 'Raft keeps the same list on several servers, even when some of them crash.'
+const RAFT_INTRODUCTION = 'Raft keeps the same list on several servers, even when some of them crash.'
 
 /**
  * Loads and summarizes the content at a URL fragment. Resolves to a user-facing error message if the fragment
  * is invalid.
  */
-export async function invitationTo(address: string): Promise<Invitation | string> {
-  const route = parseRoute(address)
-  if (route.kind === 'board') return TO_BOARD
+export async function loadLinkPreview(fragment: string): Promise<LinkPreview | string> {
+  const route = parseRoute(fragment)
+  if (route.kind === 'board') return LOG_BOARD_PREVIEW
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
-  if (content.kind === 'scenario') return toScenario(content.scenario, content.link.source)
+  if (content.kind === 'scenario') return previewScenario(content.scenario, content.link.source)
   const { stop, stepCount, start } = content
   const summary =
     content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
   return { ...summary, step: { at: Math.min(stop, stepCount), of: stepCount }, start }
 }
 
-const TO_BOARD: Invitation = {
+const LOG_BOARD_PREVIEW: LinkPreview = {
   title: 'Log board',
-  about: [RAFT, 'Here are the lists of some servers. See what can happen to them next.'],
+  about: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
   picture: 'L2 f2 f1 f2 f1',
   step: null,
   start: null,
@@ -48,25 +48,27 @@ const TO_BOARD: Invitation = {
 const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => ({
   title,
   about:
-    chapter === null ? [description] : [RAFT, 'This lesson answers one question about it, step by step.'],
+    chapter === null
+      ? [description]
+      : [RAFT_INTRODUCTION, 'This lesson answers one question about it, step by step.'],
   picture: thumbnail,
 })
 
 const describeLecture = (lecture: Lecture) => ({
   title: lectureTitle(lecture),
-  about: [lecture.about || RAFT, 'Follow the lecture here, and try everything yourself.'],
+  about: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
   picture: 'L1 f1 f1 f1 f1',
 })
 
-function toScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): Invitation {
+function previewScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): LinkPreview {
   const [first] = stops
-  const told =
+  const summary =
     first === undefined
-      ? `Here is a simulated cluster of ${count(servers, 'server')}. You can watch it, and break things.`
-      : opening(first.text)
+      ? `Here is a simulated cluster of ${formatCount(servers, 'server')}. You can watch it, and break things.`
+      : excerpt(first.text)
   return {
     title: name || 'A Raft cluster',
-    about: [RAFT, told],
+    about: [RAFT_INTRODUCTION, summary],
     picture: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
     step:
       first === undefined
@@ -77,7 +79,7 @@ function toScenario({ name, servers, stops, view }: Scenario, source: ScenarioSo
 }
 
 /** Returns the first two sentences of a step's text, without bold markup or citations. */
-const opening = (text: string): string =>
+const excerpt = (text: string): string =>
   text
     .replace(/\*\*| \([^)]*(§|D )\d[^)]*\)/g, '')
     .split(/(?<=[.?!])\s+/)

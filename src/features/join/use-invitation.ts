@@ -1,22 +1,24 @@
 import { useEffect, useState } from 'react'
-import { type Invitation, invitationTo } from './invitation.ts'
+import { type LinkPreview, loadLinkPreview } from './invitation.ts'
 
-const MISSING = 'It could not be loaded. Check the connection, then reload the page.'
+const LOAD_ERROR_MESSAGE = 'It could not be loaded. Check the connection, then reload the page.'
 
 /** Returns the preview for the URL fragment `to`, an error message, or `null` while loading. */
-export function useInvitation(to: string | null): Invitation | string | null {
-  const [known, setKnown] = useState<{ readonly to: string; readonly it: Invitation | string } | null>(null)
+export function useLinkPreview(to: string | null): LinkPreview | string | null {
+  const [loaded, setLoaded] = useState<{ readonly to: string; readonly result: LinkPreview | string } | null>(
+    null,
+  )
   useEffect(() => {
     if (to === null) return
-    let gone = false
-    void invitationTo(to)
-      .catch(() => MISSING)
-      .then((it) => {
-        if (!gone) setKnown({ to, it })
+    let isCanceled = false
+    void loadLinkPreview(to)
+      .catch(() => LOAD_ERROR_MESSAGE)
+      .then((result) => {
+        if (!isCanceled) setLoaded({ to, result })
       })
     return () => {
-      gone = true
+      isCanceled = true
     }
   }, [to])
-  return known?.to === to ? known.it : null
+  return loaded?.to === to ? loaded.result : null
 }

@@ -6,10 +6,10 @@ import { addLecturePart } from '../../services/lectures/lectures.ts'
 import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
 import { LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type OwnScenario, ownScenarios } from './state/own-scenarios.ts'
+import { loadUserScenarios, type UserScenario } from './state/own-scenarios.ts'
 
 interface Props {
-  readonly lecture: string
+  readonly lectureId: string
   readonly parts: readonly LecturePart[]
 }
 
@@ -17,28 +17,28 @@ type Source = 'Lessons' | 'Scenarios' | 'Your own'
 const SOURCES: readonly Source[] = ['Lessons', 'Scenarios', 'Your own']
 
 /** Lists the lessons, library scenarios and saved scenarios that can be added to a lecture. */
-export function AddParts({ lecture, parts }: Props) {
+export function LecturePartPicker({ lectureId, parts }: Props) {
   const [source, setSource] = useState<Source>('Lessons')
   return (
     <section className="lecture-add" aria-label="Add a part">
       <h2>Add a part</h2>
       <fieldset className="lecture-sources" aria-label="From">
-        {SOURCES.map((one) => (
-          <button key={one} type="button" aria-pressed={source === one} onClick={() => setSource(one)}>
-            {one}
+        {SOURCES.map((item) => (
+          <button key={item} type="button" aria-pressed={source === item} onClick={() => setSource(item)}>
+            {item}
           </button>
         ))}
       </fieldset>
       {source === 'Your own' ? (
-        <Own lecture={lecture} />
+        <UserScenarioList lectureId={lectureId} />
       ) : (
         <ul>
           {(source === 'Lessons' ? LESSONS : SCENARIOS).map((part) => (
-            <Choice
+            <PartOption
               key={part.id}
               part={part}
-              isIn={parts.some((one) => one.kind === part.kind && one.id === part.id)}
-              onAdd={() => addLecturePart(lecture, part)}
+              isIncluded={parts.some((item) => item.kind === part.kind && item.id === part.id)}
+              onAdd={() => addLecturePart(lectureId, part)}
             />
           ))}
         </ul>
@@ -54,21 +54,28 @@ const SCENARIOS = LIBRARY_GROUPS.flatMap(({ entries }) =>
     .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
 )
 
-function Own({ lecture }: { lecture: string }) {
+function UserScenarioList({ lectureId }: { lectureId: string }) {
   const run = useRun()
-  const [own, setOwn] = useState<readonly OwnScenario[] | null>(null)
-  useEffect(() => void ownScenarios(run).then(setOwn), [run])
-  if (own === null) return null
+  const [scenarios, setScenarios] = useState<readonly UserScenario[] | null>(null)
+  useEffect(() => void loadUserScenarios(run).then(setScenarios), [run])
+  if (scenarios === null) return null
   return (
     <>
       <ul>
-        {own.map(({ id, scenario }) => {
+        {scenarios.map(({ id, scenario }) => {
           const part = { kind: 'own', scenario, notes: '' } as const
-          return <Choice key={id} part={part} isIn={false} onAdd={() => addLecturePart(lecture, part)} />
+          return (
+            <PartOption
+              key={id}
+              part={part}
+              isIncluded={false}
+              onAdd={() => addLecturePart(lectureId, part)}
+            />
+          )
         })}
       </ul>
       <p className="lecture-hint">
-        {own.length === 0 && 'None of your scenarios has stops yet. '}
+        {scenarios.length === 0 && 'None of your scenarios has stops yet. '}
         To make a scenario part of a lecture, open it, go to a moment that matters, and choose “Add a stop
         here”.
       </p>
@@ -76,17 +83,25 @@ function Own({ lecture }: { lecture: string }) {
   )
 }
 
-function Choice({ part, isIn, onAdd }: { part: LecturePart; isIn: boolean; onAdd: () => void }) {
-  const act = resolveLecturePart(part)
-  if (act === null) return null
+function PartOption({
+  part,
+  isIncluded,
+  onAdd,
+}: {
+  part: LecturePart
+  isIncluded: boolean
+  onAdd: () => void
+}) {
+  const resolved = resolveLecturePart(part)
+  if (resolved === null) return null
   return (
     <li>
       <button type="button" onClick={onAdd}>
         <Plus aria-hidden="true" />
         <span>
-          <b>{act.title}</b>
+          <b>{resolved.title}</b>
           <span>
-            {countTourSteps(act)} stops{isIn && ' · already in it'}
+            {countTourSteps(resolved)} stops{isIncluded && ' · already in it'}
           </span>
         </span>
       </button>

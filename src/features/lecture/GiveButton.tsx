@@ -7,14 +7,18 @@ import { startPresenting } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** Starts a lecture in present mode at its first step. Disabled if the lecture is empty. */
-export function GiveButton({ id, lecture }: { id: string; lecture: Lecture }) {
-  const isEmpty = resolveLectureParts(lecture).every((act) => countTourSteps(act) === 0)
-  const give = () => {
+export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
+  const isEmpty = resolveLectureParts(lecture).every((part) => countTourSteps(part) === 0)
+  const present = () => {
     startPresenting()
     navigate(lecturePlaybackUrlFragment(id))
   }
   return (
-    <Button look="primary" whyNot={isEmpty ? 'Add a lesson or a scenario first.' : null} onClick={give}>
+    <Button
+      variant="primary"
+      disabledReason={isEmpty ? 'Add a lesson or a scenario first.' : null}
+      onClick={present}
+    >
       <Presentation aria-hidden="true" /> Give it
     </Button>
   )

@@ -20,27 +20,27 @@ import {
   lecturePlaybackUrlFragment,
 } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { useCommands } from '../../ui/keyboard/use-commands.ts'
-import { AddParts } from './AddParts.tsx'
-import { GiveButton } from './GiveButton.tsx'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { LecturePartPicker } from './AddParts.tsx'
+import { PresentLectureButton } from './GiveButton.tsx'
 import { PartRow } from './PartRow.tsx'
-import { ShareLecture } from './ShareLecture.tsx'
-import { StorageStatus } from './StorageStatus.tsx'
+import { CopyLinkButton } from './ShareLecture.tsx'
+import { LectureStorageStatus } from './StorageStatus.tsx'
 import '../../ui/components/field.css'
 import './lectures.css'
 
 /** Page for editing the title, description and parts of the saved lecture `id`. */
 export function LectureEditor({ id }: { id: string }) {
   const { all, isPartial, unreadable } = useStore(lectureStore)
-  const kept = all?.find((one) => one.id === id)
+  const saved = all?.find((record) => record.id === id)
   useEffect(watchLectures, [])
   if (all === null) return null
-  if (kept === undefined) {
-    const isAbsent = !isPartial && !unreadable.some((one) => one.id === id)
+  if (saved === undefined) {
+    const isAbsent = !isPartial && !unreadable.some((record) => record.id === id)
     return (
-      <CourseFrame
-        part="Lectures"
+      <CourseLayout
+        activeTab="Lectures"
         title={isAbsent ? 'This lecture is not in this browser' : 'This lecture could not be loaded'}
       >
         {isAbsent ? (
@@ -48,42 +48,42 @@ export function LectureEditor({ id }: { id: string }) {
             Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
           </p>
         ) : (
-          <StorageStatus />
+          <LectureStorageStatus />
         )}
         <div className="lectures-ways">
-          <Button look="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
+          <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
             Your lectures
           </Button>
         </div>
-      </CourseFrame>
+      </CourseLayout>
     )
   }
-  const { lecture } = kept
+  const { lecture } = saved
   return (
-    <CourseFrame part="Lectures" title="Your lecture">
+    <CourseLayout activeTab="Lectures" title="Your lecture">
       <div className="lecture-editor">
         <section aria-label="The lecture">
-          <Names id={id} lecture={lecture} />
+          <TitleFields id={id} lecture={lecture} />
           <div className="lecture-bar">
             <p>{describeLectureSize(lecture)}</p>
-            <HistoryButtons kept={kept} />
+            <HistoryButtons saved={saved} />
             <Button onClick={() => downloadLecture(lecture)}>
               <Download aria-hidden="true" /> Save to file
             </Button>
-            <ShareLecture lecture={lecture} />
+            <CopyLinkButton lecture={lecture} />
             <Button onClick={() => navigate(handoutUrlFragment(lecturePlaybackUrlFragment(id)))}>
               <Printer aria-hidden="true" /> Hand-out
             </Button>
-            <GiveButton id={id} lecture={lecture} />
+            <PresentLectureButton id={id} lecture={lecture} />
           </div>
           <ol className="lecture-parts" aria-label="Parts">
             {lecture.parts.map((part, i) => (
               <PartRow
                 key={`${i} ${part.kind === 'own' ? part.scenario.name : part.id}`}
-                lecture={id}
+                lectureId={id}
                 index={i}
                 part={part}
-                count={lecture.parts.length}
+                partCount={lecture.parts.length}
               />
             ))}
           </ol>
@@ -91,17 +91,17 @@ export function LectureEditor({ id }: { id: string }) {
             <p className="lecture-empty">Choose the first part from the list.</p>
           )}
         </section>
-        <AddParts lecture={id} parts={lecture.parts} />
+        <LecturePartPicker lectureId={id} parts={lecture.parts} />
       </div>
-    </CourseFrame>
+    </CourseLayout>
   )
 }
 
 const never = () => false
 
 /** The shortcuts also apply in text fields, whose edits are part of the same history. */
-function HistoryButtons({ kept: { id, undo, redo } }: { kept: SavedLecture }) {
-  useCommands({
+function HistoryButtons({ saved: { id, undo, redo } }: { saved: SavedLecture }) {
+  useKeyboardCommands({
     only: [],
     bindings: [
       { id: 'page.undo', run: () => undoOrRedoLecture(id, 'undo') },
@@ -112,7 +112,7 @@ function HistoryButtons({ kept: { id, undo, redo } }: { kept: SavedLecture }) {
   return (
     <>
       <Button
-        look="quiet"
+        variant="quiet"
         label="Undo"
         disabled={undo.length === 0}
         onClick={() => undoOrRedoLecture(id, 'undo')}
@@ -120,7 +120,7 @@ function HistoryButtons({ kept: { id, undo, redo } }: { kept: SavedLecture }) {
         <Undo2 aria-hidden="true" />
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label="Redo"
         disabled={redo.length === 0}
         onClick={() => undoOrRedoLecture(id, 'redo')}
@@ -132,7 +132,7 @@ function HistoryButtons({ kept: { id, undo, redo } }: { kept: SavedLecture }) {
 }
 
 /** The title and description fields. Every keystroke is saved. */
-function Names({ id, lecture: { name, about } }: { id: string; lecture: Lecture }) {
+function TitleFields({ id, lecture: { name, about } }: { id: string; lecture: Lecture }) {
   const field = useId()
   return (
     <div className="lecture-names">

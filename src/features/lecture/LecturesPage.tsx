@@ -14,35 +14,35 @@ import { describeLectureSize } from '../../services/lectures/programme.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
-import { GiveButton } from './GiveButton.tsx'
-import { EMPTY, RAFT_IN_45 } from './ready-made.ts'
-import { StorageStatus } from './StorageStatus.tsx'
+import { PresentLectureButton } from './GiveButton.tsx'
+import { EMPTY_LECTURE, RAFT_IN_45_MINUTES } from './ready-made.ts'
+import { LectureStorageStatus } from './StorageStatus.tsx'
 import './lectures.css'
 
 /** Lists the lectures saved in this browser, with buttons to create or import one. */
-export function LecturesPage() {
+export function LectureListPage() {
   const pickFile = useFilePicker()
   const { all, deleted } = useStore(lectureStore)
   useEffect(watchLectures, [])
   // A deleted lecture keeps its row, so that no other Delete button moves under the pointer.
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
-  const begin = (lecture = EMPTY) => navigate(lectureEditorUrlFragment(addLecture(lecture)))
+  const createAndEdit = (lecture = EMPTY_LECTURE) => navigate(lectureEditorUrlFragment(addLecture(lecture)))
   return (
-    <CourseFrame part="Lectures" title="Give a lecture">
+    <CourseLayout activeTab="Lectures" title="Give a lecture">
       <p className="learn-about">
         Put lessons and your own scenarios in order. Then show them on a projector, with a clicker or the
         space bar. Each can be stopped, changed and tried live.
       </p>
       <div className="lectures-ways">
-        <Button look="primary" singleClick onClick={() => begin()}>
+        <Button variant="primary" singleClick onClick={() => createAndEdit()}>
           <Plus aria-hidden="true" /> New lecture
         </Button>
-        <Button singleClick onClick={() => begin(RAFT_IN_45)}>
+        <Button singleClick onClick={() => createAndEdit(RAFT_IN_45_MINUTES)}>
           Start from “Raft in 45 minutes”
         </Button>
-        <Button look="quiet" onClick={pickFile}>
+        <Button variant="quiet" onClick={pickFile}>
           <FolderOpen aria-hidden="true" /> Open file…
         </Button>
       </div>
@@ -50,19 +50,19 @@ export function LecturesPage() {
         <section aria-label="Your lectures">
           <h2>Your lectures</h2>
           <ul className="lectures-list">
-            {rows.map((kept) => (
-              <Row key={kept.id} kept={kept} isDeleted={deleted.includes(kept)} />
+            {rows.map((saved) => (
+              <LectureRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
             ))}
           </ul>
         </section>
       )}
-      <StorageStatus />
-    </CourseFrame>
+      <LectureStorageStatus />
+    </CourseLayout>
   )
 }
 
-function Row({ kept, isDeleted }: { kept: SavedLecture; isDeleted: boolean }) {
-  const { id, lecture } = kept
+function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: boolean }) {
+  const { id, lecture } = saved
   const title = lectureTitle(lecture)
   // Undo and Delete share a key, so that the keyboard focus stays on the button.
   if (isDeleted) {
@@ -72,7 +72,7 @@ function Row({ kept, isDeleted }: { kept: SavedLecture; isDeleted: boolean }) {
           <b>{title}</b>
           <span>Deleted</span>
         </p>
-        <Button key="action" singleClick onClick={() => void restoreLecture(kept)}>
+        <Button key="action" singleClick onClick={() => void restoreLecture(saved)}>
           Undo
         </Button>
       </li>
@@ -84,13 +84,13 @@ function Row({ kept, isDeleted }: { kept: SavedLecture; isDeleted: boolean }) {
         <b>{title}</b>
         <span>{describeLectureSize(lecture)}</span>
       </a>
-      <GiveButton id={id} lecture={lecture} />
+      <PresentLectureButton id={id} lecture={lecture} />
       <Button
         key="action"
         singleClick
-        look="quiet"
+        variant="quiet"
         label={`Delete ‘${title}’`}
-        onClick={() => removeLecture(kept)}
+        onClick={() => removeLecture(saved)}
       >
         <Trash2 aria-hidden="true" />
       </Button>

@@ -5,67 +5,67 @@ import { moveLecturePart, updateLecturePart } from '../../services/lectures/lect
 import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
 import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 
-interface Props {
-  readonly lecture: string
+interface PartRowProps {
+  readonly lectureId: string
   readonly index: number
   readonly part: LecturePart
   /** The number of parts in the lecture. */
-  readonly count: number
+  readonly partCount: number
 }
 
 /** One part in the lecture editor, with its speaker notes and buttons to move or remove it. */
-export function PartRow({ lecture, index, part, count: all }: Props) {
-  const [isNoting, setNoting] = useState(false)
+export function PartRow({ lectureId, index, part, partCount: partCount }: PartRowProps) {
+  const [isEditingNotes, setEditingNotes] = useState(false)
   const field = useId()
-  const act = resolveLecturePart(part)
-  const title = act?.title ?? 'A part that this version does not have'
+  const resolved = resolveLecturePart(part)
+  const title = resolved?.title ?? 'A part that this version does not have'
   return (
     <li className="lecture-part">
       <span className="lecture-number">{index + 1}</span>
       <span className="lecture-title">
         <b>{title}</b>
         <span>
-          {act === null
+          {resolved === null
             ? 'It is left out.'
-            : `${count(countTourSteps(act), 'stop')}, about ${act.minutes} min`}
+            : `${formatCount(countTourSteps(resolved), 'stop')}, about ${resolved.minutes} min`}
         </span>
       </span>
       <Button
-        look="quiet"
-        aria-expanded={isNoting}
+        variant="quiet"
+        aria-expanded={isEditingNotes}
         aria-controls={field}
         label={`Notes for ‘${title}’`}
-        onClick={() => setNoting(!isNoting)}
+        onClick={() => setEditingNotes(!isEditingNotes)}
       >
         <NotebookPen aria-hidden="true" data-full={part.notes === '' ? undefined : ''} />
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Move ‘${title}’ up`}
         disabled={index === 0}
-        onClick={() => moveLecturePart(lecture, index, -1)}
+        onClick={() => moveLecturePart(lectureId, index, -1)}
       >
         <ChevronUp aria-hidden="true" />
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Move ‘${title}’ down`}
-        disabled={index === all - 1}
-        onClick={() => moveLecturePart(lecture, index, 1)}
+        disabled={index === partCount - 1}
+        onClick={() => moveLecturePart(lectureId, index, 1)}
       >
         <ChevronDown aria-hidden="true" />
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         singleClick
         label={`Take out ‘${title}’`}
-        onClick={() => updateLecturePart(lecture, index, null)}
+        onClick={() => updateLecturePart(lectureId, index, null)}
       >
         <X aria-hidden="true" />
       </Button>
-      {(isNoting || part.notes !== '') && (
+      {(isEditingNotes || part.notes !== '') && (
         <textarea
           id={field}
           className="field"
@@ -75,7 +75,7 @@ export function PartRow({ lecture, index, part, count: all }: Props) {
           placeholder="Only you see this, in the speaker’s window."
           value={part.notes}
           onChange={({ currentTarget }) =>
-            updateLecturePart(lecture, index, {
+            updateLecturePart(lectureId, index, {
               ...part,
               notes: sanitizeMultilineInput(currentTarget.value, MAX_LECTURE_NOTES_LENGTH),
             })

@@ -2,10 +2,10 @@ import { useStore } from 'zustand'
 import { lectureStore } from '../../services/lectures/lectures.ts'
 import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 
 /** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
-export function StorageStatus() {
+export function LectureStorageStatus() {
   const { isPartial, unreadable } = useStore(lectureStore)
   if (isPartial)
     return (
@@ -16,7 +16,7 @@ export function StorageStatus() {
   if (unreadable.length === 0) return null
   return (
     <div className="lectures-ways lectures-unreadable">
-      <p>This browser has {count(unreadable.length, 'saved lecture')} that the page cannot read.</p>
+      <p>This browser has {formatCount(unreadable.length, 'saved lecture')} that the page cannot read.</p>
       <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
     </div>
   )

@@ -13,36 +13,42 @@ import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
 import { useLecture } from './use-lecture.ts'
 
-interface Props {
+interface LecturePlayerProps {
   /** The ID of a saved lecture, or an encoded lecture from a link. */
-  readonly of: string
-  readonly stop: number
+  readonly source: string
+  readonly step: number
 }
 
 /** Loads a lecture and plays it from the given 1-based step. */
-export function TalkPage({ of, stop }: Props) {
-  const found = useLecture(of)
+export function LecturePlayer({ source, step }: LecturePlayerProps) {
+  const found = useLecture(source)
   if (found === null) return <div className="lesson" aria-busy="true" />
-  if (typeof found === 'string') return <NoLecture why={found} />
-  return <Given key={of} of={of} lecture={found} stop={stop} />
+  if (typeof found === 'string') return <LectureUnavailable reason={found} />
+  return <LectureTour key={source} source={source} lecture={found} step={step} />
 }
 
-function Given({ of, lecture, stop }: Props & { lecture: Lecture }) {
-  const acts = useMemo(() => resolveLectureParts(lecture).filter((act) => countTourSteps(act) > 0), [lecture])
-  const onStop = useCallback((stop: number) => replaceFragment(lecturePlaybackUrlFragment(of, stop)), [of])
-  const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === of) === true)
-  if (acts.length === 0) return <NoLecture why="There is nothing in this lecture yet." />
+function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: Lecture }) {
+  const acts = useMemo(
+    () => resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0),
+    [lecture],
+  )
+  const onStop = useCallback(
+    (step: number) => replaceFragment(lecturePlaybackUrlFragment(source, step)),
+    [source],
+  )
+  const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
+  if (acts.length === 0) return <LectureUnavailable reason="There is nothing in this lecture yet." />
   const home = isOwn
-    ? { label: 'To your lecture', address: lectureEditorUrlFragment(of) }
+    ? { label: 'To your lecture', address: lectureEditorUrlFragment(source) }
     : { label: 'All lectures', address: LECTURES_URL_FRAGMENT }
-  return <TourPage acts={acts} stop={stop} onStop={onStop} home={home} onward={null} />
+  return <TourPage parts={acts} initialStep={step} onStepChange={onStop} home={home} endAction={null} />
 }
 
-const NoLecture = ({ why }: { why: string }) => (
+const LectureUnavailable = ({ reason }: { reason: string }) => (
   <main className="lesson-missing">
     <h1>This lecture cannot be shown</h1>
-    <p>{why}</p>
-    <Button look="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
+    <p>{reason}</p>
+    <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
       All lectures
     </Button>
   </main>

@@ -6,16 +6,16 @@ import { findLecture } from '../../services/lectures/find-lecture.ts'
  * Loads a lecture by ID or from its encoded form. Returns `null` while loading and an error message on
  * failure.
  */
-export function useLecture(of: string): Lecture | string | null {
+export function useLecture(source: string): Lecture | string | null {
   const [found, setFound] = useState<Lecture | string | null>(null)
   useEffect(() => {
-    let isWanted = true
-    void findLecture(of).then((lecture) => {
-      if (isWanted) setFound(lecture)
+    let isCurrent = true
+    void findLecture(source).then((lecture) => {
+      if (isCurrent) setFound(lecture)
     })
     return () => {
-      isWanted = false
+      isCurrent = false
     }
-  }, [of])
+  }, [source])
   return found
 }

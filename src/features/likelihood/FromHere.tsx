@@ -1,13 +1,13 @@
 import { describeOutcomeProbability } from '../../content/narration/futures/probability.ts'
-import { msText } from '../../ui/components/format.ts'
-import { useCalm } from '../../ui/hooks/run-context.ts'
+import { formatMillis } from '../../ui/components/format.ts'
+import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'
 import { useLikelihoodState } from './use-likely.ts'
 
 /** The share at the moment on the screen, in words; where it was not tried, at the last one before that was. */
 export function CurrentEstimate() {
-  const events = useCalm(({ frame }) => frame?.events ?? 0)
-  const time = useCalm(({ frame }) => frame?.time ?? 0)
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
   const points = useLikelihoodState((state) => state.points)
   const outcome = useLikelihoodState((state) => state.outcome)
   const point = points.findLast((one) => one.events <= events)
@@ -16,7 +16,7 @@ export function CurrentEstimate() {
   if (point.certain)
     return (
       <p className="likely-here">
-        <b>It has come about</b> in this very history, at {msText(point.at)} ms.
+        <b>It has come about</b> in this very history, at {formatMillis(point.at)} ms.
       </p>
     )
   const { low, high } = wilsonInterval(point.hits, point.tried)
@@ -25,7 +25,7 @@ export function CurrentEstimate() {
   const isBeyond = point === last && !isHere && time > point.at
   return (
     <p className="likely-here">
-      <b>{subject}</b> from {isHere ? 'here' : `${msText(point.at)} ms`} {predicate}.
+      <b>{subject}</b> from {isHere ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
       {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
     </p>
   )

@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { grouped, msText } from '../../ui/components/format.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { formatInteger, formatMillis } from '../../ui/components/format.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { CurrentEstimate } from './FromHere.tsx'
 import {
   clearLikelihoodEstimate,
@@ -57,7 +57,7 @@ export function LikelihoodPanel() {
             Stop
           </Button>
         ) : (
-          <Button small look="primary" onClick={() => startLikelihoodEstimate(run)}>
+          <Button small variant="primary" onClick={() => startLikelihoodEstimate(run)}>
             {hasPoints ? 'Try anew' : 'Start'}
           </Button>
         )}
@@ -112,7 +112,7 @@ function EstimationProgress() {
   if (tried === 0) return null
   return (
     <span className="likely-figures">
-      {grouped(tried)} futures in {seconds.toFixed(1)} s, each followed to {msText(horizon)} ms
+      {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to {formatMillis(horizon)} ms
     </span>
   )
 }
@@ -120,8 +120,10 @@ function EstimationProgress() {
 /** When the viewer stays at a moment, that moment is tried as well. */
 function useSampleAtPlayhead(): void {
   const run = useRun()
-  const events = useCalm(({ frame, playing }) => (playing || frame === null ? null : frame.events))
-  const at = useCalm(({ frame }) => frame?.at ?? null)
+  const events = useThrottledRunState(({ frame, playing }) =>
+    playing || frame === null ? null : frame.events,
+  )
+  const at = useThrottledRunState(({ frame }) => frame?.at ?? null)
   const phase = useLikelihoodState((state) => state.phase)
   const isWithin = useLikelihoodState(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { SampledOutcome } from '../../analysis/search/outcome.ts'
 import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { CurveRenderer } from './curve-place.ts'
 import { useLikelihoodState } from './use-likely.ts'
@@ -81,8 +81,8 @@ function Plot() {
             data-share={point.share}
             data-turn={point.events === turn?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
-            aria-label={`${msText(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
-            title={`${msText(point.at)} ms: ${describePoint(point, outcome)}`}
+            aria-label={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
+            title={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}`}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
             onClick={() => seekToEvent(run, point.events)}

@@ -1,6 +1,6 @@
 import { formatConfidenceInterval, formatProbability } from '../../content/narration/futures/probability.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'
 import { useLikelihoodState } from './use-likely.ts'
@@ -26,7 +26,7 @@ export function EstimateTable() {
             <tr key={point.events}>
               <th scope="row">
                 <button type="button" className="panel-link" onClick={() => seekToEvent(run, point.events)}>
-                  {msText(point.at)} ms
+                  {formatMillis(point.at)} ms
                 </button>
               </th>
               <td>{formatProbability(point.share)}</td>

@@ -3,8 +3,8 @@ import { formatProbability } from '../../content/narration/futures/probability.t
 import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { msText } from '../../ui/components/format.ts'
-import { Telling } from '../../ui/components/Telling.tsx'
+import { formatMillis } from '../../ui/components/format.ts'
+import { SentenceText } from '../../ui/components/Telling.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useLikelihoodState } from './use-likely.ts'
 
@@ -26,10 +26,10 @@ export function TurningPointSummary() {
     <div className="likely-turn">
       <p>
         {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
-        {isExact ? '' : `between ${msText(before.at)} ms and `}
+        {isExact ? '' : `between ${formatMillis(before.at)} ms and `}
         <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
           {isExact ? 'at ' : ''}
-          {msText(after.at)} ms
+          {formatMillis(after.at)} ms
         </button>
         : <b>{formatProbability(before.share)}</b> of the futures before,{' '}
         <b>{formatProbability(after.share)}</b> after.
@@ -37,7 +37,7 @@ export function TurningPointSummary() {
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
           <p key={i} className="safety-why">
-            {sentence.subject} <Telling sentence={sentence} />
+            {sentence.subject} <SentenceText sentence={sentence} />
           </p>
         ))}
     </div>

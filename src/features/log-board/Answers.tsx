@@ -13,8 +13,8 @@ import {
 import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { Words } from '../../ui/components/Words.tsx'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
+import { GlossaryText } from '../../ui/components/Words.tsx'
 import { findMostInstructiveEntry, findServersWithEntry } from './question.ts'
 import { withBoardHistoryTour } from './story.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
@@ -77,7 +77,7 @@ function ReachabilitySection({
           <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button look="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
+          <Button variant="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
             Play on from here
           </Button>
         </div>
@@ -114,7 +114,7 @@ function Verdict({ answer }: { answer: LogBoardAnalysis }) {
       <p>{text}</p>
       <p className="board-rule">
         {name !== null && <>{name} · </>}
-        <Section rule={rule} />
+        <PaperSectionLink rule={rule} />
       </p>
     </>
   )
@@ -124,7 +124,7 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
   return (
     <section>
       <h2>
-        Who can win an election now? <Section rule="§5.4.1" />
+        Who can win an election now? <PaperSectionLink rule="§5.4.1" />
       </h2>
       <ul className="board-candidates">
         {candidates.map((one) => (
@@ -166,7 +166,7 @@ function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
         Is entry {index} of term {board[server - 1]?.log[index - 1]} safe?
       </h2>
       <p>
-        {verdict !== undefined && <b>{verdict}</b>} <Words text={rest} />
+        {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={rest} />
       </p>
       {loss !== null && answer.kind === 'possible' && (
         <div className="board-ways">

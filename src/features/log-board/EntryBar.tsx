@@ -45,7 +45,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
           </button>
         ))}
         <Button
-          look="quiet"
+          variant="quiet"
           singleClick
           label="Remove this entry"
           disabled={term === undefined}

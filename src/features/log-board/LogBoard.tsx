@@ -15,11 +15,11 @@ import {
   useUiState,
 } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useFocus } from '../../ui/components/focus.ts'
-import { useTitle } from '../../ui/components/use-title.ts'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
-import { shortcutHint } from '../../ui/extensions/command-table.ts'
-import { isKeyWithin, useCommands } from '../../ui/keyboard/use-commands.ts'
+import { useFocusRecovery } from '../../ui/components/focus.ts'
+import { usePageTitle } from '../../ui/components/use-title.ts'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
+import { getShortcutHint } from '../../ui/extensions/command-table.ts'
+import { isKeyEventWithin, useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
 import { BoardAnalysisPanel } from './Answers.tsx'
 import { BoardTextEditor } from './AsText.tsx'
 import { withServerCount } from './change.ts'
@@ -57,21 +57,21 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
     selected ??
     (answered === null || answered.answer.kind === 'impossible' ? null : findMostInstructiveEntry(answered))
   const presenting = useUiState(isPresenting)
-  useCommands({
+  useKeyboardCommands({
     only: ['presentation.toggle'],
     bindings: [{ id: 'page.cancel', run: stopPresenting }],
     focusOwnsKey: isInField,
   })
-  useFocus()
+  useFocusRecovery()
   usePasteLogs(change)
-  useTitle('Log board')
+  usePageTitle('Log board')
   const share = async () => {
     const url = toAbsoluteUrl(BOARD_URL_FRAGMENT)
     const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeBoardForUrl(board)}`))
     showToast(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
-    <CourseFrame part="Log board" title={`Any ${spellOutNumber(board.length)} logs`}>
+    <CourseLayout activeTab="Log board" title={`Any ${spellOutNumber(board.length)} logs`}>
       <div className="board" data-presenting={presenting || undefined}>
         <section className="board-logs" aria-label="Logs">
           <p className="board-hint">
@@ -100,12 +100,12 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
                 ))}
               </select>
             </label>
-            <Button look="quiet" disabled={undo === null} onClick={() => undo?.()}>
+            <Button variant="quiet" disabled={undo === null} onClick={() => undo?.()}>
               <Undo2 aria-hidden="true" /> Undo
             </Button>
             <Button
               className="board-present"
-              hotkey={shortcutHint(presenting ? 'page.cancel' : 'presentation.toggle')}
+              hotkey={getShortcutHint(presenting ? 'page.cancel' : 'presentation.toggle')}
               onClick={togglePresenting}
             >
               {presenting ? 'Leave' : 'Present'}
@@ -157,8 +157,8 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
           </div>
         </div>
       </div>
-    </CourseFrame>
+    </CourseLayout>
   )
 }
 
-const isInField = (event: KeyboardEvent): boolean => isKeyWithin(event, 'input, textarea, select')
+const isInField = (event: KeyboardEvent): boolean => isKeyEventWithin(event, 'input, textarea, select')

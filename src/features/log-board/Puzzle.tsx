@@ -8,9 +8,9 @@ import { markCourseItemDone } from '../../services/persistence/progress.ts'
 import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useFocus } from '../../ui/components/focus.ts'
-import { useTitle } from '../../ui/components/use-title.ts'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { useFocusRecovery } from '../../ui/components/focus.ts'
+import { usePageTitle } from '../../ui/components/use-title.ts'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
 import { BoardAnalysisPanel } from './Answers.tsx'
 import { EditableLogGrid } from './Grid.tsx'
 import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
@@ -30,15 +30,15 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
   const read = decodeBoardFromUrl(logs)
-  useFocus()
-  useTitle(title)
+  useFocusRecovery()
+  usePageTitle(title)
   return (
-    <CourseFrame part="Log board" title={title}>
+    <CourseLayout activeTab="Log board" title={title}>
       {read.ok ? <Questions logs={logs} board={read.board} number={number} /> : <p>{read.sentence}</p>}
       <p className="board-hint">
         <a href={BOARD_URL_FRAGMENT}>All puzzles and examples</a>
       </p>
-    </CourseFrame>
+    </CourseLayout>
   )
 }
 
@@ -76,9 +76,9 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
             <div className="board-ways">
               <Button
-                look="primary"
+                variant="primary"
                 onClick={check}
-                whyNot={
+                disabledReason={
                   answered === null
                     ? 'The logs are still being looked at.'
                     : isPuzzleGuessComplete(guess, cell)

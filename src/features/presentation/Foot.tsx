@@ -3,12 +3,12 @@ import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { getCurrentTourPart } from '../../services/tour/tour.ts'
 import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Slot } from '../../ui/extensions/registry.ts'
+import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { usePlace, useTour } from '../../ui/hooks/use-tour.ts'
-import { HallWays } from '../../ui/presentation/HallWays.tsx'
-import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
-import { useWayOn } from '../../ui/tour/Ways.tsx'
+import { useTour, useTourStepIndex } from '../../ui/hooks/use-tour.ts'
+import { PresentationControls } from '../../ui/presentation/HallWays.tsx'
+import { TermSeekBar } from '../../ui/presentation/TermStrip.tsx'
+import { useNextButtonLabel } from '../../ui/tour/Ways.tsx'
 import { openSpeakerWindow } from './speaker/host.ts'
 
 interface FooterProps {
@@ -21,17 +21,17 @@ export function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
   const count = useTour((tour) => tour.entries.length)
-  const stepIndex = usePlace()
-  const wayOn = useWayOn()
+  const stepIndex = useTourStepIndex()
+  const wayOn = useNextButtonLabel()
   return (
     <footer className="hall-foot">
-      <TermStrip />
-      <HallWays wayOn={wayOn}>
-        <Slot name="tourToolbar" />
-        <Button look="quiet" label="Open the speaker’s window" onClick={openNotes}>
+      <TermSeekBar />
+      <PresentationControls nextLabel={wayOn}>
+        <FeatureSlot name="tourToolbar" />
+        <Button variant="quiet" label="Open the speaker’s window" onClick={openNotes}>
           <NotebookText aria-hidden="true" />
         </Button>
-      </HallWays>
+      </PresentationControls>
       <h1 className="hall-place">
         {title}
         {count > 0 && (

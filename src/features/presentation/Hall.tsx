@@ -3,16 +3,16 @@ import { isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
 import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
-import { Notice } from '../../ui/components/Notice.tsx'
-import { Area } from '../../ui/errors/Area.tsx'
-import { Part } from '../../ui/errors/Part.tsx'
-import { Slot } from '../../ui/extensions/registry.ts'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
+import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
-import { Blank } from '../../ui/presentation/Blank.tsx'
-import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
-import type { Onward } from '../../ui/tour/Ways.tsx'
-import { Dialogs } from '../../ui/workspace/Dialogs.tsx'
+import { useIsTourSuspended, useTour } from '../../ui/hooks/use-tour.ts'
+import { BlankScreen } from '../../ui/presentation/Blank.tsx'
+import { useIsPointerIdle } from '../../ui/presentation/use-is-idle.ts'
+import type { TourEndAction } from '../../ui/tour/Ways.tsx'
+import { WorkspaceOverlays } from '../../ui/workspace/Dialogs.tsx'
 import { usePresentationCommands } from './commands.ts'
 import { PresentationFooter } from './Foot.tsx'
 import { PresentationCaption } from './HallWords.tsx'
@@ -22,15 +22,15 @@ import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 
 /** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
-export function PresentationView({ onward }: { onward: Onward | null }) {
-  const typed = usePresentationCommands(onward)
+export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
+  const typed = usePresentationCommands(endAction)
   const hasSpeaker = useSpeakerConnection()
-  const isIdle = useIsIdle()
+  const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
   const curve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
   // What is tried may be a command.
-  const isAway = useIsAway()
+  const isAway = useIsTourSuspended()
   const hasTimeline = curve || shows.includes('timeline')
   return (
     <div
@@ -44,28 +44,28 @@ export function PresentationView({ onward }: { onward: Onward | null }) {
           <ClusterStage />
         </div>
         <aside className="hall-logs" aria-label="Logs">
-          <Area name="The log view">
+          <PanelErrorBoundary name="The log view">
             <LogMatrix large plain={shows !== ''} />
-          </Area>
+          </PanelErrorBoundary>
         </aside>
         {hasTimeline && (
           <div className="hall-time">
             {curve && (
-              <Part>
-                <Slot name="aboveTimeline" presenting />
-              </Part>
+              <ToastErrorBoundary>
+                <FeatureSlot name="aboveTimeline" presenting />
+              </ToastErrorBoundary>
             )}
-            <Area name="The timeline">
+            <PanelErrorBoundary name="The timeline">
               <Timeline />
-            </Area>
+            </PanelErrorBoundary>
           </div>
         )}
       </main>
-      <PresentationCaption onward={onward} />
+      <PresentationCaption endAction={endAction} />
       <PresentationFooter typedStep={typed} />
-      <Notice />
-      <Dialogs />
-      {isBlank && <Blank />}
+      <ToastRegion />
+      <WorkspaceOverlays />
+      {isBlank && <BlankScreen />}
     </div>
   )
 }

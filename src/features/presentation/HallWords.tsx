@@ -3,23 +3,23 @@ import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import { getTitleIfPartStarts, returnToTourStep } from '../../services/tour/tour.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/Ending.tsx'
-import { Part } from '../../ui/errors/Part.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { useIsAtStop, useIsAway, useTour } from '../../ui/hooks/use-tour.ts'
-import { useFit } from '../../ui/presentation/use-fit.ts'
-import { StopWords } from '../../ui/tour/StopWords.tsx'
-import type { Onward } from '../../ui/tour/Ways.tsx'
+import { useIsAtTourStep, useIsTourSuspended, useTour } from '../../ui/hooks/use-tour.ts'
+import { useShrinkTextToFit } from '../../ui/presentation/use-fit.ts'
+import { TourStepContent } from '../../ui/tour/StopWords.tsx'
+import type { TourEndAction } from '../../ui/tour/Ways.tsx'
 import '../../ui/presentation/hall-words.css'
 
 /** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
-export function PresentationCaption({ onward }: { onward: Onward | null }) {
+export function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
   const hasSteps = useTour(({ entries }) => entries.length > 0)
-  const isAtStop = useIsAtStop()
-  const isAway = useIsAway()
+  const isAtStop = useIsAtTourStep()
+  const isAway = useIsTourSuspended()
   const isOver = useTour((tour) => tour.isOver)
   const box = useRef<HTMLDivElement>(null)
-  useFit(box)
+  useShrinkTextToFit(box)
   return (
     <section className="hall-words" aria-label={hasSteps ? 'Story' : 'What happened'}>
       {/* What happens on the way could not be listened to. */}
@@ -27,7 +27,7 @@ export function PresentationCaption({ onward }: { onward: Onward | null }) {
         {isAway ? (
           <DetourCaption />
         ) : isOver && isAtStop ? (
-          <EndCaption onward={onward} />
+          <EndCaption endAction={endAction} />
         ) : isAtStop ? (
           <StepCaption />
         ) : (
@@ -35,9 +35,9 @@ export function PresentationCaption({ onward }: { onward: Onward | null }) {
         )}
       </div>
       {hasEnded && !isAtStop && (
-        <Part>
+        <ToastErrorBoundary>
           <ViolationBanner />
-        </Part>
+        </ToastErrorBoundary>
       )}
     </section>
   )
@@ -51,7 +51,7 @@ function StepCaption() {
   return (
     <>
       {title !== '' && question === null && <h2>{title}</h2>}
-      <StopWords />
+      <TourStepContent />
       {question?.kind === 'do' && (
         <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
       )}
@@ -74,11 +74,11 @@ function DetourCaption() {
   )
 }
 
-function EndCaption({ onward }: { onward: Onward | null }) {
+function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
   return (
     <>
       <h2>The end</h2>
-      {onward !== null && <CaptionButton onClick={onward.go}>{onward.label}</CaptionButton>}
+      {endAction !== null && <CaptionButton onClick={endAction.go}>{endAction.label}</CaptionButton>}
     </>
   )
 }

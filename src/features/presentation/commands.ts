@@ -14,8 +14,8 @@ import {
 } from '../../services/tour/tour.ts'
 import { showToast, togglePresenting } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useCommands } from '../../ui/keyboard/use-commands.ts'
-import type { Onward } from '../../ui/tour/Ways.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import type { TourEndAction } from '../../ui/tour/Ways.tsx'
 
 const group = 'Present mode'
 
@@ -50,7 +50,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
 /** Binds the commands for presenting a simulation. Returns the digits of the stop number typed so far. */
-export function usePresentationCommands(onward: Onward | null): string {
+export function usePresentationCommands(endAction: TourEndAction | null): string {
   const run = useRun()
   const [typed, setTyped] = useState('')
   useEffect(() => {
@@ -71,11 +71,11 @@ export function usePresentationCommands(onward: Onward | null): string {
       removeEventListener('keydown', onKeyDown, true)
     }
   }, [typed, run])
-  const next = () => advance(run, onward)
+  const next = () => advance(run, endAction)
   const back = () => stepMainEvent(run, -1)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
-  useCommands({
+  useKeyboardCommands({
     bindings: [
       ...createPresenterBindings(next, back),
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
@@ -105,11 +105,11 @@ function goToStepNumber(run: Run, stepNumber: number): void {
   else void jumpToTourStep(run, stepNumber - 1)
 }
 
-/** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `onward`. */
-function advance(run: Run, onward: Onward | null): void {
+/** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `endAction`. */
+function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()
   if (revealAnswerOrAdvanceTour(run)) return
   if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
-  else if (tour.isOver && onward !== null) onward.go()
+  else if (tour.isOver && endAction !== null) endAction.go()
   else void seekToLandmark(run, 'beat', 1)
 }

@@ -12,29 +12,29 @@ import type { RepositoryContents, UnreadableRecord } from '../../services/persis
 import type { SavedScenario } from '../../services/persistence/shelf.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-const NOTHING: RepositoryContents<SavedScenario> = { records: [], unreadable: [], isPartial: false }
-const LATEST = 5
+const EMPTY_CONTENTS: RepositoryContents<SavedScenario> = { records: [], unreadable: [], isPartial: false }
+const COLLAPSED_ROW_COUNT = 5
 
 /** Lists the user's saved scenarios other than the open one, with buttons to open or delete them. */
-export function EarlierWork() {
+export function SavedScenarioList() {
   const run = useRun()
-  const [{ records, unreadable, isPartial }, setContents] = useState(NOTHING)
-  const [all, setAll] = useState(false)
+  const [{ records, unreadable, isPartial }, setContents] = useState(EMPTY_CONTENTS)
+  const [isExpanded, setExpanded] = useState(false)
   useEffect(() => void listOtherSavedScenarios(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
     <section className="own-part earlier-work" aria-label="Your earlier work">
       <h3>Your earlier work</h3>
       <ul className="earlier">
-        {records.slice(0, all ? Infinity : LATEST).map((work) => (
-          <EarlierRow key={work.id} work={work} />
+        {records.slice(0, isExpanded ? Infinity : COLLAPSED_ROW_COUNT).map((saved) => (
+          <SavedScenarioRow key={saved.id} saved={saved} />
         ))}
       </ul>
-      {!all && records.length > LATEST && (
-        <Button small onClick={() => setAll(true)}>
+      {!isExpanded && records.length > COLLAPSED_ROW_COUNT && (
+        <Button small onClick={() => setExpanded(true)}>
           Show all {records.length}
         </Button>
       )}
@@ -48,28 +48,28 @@ export function EarlierWork() {
   )
 }
 
-function EarlierRow({ work }: { work: SavedScenario }) {
+function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   const run = useRun()
-  const [gone, setGone] = useState(false)
-  const title = formatScenarioTitle(work.name)
+  const [isRemoved, setRemoved] = useState(false)
+  const title = formatScenarioTitle(saved.name)
   const open = async () => {
-    if (await openSavedScenarioById(run, work.id)) closeDialog()
+    if (await openSavedScenarioById(run, saved.id)) closeDialog()
   }
   const remove = () => {
-    void deleteSavedScenario(work.id).then((isDeleted) => {
-      if (!isDeleted) setGone(false)
+    void deleteSavedScenario(saved.id).then((isDeleted) => {
+      if (!isDeleted) setRemoved(false)
     })
-    setGone(true)
+    setRemoved(true)
   }
-  const keep = () => {
-    restoreDeletedScenario(work)
-    setGone(false)
+  const restore = () => {
+    restoreDeletedScenario(saved)
+    setRemoved(false)
   }
-  if (gone) {
+  if (isRemoved) {
     return (
       <li>
         <span className="earlier-gone">Deleted ‘{title}’</span>
-        <Button small singleClick onClick={keep}>
+        <Button small singleClick onClick={restore}>
           Undo
         </Button>
       </li>
@@ -80,10 +80,10 @@ function EarlierRow({ work }: { work: SavedScenario }) {
       <button type="button" className="earlier-open" onClick={() => void open()}>
         <b>{title}</b>
         <span>
-          {count(work.acts, 'intervention')}, {whenText(work.savedAt)}
+          {formatCount(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
         </span>
       </button>
-      <Button small look="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
+      <Button small variant="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
         <Trash2 aria-hidden="true" />
       </Button>
     </li>
@@ -94,7 +94,7 @@ function EarlierRow({ work }: { work: SavedScenario }) {
 function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
   return (
     <div className="earlier-unreadable">
-      <p>This browser also keeps {count(unreadable.length, 'work')} that the page cannot read.</p>
+      <p>This browser also keeps {formatCount(unreadable.length, 'work')} that the page cannot read.</p>
       <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
         Save to file
       </Button>
@@ -102,7 +102,7 @@ function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[]
   )
 }
 
-const whenText = (savedAt: number): string =>
+const formatSavedAt = (savedAt: number): string =>
   new Date(savedAt).toLocaleString('en', {
     day: 'numeric',
     month: 'short',

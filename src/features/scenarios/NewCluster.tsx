@@ -6,12 +6,12 @@ import { randomSeed } from '../../services/persistence/chance.ts'
 import { createBlankScenario, parseSeedInput } from '../../services/persistence/library.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { Ring } from './Ring.tsx'
+import { ClusterSizeIcon } from './Ring.tsx'
 
-const SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
+const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 
 /** Form that creates an empty scenario from a server count and a random seed. */
-export function NewCluster({ onStart }: { onStart: (scenario: Scenario) => void }) {
+export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => void }) {
   const run = useRun()
   const id = useId()
   const [servers, setServers] = useState(() => run.state.getState().scenario.servers)
@@ -24,11 +24,11 @@ export function NewCluster({ onStart }: { onStart: (scenario: Scenario) => void 
   return (
     <form className="own-part" onSubmit={start} aria-label="New cluster">
       <h3>
-        <Ring servers={servers} /> New cluster
+        <ClusterSizeIcon servers={servers} /> New cluster
       </h3>
       <span id={`${id}-servers`}>Servers</span>
       <div className="segments" role="radiogroup" aria-labelledby={`${id}-servers`}>
-        {SIZES.map((size) => (
+        {CLUSTER_SIZES.map((size) => (
           <label key={size}>
             <input
               type="radio"

@@ -12,15 +12,15 @@ import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { EarlierWork } from './EarlierWork.tsx'
-import { NewCluster } from './NewCluster.tsx'
-import { Ring } from './Ring.tsx'
-import { ThisScenario } from './ThisScenario.tsx'
-import { UndoneVersions } from './UndoneVersions.tsx'
+import { SavedScenarioList } from './EarlierWork.tsx'
+import { NewClusterForm } from './NewCluster.tsx'
+import { ClusterSizeIcon } from './Ring.tsx'
+import { CurrentScenarioSection } from './ThisScenario.tsx'
+import { UndoneVersionList } from './UndoneVersions.tsx'
 import './scenarios-dialog.css'
 
 /** Opens a scenario and plays it, unless it has a tour, which starts paused. */
-function open(run: Run, scenario: Scenario): void {
+function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)
   setPlaying(run, scenario.stops.length === 0)
@@ -38,26 +38,26 @@ export function ScenariosDialog() {
               <h3>{name}</h3>
               <div className="scenarios-cards">
                 {entries.map((entry) => (
-                  <Card key={entry.id} entry={entry} />
+                  <LibraryCard key={entry.id} entry={entry} />
                 ))}
               </div>
             </section>
           ))}
         </div>
         <div className="scenarios-own">
-          <NewCluster onStart={(scenario) => open(run, scenario)} />
-          <AnyLogs />
-          <ThisScenario />
-          <UndoneVersions />
-          <EarlierWork />
+          <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
+          <LogBoardSection />
+          <CurrentScenarioSection />
+          <UndoneVersionList />
+          <SavedScenarioList />
         </div>
       </div>
     </DialogFrame>
   )
 }
 
-function AnyLogs() {
-  const draw = () => {
+function LogBoardSection() {
+  const openLogBoard = () => {
     closeDialog()
     navigate(BOARD_URL_FRAGMENT)
   }
@@ -65,19 +65,19 @@ function AnyLogs() {
     <section className="own-part" aria-label="Any logs">
       <h3>Any logs</h3>
       <span>Draw logs, see who can win with them, and play on from there.</span>
-      <Button onClick={draw}>Log board</Button>
+      <Button onClick={openLogBoard}>Log board</Button>
     </section>
   )
 }
 
 /** A library scenario's card. A variant of another scenario also gets a button that compares the two. */
-function Card({ entry }: { entry: LibraryEntry }) {
+function LibraryCard({ entry }: { entry: LibraryEntry }) {
   const run = useRun()
   const first =
     entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
       ? undefined
       : findLibraryEntry(entry.variantGroup.baselineId)
-  if (first === undefined || !isSlotFilled('comparisonView')) return <Open entry={entry} />
+  if (first === undefined || !isSlotFilled('comparisonView')) return <OpenScenarioButton entry={entry} />
   const compare = () => {
     closeDialog()
     void openScenario(run, first.scenario)
@@ -86,10 +86,10 @@ function Card({ entry }: { entry: LibraryEntry }) {
   }
   return (
     <div className="scenarios-pair">
-      <Open entry={entry} />
+      <OpenScenarioButton entry={entry} />
       <Button
         small
-        look="quiet"
+        variant="quiet"
         aria-label={`See both side by side: “${first.title}” and “${entry.title}”`}
         onClick={compare}
       >
@@ -100,12 +100,16 @@ function Card({ entry }: { entry: LibraryEntry }) {
   )
 }
 
-function Open({ entry: { title, description, scenario, violatesSafety } }: { entry: LibraryEntry }) {
+function OpenScenarioButton({
+  entry: { title, description, scenario, violatesSafety },
+}: {
+  entry: LibraryEntry
+}) {
   const run = useRun()
   return (
-    <button type="button" className="scenarios-card" onClick={() => open(run, scenario)}>
+    <button type="button" className="scenarios-card" onClick={() => openAndClose(run, scenario)}>
       <span className="scenarios-card-head">
-        <Ring servers={scenario.servers} />
+        <ClusterSizeIcon servers={scenario.servers} />
         <b>{title}</b>
       </span>
       <span>{description}</span>

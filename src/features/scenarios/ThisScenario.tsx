@@ -10,7 +10,7 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 
 /** Controls to rename the open scenario, save it to a file or open another file. */
-export function ThisScenario() {
+export function CurrentScenarioSection() {
   const run = useRun()
   const pickFile = useFilePicker(closeDialog)
   const id = useId()

@@ -2,14 +2,14 @@ import { formatInterventionLabel } from '../../content/narration/interventions.t
 import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edits.ts'
 import { restoreAbandonedVersion } from '../../services/actions/edit.ts'
 import { closeDialog } from '../../services/ui-state/page.ts'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
 /**
  * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after
  * undoing.
  */
-export function UndoneVersions() {
+export function UndoneVersionList() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
   const abandoned = useRunState((state) => state.abandoned)
@@ -30,7 +30,7 @@ export function UndoneVersions() {
             <li key={JSON.stringify(script)}>
               <button type="button" className="earlier-open" onClick={() => open(version)}>
                 <b>{last && formatInterventionLabel(last.act)}</b>
-                <span>{count(script.length, 'intervention')}</span>
+                <span>{formatCount(script.length, 'intervention')}</span>
               </button>
             </li>
           )

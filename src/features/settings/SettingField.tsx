@@ -3,8 +3,8 @@ import { memo, useId } from 'react'
 import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { Switch } from '../../ui/components/Switch.tsx'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
+import { OnOffSwitch } from '../../ui/components/Switch.tsx'
 import { NumberSettingInput } from './NumberSetting.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
 
@@ -37,15 +37,15 @@ export const SettingField = memo(function SettingField(props: Props) {
         {unsafe && <span className="setting-unsafe">unsafe</span>}
         {warned && !unsafe && <TriangleAlert aria-label="see the warning" />}
         {value !== defaultValue && (
-          <Button small look="quiet" className="setting-reset" disabled={disabled} onClick={reset}>
+          <Button small variant="quiet" className="setting-reset" disabled={disabled} onClick={reset}>
             <RotateCcw aria-hidden="true" /> Default: {formatDefault(row, defaultValue)}
           </Button>
         )}
         {row.kind === 'switch' && (
-          <Switch
+          <OnOffSwitch
             labelId={id}
             value={value === true}
-            fixed={disabled}
+            disabled={disabled}
             onCommit={(on) => onCommit({ [row.key]: on })}
           />
         )}
@@ -91,7 +91,7 @@ export function SettingDescription({
       {rule !== null && (
         <>
           {' '}
-          <Section rule={rule} />
+          <PaperSectionLink rule={rule} />
         </>
       )}
     </p>

@@ -14,7 +14,7 @@ import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { Slot } from '../../ui/extensions/registry.ts'
+import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { SettingField } from './SettingField.tsx'
 import { UnsafeOptionFields } from './UnsafeWays.tsx'
@@ -54,16 +54,16 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
   return (
     <DialogFrame
       title={SHEETS.find((sheet) => sheet.which === which)?.title ?? ''}
-      about="A change takes effect at the moment on the screen, and can be undone."
+      description="A change takes effect at the moment on the screen, and can be undone."
       shape="side"
-      foot={
+      footer={
         <SheetFooter
           warnings={warnings}
           noWarningsText={noWarningsText}
           canReset={!fixed && differing > 0}
           onReset={reset}
         >
-          {which === 'rules' && unsafe.length > 0 && <Slot name="safetyActions" />}
+          {which === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
         </SheetFooter>
       }
     >
@@ -76,7 +76,7 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
         <section key={name} className={classOf(name)} aria-label={name}>
           <h3>{name}</h3>
           {name === BREAKABLE_GROUP && <p className="settings-unsafe">{BREAKABLE_GROUP_HELP}</p>}
-          {name === BREAKABLE_GROUP && unsafe.length === 0 && <Slot name="safetyActions" />}
+          {name === BREAKABLE_GROUP && unsafe.length === 0 && <FeatureSlot name="safetyActions" />}
           {rows.map((row) => (
             <SettingField
               key={row.key}
@@ -198,7 +198,7 @@ function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: 
         {warnings.length === 0 ? (
           <span className="settings-calm">{noWarningsText}</span>
         ) : (
-          <Button small look="quiet" className="settings-warnings" onClick={toFirst}>
+          <Button small variant="quiet" className="settings-warnings" onClick={toFirst}>
             <TriangleAlert aria-hidden="true" />
             {warnings.length === 1 ? 'One warning' : `${warnings.length} warnings`}
           </Button>

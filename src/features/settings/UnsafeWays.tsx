@@ -2,7 +2,7 @@ import { useId } from 'react'
 import type { UnsafeRaftVariant } from '../../core/scenario/unsafe-ways.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
-import { Switch } from '../../ui/components/Switch.tsx'
+import { OnOffSwitch } from '../../ui/components/Switch.tsx'
 import { SettingDescription } from './SettingField.tsx'
 
 interface UnsafeOptionFieldsProps {
@@ -55,7 +55,7 @@ function UnsafeOptionField({ option, broken, unsafe, disabled, onSwitch }: Unsaf
         <span id={id}>{option.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
         {option.needsClockDrift === undefined && (
-          <Switch labelId={id} value={broken} fixed={disabled} onCommit={onSwitch} />
+          <OnOffSwitch labelId={id} value={broken} disabled={disabled} onCommit={onSwitch} />
         )}
       </div>
       <SettingDescription

@@ -5,21 +5,21 @@ import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** A collapsible section with the HTML snippet that embeds the scenario, and a live preview. */
-export function EmbedCode({ address }: { address: string }) {
+export function EmbedSection({ url }: { url: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         Show it in slides or on a web page <ChevronDown size={15} aria-hidden="true" />
       </summary>
-      {isOpen && <Preview address={address} />}
+      {isOpen && <EmbedPreview url={url} />}
     </details>
   )
 }
 
-function Preview({ address }: { address: string }) {
+function EmbedPreview({ url }: { url: string }) {
   const [copied, setCopied] = useState(false)
-  const code = codeFor(address)
+  const code = buildEmbedSnippet(url)
   const copy = async () => {
     const isDone = await copyTextToClipboard(Promise.resolve(code))
     setCopied(isDone)
@@ -28,7 +28,7 @@ function Preview({ address }: { address: string }) {
   }
   return (
     <>
-      <iframe title="What it will look like" src={`./embed.html${new URL(address).hash}`} />
+      <iframe title="What it will look like" src={`./embed.html${new URL(url).hash}`} />
       <textarea
         className="field mono"
         readOnly
@@ -46,5 +46,5 @@ function Preview({ address }: { address: string }) {
 }
 
 /** The URL needs no attribute escaping, because the browser has already percent-encoded it. */
-const codeFor = (address: string): string =>
-  `<script src="${new URL('raft-scenario.js', address)}"></script>\n<raft-scenario src="${address}"></raft-scenario>`
+const buildEmbedSnippet = (url: string): string =>
+  `<script src="${new URL('raft-scenario.js', url)}"></script>\n<raft-scenario src="${url}"></raft-scenario>`

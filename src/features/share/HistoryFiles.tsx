@@ -4,7 +4,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 /** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
-export function HistoryFiles() {
+export function HistoryExportSection() {
   const run = useRun()
   return (
     <details className="share-more">

@@ -11,10 +11,10 @@ import { copyLinkToClipboard, createShareLink, type ShareLink } from '../../serv
 import { closeDialog, openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { count, grouped, msText, speedText } from '../../ui/components/format.ts'
+import { formatCount, formatInteger, formatMillis, formatPlaybackSpeed } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { EmbedCode } from './EmbedCode.tsx'
-import { HistoryFiles } from './HistoryFiles.tsx'
+import { EmbedSection } from './EmbedCode.tsx'
+import { HistoryExportSection } from './HistoryFiles.tsx'
 import './share-dialog.css'
 
 /** Dialog with a link to the scenario at the current position, and other ways to share or export it. */
@@ -24,22 +24,26 @@ export function ShareDialog() {
   useEffect(() => {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
-    let gone = false
-    void createShareLink(run).then((made) => {
-      if (!gone) setLink(made)
+    let isCanceled = false
+    void createShareLink(run).then((created) => {
+      if (!isCanceled) setLink(created)
     })
     return () => {
-      gone = true
+      isCanceled = true
     }
   }, [run])
   return (
-    <DialogFrame title="Share" about="The link opens the same cluster at the same moment." shape="small">
+    <DialogFrame
+      title="Share"
+      description="The link opens the same cluster at the same moment."
+      shape="small"
+    >
       <LinkField link={link} />
-      {link !== null && !link.fits && <TooLong link={link} />}
-      <Contents />
-      <HistoryFiles />
+      {link !== null && !link.fits && <LongLinkWarning link={link} />}
+      <LinkSummary />
+      <HistoryExportSection />
       {/* Other sites cannot embed a local file. */}
-      {link !== null && location.protocol !== 'file:' && <EmbedCode address={link.url} />}
+      {link !== null && location.protocol !== 'file:' && <EmbedSection url={link.url} />}
     </DialogFrame>
   )
 }
@@ -52,7 +56,9 @@ function LinkField({ link }: { link: ShareLink | null }) {
       <div className="share-label">
         <label htmlFor={id}>Link</label>
         <span className={link?.fits === false ? 'share-length long' : 'share-length'}>
-          {link === null ? '' : `${grouped(link.url.length)} of ${grouped(link.maxLength)} characters`}
+          {link === null
+            ? ''
+            : `${formatInteger(link.url.length)} of ${formatInteger(link.maxLength)} characters`}
         </span>
       </div>
       <input
@@ -65,7 +71,7 @@ function LinkField({ link }: { link: ShareLink | null }) {
       <div className="share-ways">
         <CopyButton link={link} />
         <Button
-          look={link?.fits === false ? 'primary' : 'plain'}
+          variant={link?.fits === false ? 'primary' : 'plain'}
           onClick={() => void downloadCurrentScenario(run)}
         >
           <Download aria-hidden="true" /> Save to file
@@ -98,27 +104,28 @@ function CopyButton({ link }: { link: ShareLink | null }) {
     if (link !== null) setCopied(await copyLinkToClipboard(Promise.resolve(link.url)))
   }
   return (
-    <Button look={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
+    <Button variant={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
       {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
       {copied ? 'Copied' : fits ? 'Copy link' : 'Copy anyway'}
     </Button>
   )
 }
 
-function TooLong({ link }: { link: ShareLink }) {
+function LongLinkWarning({ link }: { link: ShareLink }) {
   return (
     <p className="share-long" role="status">
       <TriangleAlert aria-hidden="true" />
       <span>
-        <b>This link is too long to send.</b> It has {grouped(link.url.length)} characters, and chat programs
-        cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto this page.
+        <b>This link is too long to send.</b> It has {formatInteger(link.url.length)} characters, and chat
+        programs cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto
+        this page.
       </span>
     </p>
   )
 }
 
 /** Summarizes what the link contains. It need not subscribe, because playback is paused. */
-function Contents() {
+function LinkSummary() {
   const run = useRun()
   const { scenario, selection, slowdown } = run.state.getState()
   const { servers, script } = scenario
@@ -126,20 +133,20 @@ function Contents() {
     <dl className="share-contents">
       <dt>Scenario</dt>
       <dd>
-        <b>{formatScenarioTitle(scenario.name)}</b>, {count(servers, 'server')},{' '}
-        {count(script.length, 'intervention')}
+        <b>{formatScenarioTitle(scenario.name)}</b>, {formatCount(servers, 'server')},{' '}
+        {formatCount(script.length, 'intervention')}
       </dd>
       <dt>Moment</dt>
       <dd className="tabular">
-        {msText(run.player.now)} ms, at {speedText(slowdown)} speed
+        {formatMillis(run.player.now)} ms, at {formatPlaybackSpeed(slowdown)} speed
       </dd>
       <dt>Selected</dt>
-      <dd>{selectedText(selection)}</dd>
+      <dd>{describeSelection(selection)}</dd>
     </dl>
   )
 }
 
-function selectedText(selection: ScenarioSelection | null): string {
+function describeSelection(selection: ScenarioSelection | null): string {
   if (selection === null) return 'nothing'
   if (selection.kind === 'server') return formatNodeName(selection.server)
   const { from, to } = selection.message

@@ -16,7 +16,7 @@ export function AddTourStepButton() {
   }
   return (
     <Button
-      look="quiet"
+      variant="quiet"
       className="add-stop"
       title="Rest at this moment, with words of your own. So a scenario becomes a talk."
       onClick={add}

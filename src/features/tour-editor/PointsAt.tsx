@@ -4,7 +4,7 @@ import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
 import { toggleStageTool } from '../../services/selection/tools.ts'
 import { toggleStepHighlight } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { bring } from '../../ui/components/bring.ts'
+import { smoothScrollIntoView } from '../../ui/components/bring.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { requestStepEditorFocus } from './focus.ts'
 import { formatTarget } from './stop-names.ts'
@@ -19,7 +19,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
   const click = () => {
     requestStepEditorFocus('point')
     toggleStageTool(run, 'point')
-    bring(document.querySelector('.stage'), 'nearest')
+    smoothScrollIntoView(document.querySelector('.stage'), 'nearest')
   }
   return (
     <fieldset className="stop-points">
@@ -28,7 +28,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
         <span key={JSON.stringify(target)} className="chip">
           {formatTarget(target)}
           <Button
-            look="quiet"
+            variant="quiet"
             small
             singleClick
             label={`Let go of ${formatTarget(target)}`}

@@ -8,7 +8,7 @@ import {
 } from '../../core/scenario/stops.ts'
 import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { serverName } from '../../ui/components/format.ts'
+import { formatServerName } from '../../ui/components/format.ts'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { AutosaveTextField } from './Typed.tsx'
@@ -123,7 +123,7 @@ function ChoiceOptions({
             >
               <Check aria-hidden="true" /> Right
             </Button>
-            <Button look="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
+            <Button variant="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
               <X aria-hidden="true" />
             </Button>
             <AutosaveTextField
@@ -136,8 +136,8 @@ function ChoiceOptions({
         ))}
       </ol>
       <Button
-        look="quiet"
-        whyNot={
+        variant="quiet"
+        disabledReason={
           options.length === MAX_QUESTION_OPTIONS
             ? `A question has at most ${MAX_QUESTION_OPTIONS} answers.`
             : null
@@ -169,7 +169,7 @@ function CorrectServers({
       <legend>Which are right?</legend>
       {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
         <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => toggle(id)}>
-          {serverName(id)}
+          {formatServerName(id)}
         </Button>
       ))}
     </fieldset>

@@ -14,7 +14,7 @@ import {
 } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useIsAtStop } from '../../ui/hooks/use-tour.ts'
+import { useIsAtTourStep } from '../../ui/hooks/use-tour.ts'
 import { applyPendingFocus } from './focus.ts'
 import { StepTargetsField } from './PointsAt.tsx'
 import { StepQuestionEditor } from './QuestionFields.tsx'
@@ -91,25 +91,25 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
 /** Where the stop is in the story and in time. */
 function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
-  const isAtStop = useIsAtStop()
+  const isAtStop = useIsAtTourStep()
   return (
     <div className="stop-place">
       <Button
         label="Tell it earlier"
-        whyNot={index === 0 ? 'It is the first stop already.' : null}
+        disabledReason={index === 0 ? 'It is the first stop already.' : null}
         onClick={() => reorderTourStep(run, index, -1)}
       >
         <ArrowUp aria-hidden="true" />
       </Button>
       <Button
         label="Tell it later"
-        whyNot={index === count - 1 ? 'It is the last stop already.' : null}
+        disabledReason={index === count - 1 ? 'It is the last stop already.' : null}
         onClick={() => reorderTourStep(run, index, 1)}
       >
         <ArrowDown aria-hidden="true" />
       </Button>
       <Button
-        whyNot={isAtStop ? 'It is at this moment already. Go to another one first.' : null}
+        disabledReason={isAtStop ? 'It is at this moment already. Go to another one first.' : null}
         onClick={() => moveTourStepToPlayhead(run, index)}
       >
         Move it to this moment

@@ -1,6 +1,6 @@
 import { previewTourStep } from '../../services/tour/tour.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useTour } from '../../ui/hooks/use-tour.ts'
 import { TourStepEditor } from './StopEditor.tsx'
@@ -18,7 +18,7 @@ export function TourEditorDialog() {
   // What it points at is clicked on the stage and in the logs, which this covers.
   if (isPointing) return null
   return (
-    <DialogFrame title="Your story" shape="side" focus={focusedElementInList}>
+    <DialogFrame title="Your story" shape="side" initialFocus={focusedElementInList}>
       {steps.length === 0 && (
         <p className="stops-none">There are no stops yet. Go to a moment that matters, and add one there.</p>
       )}
@@ -33,7 +33,7 @@ export function TourEditorDialog() {
             >
               <b>{i + 1}</b>
               <span>{formatTourStepLabel(step)}</span>
-              <small>{msText(step.at)} ms</small>
+              <small>{formatMillis(step.at)} ms</small>
             </button>
             {i === open && <TourStepEditor index={i} step={step} count={steps.length} />}
           </li>

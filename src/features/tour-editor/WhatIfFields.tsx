@@ -7,7 +7,7 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
-import { durationText } from '../../ui/components/format.ts'
+import { formatDurationMs } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
 type WhatIfStepQuestion = Extract<TourQuestion, { kind: 'what if' }>
@@ -75,7 +75,7 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
             .sort((a, b) => a - b)
             .map((time) => (
               <option key={time} value={time}>
-                {durationText(time)}
+                {formatDurationMs(time)}
               </option>
             ))}
         </select>

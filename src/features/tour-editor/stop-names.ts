@@ -1,5 +1,5 @@
 import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
-import { serverName } from '../../ui/components/format.ts'
+import { formatServerName } from '../../ui/components/format.ts'
 
 /** What a stop is called in a list: how its words begin. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
@@ -11,16 +11,16 @@ export function formatTourStepLabel({ text, question }: TourStep): string {
 export function formatTarget(target: HighlightTarget): string {
   switch (target.kind) {
     case 'server':
-      return serverName(target.server)
+      return formatServerName(target.server)
     case 'entry':
       return target.server === null
         ? `Entry ${target.index}`
-        : `Entry ${target.index} of ${serverName(target.server)}`
+        : `Entry ${target.index} of ${formatServerName(target.server)}`
     case 'link':
-      return `Link ${serverName(target.from)}–${serverName(target.to)}`
+      return `Link ${formatServerName(target.from)}–${formatServerName(target.to)}`
     case 'message':
       return `Message from ${endpointName(target.message.from)} to ${endpointName(target.message.to)}`
   }
 }
 
-const endpointName = (id: number): string => (id <= 9 ? serverName(id) : `C${id - 10}`)
+const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `C${id - 10}`)

@@ -40,7 +40,7 @@ export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }
           <Button small onClick={open}>
             Open alone
           </Button>
-          <Button small look="quiet" label="Close the correct Raft" onClick={stopReferenceRun}>
+          <Button small variant="quiet" label="Close the correct Raft" onClick={stopReferenceRun}>
             <X aria-hidden="true" />
           </Button>
         </header>

@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { count } from '../../ui/components/format.ts'
+import { formatCount } from '../../ui/components/format.ts'
 import { TraceFormatGuide } from './HowToWrite.tsx'
 import { ProblemCard } from './Problem.tsx'
 import { UnreadableLineList } from './Unreadable.tsx'
@@ -18,7 +18,7 @@ export function TraceCheckResults({ name, result }: { name: string; result: Trac
       <p ref={about} className="trace-about" tabIndex={-1}>
         <b>{name}</b>
         {events > 0 &&
-          ` · ${count(servers, 'server')} · ${count(events, 'event')} · ${count(problems.length, 'problem')}`}
+          ` · ${formatCount(servers, 'server')} · ${formatCount(events, 'event')} · ${formatCount(problems.length, 'problem')}`}
       </p>
       {first !== undefined && <ProblemCard problem={first} texts={texts} isFirst />}
       {others.length > 0 && (

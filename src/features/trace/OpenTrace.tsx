@@ -18,7 +18,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
       )}
       <div className="trace-ways">
         {input}
-        <Button look={isFirst ? 'primary' : 'plain'} onClick={choose}>
+        <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
           <FolderOpen aria-hidden="true" /> {isFirst ? 'Open a trace' : 'Open another trace'}
         </Button>
         <Button onClick={() => void checkClipboard()}>

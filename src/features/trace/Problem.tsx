@@ -1,6 +1,6 @@
 import type { ReportedTraceProblem, TraceProblemSummary } from '../../content/narration/trace/report.ts'
-import { grouped } from '../../ui/components/format.ts'
-import { Section } from '../../ui/components/Section.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
 import { TraceExcerpt } from './report/Excerpt.tsx'
 import { formatLineNumbers } from './report/lines.ts'
 
@@ -21,7 +21,7 @@ export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
   return (
     <article className="trace-problem" data-first={isFirst || undefined}>
       <Heading>
-        <LineSummary summary={problem} /> <Section rule={problem.section} />
+        <LineSummary summary={problem} /> <PaperSectionLink rule={problem.section} />
       </Heading>
       {detail !== '' && <p>{detail}</p>}
       <TraceExcerpt line={line} texts={texts} field={problem.field} />
@@ -41,11 +41,11 @@ export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
               </summary>
               <TraceExcerpt line={other.line} texts={texts} />
               <p>
-                What Raft promises: <Section rule={other.section} />
+                What Raft promises: <PaperSectionLink rule={other.section} />
               </p>
             </details>
           ))}
-          {more > 0 && <p>… and {grouped(more)} more</p>}
+          {more > 0 && <p>… and {formatInteger(more)} more</p>}
         </section>
       )}
     </article>
@@ -54,6 +54,6 @@ export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
 
 const LineSummary = ({ summary: { line, sentence } }: { summary: TraceProblemSummary }) => (
   <>
-    <span className="trace-line">Line {grouped(line)}:</span> {sentence}
+    <span className="trace-line">Line {formatInteger(line)}:</span> {sentence}
   </>
 )

@@ -2,8 +2,8 @@ import { seekToEvent } from '../../services/actions/navigate.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { bring } from '../../ui/components/bring.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { smoothScrollIntoView } from '../../ui/components/bring.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { TraceProblemCaption } from './ProblemWords.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 
@@ -13,7 +13,7 @@ export function TraceProblemBar() {
   const { result } = useTrace()
   const problem = useCurrentTraceProblem()
   const problems = useTraceProblems()
-  const events = useCalm(({ frame }) => frame?.events ?? 0)
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const next = problems.find((one) => one.events > events) ?? problems.find((one) => one !== problem)
   return (
     <section className="now" aria-label="Now" data-broken={problem !== null || undefined}>
@@ -39,5 +39,7 @@ export function TraceProblemBar() {
 function showInPanel(selector: string): void {
   showPanel('trace')
   // Another panel may have been open.
-  requestAnimationFrame(() => bring(document.querySelector(`.trace-panel ${selector}`), 'nearest'))
+  requestAnimationFrame(() =>
+    smoothScrollIntoView(document.querySelector(`.trace-panel ${selector}`), 'nearest'),
+  )
 }

@@ -1,6 +1,6 @@
 import { seekToEvent } from '../../services/actions/navigate.ts'
 import { CausalChainList } from '../../ui/cluster/safety/Causes.tsx'
-import { grouped } from '../../ui/components/format.ts'
+import { formatInteger } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { formatLineNumbers } from './report/lines.ts'
 import type { LocatedTraceLine, LocatedTraceProblem } from './worker/trace-messages.ts'
@@ -31,7 +31,7 @@ export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
           <h3>What it led to</h3>
           <LineList lines={consequences.slice(0, MAX_CONSEQUENCES)} />
           {consequences.length > MAX_CONSEQUENCES && (
-            <p>… and {grouped(consequences.length - MAX_CONSEQUENCES)} more</p>
+            <p>… and {formatInteger(consequences.length - MAX_CONSEQUENCES)} more</p>
           )}
         </section>
       )}
@@ -50,7 +50,7 @@ export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
       {lines.map(({ line, sentence, events }) => (
         <li key={`${line} ${sentence}`}>
           <button type="button" onClick={() => seekToEvent(run, events)}>
-            <b>Line {grouped(line)}:</b> {sentence}
+            <b>Line {formatInteger(line)}:</b> {sentence}
           </button>
         </li>
       ))}

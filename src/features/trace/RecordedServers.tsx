@@ -1,12 +1,14 @@
 import { formatNodeName } from '../../core/base/ids.ts'
 import { selectServer } from '../../services/selection/selection.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 
 /** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */
 export function ServerTable() {
   const run = useRun()
-  const servers = useCalm(({ frame }) => frame?.servers ?? [])
-  const selected = useCalm(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const servers = useThrottledRunState(({ frame }) => frame?.servers ?? [])
+  const selected = useThrottledRunState(({ selection }) =>
+    selection?.kind === 'server' ? selection.server : null,
+  )
   return (
     <div className="panel">
       <table className="trace-servers">

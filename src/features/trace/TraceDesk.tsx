@@ -7,11 +7,11 @@ import { PlaybackBar } from '../../ui/cluster/playback/Transport.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
-import { Area } from '../../ui/errors/Area.tsx'
-import { Part } from '../../ui/errors/Part.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
-import { useCommands } from '../../ui/keyboard/use-commands.ts'
-import { Aside, EVENTS_PANEL, type PanelList, SAFETY_PANEL } from '../../ui/workspace/Aside.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { EVENTS_PANEL, SAFETY_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/Aside.tsx'
 import { ReferenceComparison } from './Beside.tsx'
 import { TraceProblemBar } from './ProblemBar.tsx'
 import { TraceProblemMarkers } from './ProblemMarks.tsx'
@@ -23,7 +23,7 @@ import { TracePanel } from './TracePanel.tsx'
 import { type PlayableTrace, TraceContext, useTrace } from './trace-context.ts'
 import './trace-desk.css'
 
-const PANELS: PanelList = [
+const PANELS: SidePanelTabs = [
   { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
   EVENTS_PANEL,
   { id: 'server', label: 'Server', Body: ServerTable },
@@ -59,16 +59,16 @@ function ActiveView({ own }: { own: Run }) {
   const presenting = useUiState(isPresenting)
   if (!presenting) return <WorkspaceLayout own={own} />
   return (
-    <Part onMissing={stopPresenting}>
+    <ToastErrorBoundary onError={stopPresenting}>
       <TracePresentationView />
-    </Part>
+    </ToastErrorBoundary>
   )
 }
 
 function WorkspaceLayout({ own }: { own: Run }) {
   const correct = useStore(referenceRunStore, ({ run }) => run)
   const isChecking = useTrace().result === null
-  useCommands()
+  useKeyboardCommands()
   return (
     <div className="app trace-desk" data-judging={isChecking || undefined}>
       <TraceHeader />
@@ -76,20 +76,20 @@ function WorkspaceLayout({ own }: { own: Run }) {
         <div className="app-stage">
           {correct === null ? <ClusterStage /> : <ReferenceComparison correct={correct} own={own} />}
         </div>
-        <Aside panels={PANELS} />
+        <SidePanel panels={PANELS} />
       </main>
-      <Area name="The caption">
+      <PanelErrorBoundary name="The caption">
         <TraceProblemBar />
-      </Area>
+      </PanelErrorBoundary>
       <footer className="app-time">
-        <Area name="The playback bar">
+        <PanelErrorBoundary name="The playback bar">
           <PlaybackBar />
-        </Area>
-        <Area name="The timeline">
+        </PanelErrorBoundary>
+        <PanelErrorBoundary name="The timeline">
           <Timeline>
             <TraceProblemMarkers />
           </Timeline>
-        </Area>
+        </PanelErrorBoundary>
       </footer>
     </div>
   )

@@ -5,16 +5,16 @@ import { isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
 import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/Logs.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
-import { grouped } from '../../ui/components/format.ts'
-import { Notice } from '../../ui/components/Notice.tsx'
-import { Area } from '../../ui/errors/Area.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useCommands } from '../../ui/keyboard/use-commands.ts'
-import { Blank } from '../../ui/presentation/Blank.tsx'
-import { HallWays } from '../../ui/presentation/HallWays.tsx'
-import { TermStrip } from '../../ui/presentation/TermStrip.tsx'
-import { useFit } from '../../ui/presentation/use-fit.ts'
-import { useIsIdle } from '../../ui/presentation/use-is-idle.ts'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { BlankScreen } from '../../ui/presentation/Blank.tsx'
+import { PresentationControls } from '../../ui/presentation/HallWays.tsx'
+import { TermSeekBar } from '../../ui/presentation/TermStrip.tsx'
+import { useShrinkTextToFit } from '../../ui/presentation/use-fit.ts'
+import { useIsPointerIdle } from '../../ui/presentation/use-is-idle.ts'
 import { TraceProblemCaption } from './ProblemWords.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 import '../../ui/presentation/hall.css'
@@ -28,11 +28,11 @@ export function TracePresentationView() {
   const stops = useTraceProblems().map(({ events }) => events)
   const problem = useCurrentTraceProblem()
   const isBlank = useUiState(isScreenBlank)
-  const isIdle = useIsIdle()
+  const isIdle = useIsPointerIdle()
   const box = useRef<HTMLDivElement>(null)
-  useFit(box)
+  useShrinkTextToFit(box)
   const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, stops)
-  useCommands({
+  useKeyboardCommands({
     bindings: createPresenterBindings(
       () => go(1),
       () => go(-1),
@@ -45,9 +45,9 @@ export function TracePresentationView() {
           <ClusterStage />
         </div>
         <aside className="hall-logs" aria-label="Logs">
-          <Area name="The log view">
+          <PanelErrorBoundary name="The log view">
             <LogMatrix large />
-          </Area>
+          </PanelErrorBoundary>
         </aside>
       </main>
       <section className="hall-words" aria-label="What happened">
@@ -56,15 +56,15 @@ export function TracePresentationView() {
         </div>
       </section>
       <footer className="hall-foot">
-        <TermStrip />
-        <HallWays />
+        <TermSeekBar />
+        <PresentationControls />
         <h1 className="hall-place">
           {name}
-          {problem !== null && <span>line {grouped(problem.line)}</span>}
+          {problem !== null && <span>line {formatInteger(problem.line)}</span>}
         </h1>
       </footer>
-      <Notice />
-      {isBlank && <Blank />}
+      <ToastRegion />
+      {isBlank && <BlankScreen />}
     </div>
   )
 }

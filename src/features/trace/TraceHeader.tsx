@@ -2,8 +2,8 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { count } from '../../ui/components/format.ts'
-import { Notice } from '../../ui/components/Notice.tsx'
+import { formatCount } from '../../ui/components/format.ts'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { startReferenceRun } from './state/correct-raft.ts'
 import { closeTrace } from './state/trace-check.ts'
@@ -38,20 +38,20 @@ export function TraceHeader() {
         {name}
       </span>
       <span className="chip trace-size">
-        Your Raft · {count(names.length, 'server')} · {count(events, 'event')}
+        Your Raft · {formatCount(names.length, 'server')} · {formatCount(events, 'event')}
       </span>
-      <Notice />
+      <ToastRegion />
       <nav className="header-nav" aria-label="Page">
-        <Button look="quiet" className="header-wide" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
+        <Button variant="quiet" className="header-wide" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
           Learn
         </Button>
         {input}
-        <Button look="quiet" onClick={choose}>
+        <Button variant="quiet" onClick={choose}>
           <span className="header-wide">Open another trace</span>
           <span className="header-narrow">Open</span>
         </Button>
         <Button
-          look="quiet"
+          variant="quiet"
           title="See what a correct Raft makes of the same faults and commands"
           onClick={() => void startReferenceRun(run)}
         >
@@ -63,7 +63,7 @@ export function TraceHeader() {
         </CommandButton>
         <Button onClick={closeTrace}>Close</Button>
         {first !== undefined && (
-          <Button look="primary" onClick={() => void save(here ?? first)}>
+          <Button variant="primary" onClick={() => void save(here ?? first)}>
             <span className="header-wide">Save report</span>
             <span className="header-narrow">Report</span>
           </Button>

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand'
 import { Button } from '../../ui/components/Button.tsx'
-import { DropZone } from '../../ui/components/DropZone.tsx'
-import { useFocus } from '../../ui/components/focus.ts'
-import { useTitle } from '../../ui/components/use-title.ts'
-import { CourseFrame } from '../../ui/course/CourseFrame.tsx'
+import { FileDropZone } from '../../ui/components/DropZone.tsx'
+import { useFocusRecovery } from '../../ui/components/focus.ts'
+import { usePageTitle } from '../../ui/components/use-title.ts'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
 import { TraceFormatGuide } from './HowToWrite.tsx'
 import { TraceCheckResults } from './Judged.tsx'
 import { TracePicker } from './OpenTrace.tsx'
@@ -18,21 +18,21 @@ const PAGE_TITLE = 'Check your own Raft'
 /** Takes a trace of somebody's own Raft, and names the rules that it breaks. */
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
-  useFocus()
+  useFocusRecovery()
   usePasteTrace()
-  useTitle(PAGE_TITLE)
+  usePageTitle(PAGE_TITLE)
   if (check.kind === 'open' && check.playback !== null)
     return (
       <>
         <TraceWorkspace trace={check as PlayableTrace} />
-        <DropZone
+        <FileDropZone
           text="Drop the trace to check it"
           onFile={(file) => startTraceCheck(file.name, { kind: 'file', file })}
         />
       </>
     )
   return (
-    <CourseFrame part={PAGE_TITLE} title={PAGE_TITLE}>
+    <CourseLayout activeTab={PAGE_TITLE} title={PAGE_TITLE}>
       <div className="trace">
         {check.kind === 'running' ? (
           <Progress name={check.name} share={check.share} />
@@ -49,11 +49,11 @@ export function TracePage() {
         )}
         {check.kind === 'none' && <TraceFormatGuide />}
       </div>
-      <DropZone
+      <FileDropZone
         text="Drop the trace to check it"
         onFile={(file) => startTraceCheck(file.name, { kind: 'file', file })}
       />
-    </CourseFrame>
+    </CourseLayout>
   )
 }
 

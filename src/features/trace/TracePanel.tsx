@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { TraceSourceLine } from '../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { grouped, serverName } from '../../ui/components/format.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { formatInteger, formatServerName } from '../../ui/components/format.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { ProblemDetails } from './ProblemHere.tsx'
 import { splitAroundJsonField } from './report/lines.ts'
 import { useCurrentTraceProblem } from './trace-context.ts'
@@ -13,7 +13,7 @@ const CONTEXT_LINES = 3
 /** The lines of the trace around the present event, and what was found there. A click on a line goes to its event. */
 export function TracePanel() {
   const run = useRun()
-  const events = useCalm(({ frame }) => frame?.events ?? 0)
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const problem = useCurrentTraceProblem()
   // It stays while the viewer walks along what led to it.
   const [last, setLast] = useState(problem)
@@ -28,7 +28,8 @@ export function TracePanel() {
           'The beginning of your trace'
         ) : (
           <>
-            Line <b>{grouped(here.line)}</b> of your trace, written by <b>{serverName(here.server)}</b>
+            Line <b>{formatInteger(here.line)}</b> of your trace, written by{' '}
+            <b>{formatServerName(here.server)}</b>
           </>
         )}
       </p>
@@ -47,7 +48,7 @@ export function TracePanel() {
                 disabled={at === null}
                 onClick={() => at !== null && seekToEvent(run, at)}
               >
-                <span className="trace-number">{grouped(line)}</span>
+                <span className="trace-number">{formatInteger(line)}</span>
                 <code>
                   {before}
                   {marked !== '' && <mark>{marked}</mark>}

@@ -1,4 +1,4 @@
-import { count, grouped } from '../../ui/components/format.ts'
+import { formatCount, formatInteger } from '../../ui/components/format.ts'
 import type { TraceCheckResult } from './worker/trace-messages.ts'
 
 /** The lines that could not be read, each with the reason. */
@@ -11,14 +11,14 @@ export function UnreadableLineList({
   const more = unreadableLines - unreadable.length
   return (
     <details className="trace-unreadable">
-      <summary>{count(unreadableLines, 'line')} could not be read</summary>
+      <summary>{formatCount(unreadableLines, 'line')} could not be read</summary>
       <ul>
         {unreadable.map(({ line, why }) => (
           <li key={line}>
-            <b>Line {grouped(line)}</b> {why}
+            <b>Line {formatInteger(line)}</b> {why}
           </li>
         ))}
-        {more > 0 && <li>… and {grouped(more)} more</li>}
+        {more > 0 && <li>… and {formatInteger(more)} more</li>}
       </ul>
     </details>
   )

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import { useCalm } from '../../ui/hooks/run-context.ts'
+import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 
@@ -23,6 +23,6 @@ export const useTraceProblems = (): readonly LocatedTraceProblem[] =>
 /** The problem that the last event shows. */
 export function useCurrentTraceProblem(): LocatedTraceProblem | null {
   const problems = useTraceProblems()
-  const events = useCalm(({ frame }) => frame?.events ?? 0)
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   return problems.find((problem) => problem.events === events) ?? null
 }

@@ -4,7 +4,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { rescheduleIntervention } from './state/move.ts'
 import { useScenarioDiff } from './use-change.ts'
@@ -48,7 +48,7 @@ function Handle({ item }: { item: ScriptItem }) {
       aria-label={`When ${describeIntervention(item.act)}`}
       aria-valuemin={0}
       aria-valuenow={item.at / 1000}
-      aria-valuetext={`${msText(item.at)} ms`}
+      aria-valuetext={`${formatMillis(item.at)} ms`}
       title="Drag it to another time"
       onKeyDown={onKey}
     />

@@ -2,9 +2,9 @@ import { ChevronLeft, ChevronRight, Pause, Play, Undo2 } from 'lucide-react'
 import { useStore } from 'zustand'
 import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Clock } from '../../ui/components/Clock.tsx'
+import { SimulationClock } from '../../ui/components/Clock.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { msText } from '../../ui/components/format.ts'
+import { formatMillis } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 import { seekToDifference } from './state/differences.ts'
 import { hasRunEnded } from './state/pair.ts'
@@ -21,26 +21,26 @@ export function ComparisonFooter() {
   return (
     <section className="what-if-foot transport" aria-label="Playback">
       {presenting && (
-        <CommandButton command="presentation.back" look="quiet" label="Back">
+        <CommandButton command="presentation.back" variant="quiet" label="Back">
           <Undo2 aria-hidden="true" />
         </CommandButton>
       )}
       <div className="transport-main">
-        <CommandButton command="time.previousEvent" look="quiet" iconOnly>
+        <CommandButton command="time.previousEvent" variant="quiet" iconOnly>
           <ChevronLeft />
         </CommandButton>
         <CommandButton
           command="time.play"
           className="transport-play"
           label={playing ? 'Pause' : 'Play'}
-          whyNot={isOver && !playing ? 'Both runs end here: Raft rules out what happened.' : null}
+          disabledReason={isOver && !playing ? 'Both runs end here: Raft rules out what happened.' : null}
         >
           {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
         </CommandButton>
-        <CommandButton command="time.nextEvent" look="quiet" iconOnly>
+        <CommandButton command="time.nextEvent" variant="quiet" iconOnly>
           <ChevronRight />
         </CommandButton>
-        <Clock run={pair.original} />
+        <SimulationClock run={pair.original} />
       </div>
       <p className="what-if-note">
         One clock and the same luck on both sides: what differs comes from the change.
@@ -61,16 +61,16 @@ function DifferenceButtons() {
   return (
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
-        <Button look="quiet" onClick={() => seekToDifference(pair, first)}>
+        <Button variant="quiet" onClick={() => seekToDifference(pair, first)}>
           First difference
         </Button>
       )}
       <Button
-        whyNot={goal === undefined ? 'No further difference is known. Play on.' : null}
+        disabledReason={goal === undefined ? 'No further difference is known. Play on.' : null}
         onClick={() => goal !== undefined && seekToDifference(pair, goal)}
       >
         {goal === first ? 'First difference' : 'Next difference'}
-        {goal !== undefined && <small className="tabular">{msText(goal)} ms</small>}
+        {goal !== undefined && <small className="tabular">{formatMillis(goal)} ms</small>}
         <ChevronRight aria-hidden="true" />
       </Button>
     </span>

@@ -2,8 +2,8 @@ import { X } from 'lucide-react'
 import { useUiState } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { Notice } from '../../ui/components/Notice.tsx'
-import { shortcutHint } from '../../ui/extensions/command-table.ts'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
+import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { cancelComparison } from './state/keep.ts'
 import { copyComparisonLink } from './state/share.ts'
 import { useScenarioDiff } from './use-change.ts'
@@ -18,20 +18,20 @@ export function ComparisonHeader() {
   return (
     <header className="header">
       <Button
-        look="quiet"
+        variant="quiet"
         label="Leave"
-        hotkey={shortcutHint('page.cancel')}
+        hotkey={getShortcutHint('page.cancel')}
         onClick={() => cancelComparison(pair)}
       >
         <X aria-hidden="true" />
       </Button>
       <h1 className="what-if-title">{title ?? question}</h1>
-      <Notice />
+      <ToastRegion />
       <nav className="header-nav" aria-label="Page">
         <CommandButton command="presentation.toggle" className="what-if-present">
           Present
         </CommandButton>
-        <Button look="primary" onClick={() => void copyComparisonLink(pair)}>
+        <Button variant="primary" onClick={() => void copyComparisonLink(pair)}>
           <span>
             Share<span className="header-wide"> link</span>
           </span>

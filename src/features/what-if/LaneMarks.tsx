@@ -5,7 +5,7 @@ import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { presentationMinFontSize } from '../../ui/cluster/stage/geometry.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
-import { useCalm, useRun } from '../../ui/hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import { findDivergentIntervals } from './state/lanes.ts'
 import { useBothRunsSelector, useRunComparison } from './use-pair.ts'
@@ -18,7 +18,7 @@ export function TimelineDifferenceMarkers() {
   const pair = useRunComparison()
   const run = useRun()
   const presenting = useUiState(isPresenting)
-  const servers = useCalm(({ frame }) => frame?.servers.length ?? 0)
+  const servers = useThrottledRunState(({ frame }) => frame?.servers.length ?? 0)
   const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(pair)))
   const box = useRef<HTMLDivElement>(null)
   const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX

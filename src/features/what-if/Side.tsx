@@ -4,8 +4,8 @@ import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
 import { ClusterStage } from '../../ui/cluster/stage/Stage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
-import { Area } from '../../ui/errors/Area.tsx'
-import type { SlotProps } from '../../ui/extensions/registry.ts'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { useMediaQuery } from '../../ui/hooks/media-query.ts'
 import { InterventionDragHandles } from './ChangeHandles.tsx'
 import { StageDifferenceMarkers } from './DifferenceMarks.tsx'
@@ -20,7 +20,7 @@ import { useRunComparison } from './use-pair.ts'
 export function ComparisonPane({
   side,
   onExplore,
-}: { side: 0 | 1 } & Pick<SlotProps['comparisonView'], 'onExplore'>) {
+}: { side: 0 | 1 } & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>) {
   const pair = useRunComparison()
   const isOther = side === 1
   const name = isOther ? 'What if' : 'As it is'
@@ -73,12 +73,12 @@ export function ComparisonPane({
       {/* Where there is little room, the one in which the change can be moved is enough. */}
       {(isOther || !isNarrow) && (
         <div className="what-if-time">
-          <Area name="The timeline">
+          <PanelErrorBoundary name="The timeline">
             <Timeline label={`Timeline, ${name.toLowerCase()}`}>
               <TimelineDifferenceMarkers />
               {isOther && <InterventionDragHandles />}
             </Timeline>
-          </Area>
+          </PanelErrorBoundary>
         </div>
       )}
       <OutcomeCaption side={side} />

@@ -8,23 +8,23 @@ export function InterventionToolbar() {
   return (
     <span className="what-if-tries" role="toolbar" aria-label="Try">
       {canUndo && (
-        <CommandButton command="page.undo" small look="quiet" iconOnly>
+        <CommandButton command="page.undo" small variant="quiet" iconOnly>
           <Undo2 aria-hidden="true" />
         </CommandButton>
       )}
-      <CommandButton command="tool.partition" small look="quiet" label="Partition">
+      <CommandButton command="tool.partition" small variant="quiet" label="Partition">
         <Scissors aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="tool.command" small look="quiet" label="Client command">
+      <CommandButton command="tool.command" small variant="quiet" label="Client command">
         <Terminal aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="tool.members" small look="quiet" label="Members">
+      <CommandButton command="tool.members" small variant="quiet" label="Members">
         <Users aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.settings" small look="quiet" label="Network">
+      <CommandButton command="dialog.settings" small variant="quiet" label="Network">
         <Network aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.rules" small look="quiet" label="Rules">
+      <CommandButton command="dialog.rules" small variant="quiet" label="Rules">
         <Scale aria-hidden="true" />
       </CommandButton>
     </span>

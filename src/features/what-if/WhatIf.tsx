@@ -1,9 +1,9 @@
 import { isPresenting, isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
-import { Slot, type SlotProps } from '../../ui/extensions/registry.ts'
+import { FeatureSlot, type FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { RunContext } from '../../ui/hooks/run-context.ts'
-import { useCommands } from '../../ui/keyboard/use-commands.ts'
-import { Blank } from '../../ui/presentation/Blank.tsx'
-import { OpenDialog } from '../../ui/workspace/Dialogs.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { BlankScreen } from '../../ui/presentation/Blank.tsx'
+import { ActiveDialog } from '../../ui/workspace/Dialogs.tsx'
 import { comparisonBindings } from './bindings.ts'
 import { ComparisonFooter } from './Foot.tsx'
 import { ComparisonHeader } from './Head.tsx'
@@ -14,7 +14,7 @@ import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 import './what-if.css'
 
-type Props = SlotProps['comparisonView']
+type Props = FeatureSlotProps['comparisonView']
 
 /** A cluster as it is, and beside it the same one in which something is tried: both on one clock. */
 export function WhatIfView({ whatIf, onExplore }: Props) {
@@ -32,7 +32,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const pair = useRunComparison()
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
-  useCommands({ target: pair.variant, bindings: comparisonBindings(pair) })
+  useKeyboardCommands({ target: pair.variant, bindings: comparisonBindings(pair) })
   return (
     <div className={presenting ? 'what-if presenting hall' : 'what-if'}>
       <ComparisonHeader />
@@ -44,10 +44,10 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
       </main>
       <ComparisonFooter />
       <RunContext value={pair.variant}>
-        <OpenDialog />
+        <ActiveDialog />
       </RunContext>
-      {presenting && <Slot name="remoteControl" />}
-      {presenting && isBlank && <Blank />}
+      {presenting && <FeatureSlot name="remoteControl" />}
+      {presenting && isBlank && <BlankScreen />}
     </div>
   )
 }

@@ -6,7 +6,7 @@ import { pausePlayback } from '../../services/actions/navigate.ts'
 import { activeComparison, isPresenting, startComparison, useUiState } from '../../services/ui-state/page.ts'
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import type { ServerAction, SlotProps } from '../../ui/extensions/registry.ts'
+import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 /** Starts a comparison and applies `act` to the second run. Without `act`, the user makes the first change. */
@@ -21,7 +21,7 @@ function tryWhatIf(run: Run, act?: Intervention): void {
 export function WhatIfButton() {
   const run = useRun()
   return (
-    <Button look="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
+    <Button variant="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
       <Split aria-hidden="true" />
     </Button>
   )
@@ -44,14 +44,14 @@ export function WhatIfPlaybackButton() {
 }
 
 /** Starts a comparison in which `message` is dropped. Hidden during a comparison. */
-export function WhatIfMessageLostButton({ message, compact }: SlotProps['messageActions']) {
+export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['messageActions']) {
   const run = useRun()
   if (useUiState(activeComparison) !== null) return null
   const label = 'What if it is lost?'
   return (
     <Button
       small
-      {...(compact && { look: 'quiet', label })}
+      {...(compact && { variant: 'quiet', label })}
       onClick={() => tryWhatIf(run, { kind: 'Drop', message })}
     >
       <Split aria-hidden="true" />
@@ -63,10 +63,10 @@ export function WhatIfMessageLostButton({ message, compact }: SlotProps['message
 /** Returns the submenu of faults to try on `server`, or nothing during a comparison. */
 export function whatIfServerActions(run: Run, server: ServerFrame): readonly ServerAction[] {
   if (activeComparison() !== null) return []
-  const does = listPossibleServerInterventions(server).map(([label, act]) => ({
+  const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({
     label,
     holds: null,
     does: () => tryWhatIf(run, act),
   }))
-  return [{ kind: 'what if', label: 'What if it …', icon: Split, whyNot: null, does }]
+  return [{ kind: 'what if', label: 'What if it …', icon: Split, disabledReason: null, onSelect }]
 }

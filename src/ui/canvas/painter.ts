@@ -1,17 +1,17 @@
 import { useSyncExternalStore } from 'react'
 import type { WorkerPort } from '../../engine/client/workers/worker-port.ts'
-import type { PainterMessage, Painting, PaintingClass } from './painting.ts'
+import type { CanvasRenderer, CanvasRendererClass, RenderWorkerMessage } from './painting.ts'
 
-type PainterPort = WorkerPort<PainterMessage, never>
+type RenderWorkerPort = WorkerPort<RenderWorkerMessage, never>
 
 /** Sends commands to a canvas renderer, which may run in the render worker or on the main thread. */
-export interface Opened<Order> {
-  take(order: Order, transfer?: Transferable[]): void
+export interface CanvasRendererHandle<Command> {
+  send(command: Command, transfer?: Transferable[]): void
   close(): void
 }
 
-let make: (() => PainterPort) | null = null
-let port: PainterPort | null = null
+let startWorker: (() => RenderWorkerPort) | null = null
+let port: RenderWorkerPort | null = null
 let lastId = 0
 /** Incremented when the worker fails, because the canvases transferred to it are lost. */
 let generation = 0
@@ -21,36 +21,39 @@ const listeners = new Set<() => void>()
  * Makes canvases render in a worker if the browser supports OffscreenCanvas. `start` is called when the first
  * renderer is attached.
  */
-export function paintElsewhere(start: () => PainterPort): void {
-  if ('transferControlToOffscreen' in HTMLCanvasElement.prototype) make = start
+export function enableWorkerRendering(start: () => RenderWorkerPort): void {
+  if ('transferControlToOffscreen' in HTMLCanvasElement.prototype) startWorker = start
 }
 
 /**
  * Attaches a new renderer to a canvas, which must not have a context yet. Uses the render worker if there is
  * one, or else the main thread.
  */
-export function openPainting<Order>(type: PaintingClass<Order>, canvas: HTMLCanvasElement): Opened<Order> {
-  if (painterAtWork() === null) return paintedHere(new type(canvas))
+export function attachCanvasRenderer<Command>(
+  type: CanvasRendererClass<Command>,
+  canvas: HTMLCanvasElement,
+): CanvasRendererHandle<Command> {
+  if (ensureWorker() === null) return renderOnMainThread(new type(canvas))
   const id = ++lastId
   const surface = canvas.transferControlToOffscreen()
-  post({ kind: 'open', id, what: type.kind, surface }, [surface])
+  post({ kind: 'open', id, rendererKind: type.kind, surface }, [surface])
   return {
-    take: (order, transfer = []) => post({ kind: 'order', id, order }, transfer),
+    send: (command, transfer = []) => post({ kind: 'order', id, command }, transfer),
     close: () => post({ kind: 'close', id }, []),
   }
 }
 
 /** Messages and transferables to send as one batch in the next microtask. */
-let outgoing: PainterMessage[] = []
+let outgoing: RenderWorkerMessage[] = []
 let transferred: Transferable[] = []
 
-function post(message: PainterMessage, transfer: readonly Transferable[]): void {
-  if (outgoing.length === 0) queueMicrotask(send)
+function post(message: RenderWorkerMessage, transfer: readonly Transferable[]): void {
+  if (outgoing.length === 0) queueMicrotask(flush)
   outgoing.push(message)
   transferred.push(...transfer)
 }
 
-function send(): void {
+function flush(): void {
   port?.postMessage({ kind: 'all', messages: outgoing }, transferred)
   outgoing = []
   transferred = []
@@ -60,7 +63,7 @@ function send(): void {
  * Returns a counter that increases when the render worker fails. Components must then recreate their canvas
  * elements.
  */
-export const usePainterGeneration = (): number =>
+export const useCanvasGeneration = (): number =>
   useSyncExternalStore(subscribe, currentGeneration, currentGeneration)
 
 const currentGeneration = (): number => generation
@@ -70,13 +73,13 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-function painterAtWork(): PainterPort | null {
-  if (port !== null || make === null) return port
-  const started = make()
+function ensureWorker(): RenderWorkerPort | null {
+  if (port !== null || startWorker === null) return port
+  const started = startWorker()
   port = started
   started.onerror = () => {
     started.terminate()
-    make = null
+    startWorker = null
     port = null
     generation++
     for (const listener of listeners) listener()
@@ -84,11 +87,11 @@ function painterAtWork(): PainterPort | null {
   return port
 }
 
-function paintedHere<Order>(painting: Painting<Order>): Opened<Order> {
+function renderOnMainThread<Command>(renderer: CanvasRenderer<Command>): CanvasRendererHandle<Command> {
   return {
-    take: (order) => {
-      painting.take(order)
-      painting.paint()
+    send: (command) => {
+      renderer.receive(command)
+      renderer.paint()
     },
     close: () => undefined,
   }

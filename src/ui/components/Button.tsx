@@ -7,14 +7,14 @@ import './kit.css'
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   /** The visual style. Defaults to `plain`. */
-  look?: 'plain' | 'quiet' | 'primary' | 'danger'
+  variant?: 'plain' | 'quiet' | 'primary' | 'danger'
   small?: boolean
   /** Makes this an icon-only button and sets its accessible name and tooltip. */
   label?: string
   /** The keyboard shortcut to display. This does not bind the key. */
   hotkey?: string | undefined
   /** Disables the button and explains why, in its tooltip and in a toast on click. */
-  whyNot?: string | null
+  disabledReason?: string | null
   /** Ignores the second click of a double-click. For buttons that remove something, or take the place of one that did. */
   singleClick?: boolean
   children: ReactNode
@@ -22,49 +22,55 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
 
 /** The application's standard button. Icon-only buttons must have a `label`. */
 export function Button({
-  look = 'plain',
+  variant = 'plain',
   small = false,
   label,
   hotkey,
-  whyNot = null,
-  disabled = whyNot !== null,
+  disabledReason = null,
+  disabled = disabledReason !== null,
   singleClick = false,
   onClick,
   children,
   className,
   ...rest
 }: ButtonProps) {
-  const classes = ['button', look, small ? 'small' : '', label === undefined ? '' : 'icon', className ?? '']
+  const classes = [
+    'button',
+    variant,
+    small ? 'small' : '',
+    label === undefined ? '' : 'icon',
+    className ?? '',
+  ]
   const singleKeys = useStore(preferencesStore, (state) => state.singleKeys)
   const isOff = !singleKeys && isSingleKeyShortcut(hotkey ?? '')
   const hint = isOff ? undefined : hotkey
   const title = label === undefined ? rest.title : hint === undefined ? label : `${label} (${hint})`
-  const tell = whyNot === null ? undefined : () => showToast(whyNot)
+  const showDisabledReason = disabledReason === null ? undefined : () => showToast(disabledReason)
   return (
     <button
       type="button"
       {...rest}
       className={classes.filter(Boolean).join(' ')}
       aria-label={label ?? rest['aria-label']}
-      title={whyNot ?? title}
+      title={disabledReason ?? title}
       // A natively disabled button would lose the focus and could not show its reason on click.
       aria-disabled={disabled || undefined}
       onClick={
         disabled
-          ? tell
+          ? showDisabledReason
           : (event) => {
               if (!singleClick || event.detail <= 1) onClick?.(event)
             }
       }
     >
       {children}
-      {hint !== undefined && label === undefined && <Key>{hint}</Key>}
+      {hint !== undefined && label === undefined && <KeyHint>{hint}</KeyHint>}
     </button>
   )
 }
 
 /** A shortcut hint, excluded from the button's accessible name. */
-export function Key({ children }: { children: ReactNode }) {
+export function KeyHint({ children }: { children: ReactNode }) {
   return (
     <span className="key" aria-hidden="true">
       {children}

@@ -1,30 +1,30 @@
 import { useEffect, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { msText } from './format.ts'
-import { setText } from './set-text.ts'
+import { formatMillis } from './format.ts'
+import { setElementText } from './set-text.ts'
 
 /** Minimum time between updates during playback. Each update causes a layout and repaint. */
-const READ_MS = 100
+const UPDATE_INTERVAL_MS = 100
 
 /**
  * Displays a run's simulated time in milliseconds. Updates the DOM directly on player ticks, without
  * re-rendering.
  */
-export function Clock({ run }: { run: Run }) {
+export function SimulationClock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)
   useEffect(() => {
     let last = 0
     let shown = ''
     return run.player.onTick((now) => {
       const digits = time.current
-      const drawn = performance.now()
-      const due = last + READ_MS
-      if (digits === null || (run.state.getState().playing && drawn < due)) return
-      const text = msText(now)
+      const wallTime = performance.now()
+      const due = last + UPDATE_INTERVAL_MS
+      if (digits === null || (run.state.getState().playing && wallTime < due)) return
+      const text = formatMillis(now)
       if (shown === text) return
-      setText(digits, text)
+      setElementText(digits, text)
       shown = text
-      last = drawn
+      last = wallTime
     })
   }, [run])
   return (

@@ -1,5 +1,5 @@
 import type { CommandId } from '../../services/commands/command.ts'
-import { executeCommand, findCommand, shortcutHint } from '../extensions/command-table.ts'
+import { executeCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { Button, type ButtonProps } from './Button.tsx'
 
@@ -13,7 +13,7 @@ interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
 /** A button whose action, shortcut and enabled state come from the command table. Hidden if the command is not there. */
 export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }: Props) {
   const run = useRun()
-  const command = findCommand(id)
+  const command = findUiCommand(id)
   const disabled = useRunState(() => command?.enabled?.(run) === false)
   if (command === undefined) return null
   return (
@@ -21,7 +21,7 @@ export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }:
       {...(iconOnly && { label: command.label })}
       {...props}
       {...(disabled && { disabled })}
-      hotkey={hideShortcut ? undefined : shortcutHint(id)}
+      hotkey={hideShortcut ? undefined : getShortcutHint(id)}
       onClick={() => executeCommand(run, id)}
     />
   )

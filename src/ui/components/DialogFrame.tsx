@@ -9,23 +9,23 @@ import './dialog.css'
 interface Props {
   readonly title: string
   /** One sentence under the title. */
-  readonly about?: string
+  readonly description?: string
   /** `small` and `wide` are modal. `side` is a non-modal drawer that leaves the stage usable. */
   readonly shape: 'small' | 'wide' | 'side'
   /** Stays visible below the scrolling content. */
-  readonly foot?: ReactNode
+  readonly footer?: ReactNode
   /** Returns the element to focus on opening. Defaults to the dialog itself. */
-  readonly focus?: () => HTMLElement | null
+  readonly initialFocus?: () => HTMLElement | null
   readonly children: ReactNode
 }
 
 /** Matches the main area of each layout, into which `side` dialogs are portaled. */
-const ROOM = '.app-main, .what-if-sides, .hall-room, .speaker'
+const SIDE_CONTAINER_SELECTOR = '.app-main, .what-if-sides, .hall-room, .speaker'
 
 /**
  * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.
  */
-export function DialogFrame({ title, about, shape, foot, focus, children }: Props) {
+export function DialogFrame({ title, description, shape, footer, initialFocus, children }: Props) {
   const side = shape === 'side'
   // The scroll container gets the initial focus, so that the keyboard scrolls it.
   const popup = useRef<HTMLDivElement>(null)
@@ -36,12 +36,14 @@ export function DialogFrame({ title, about, shape, foot, focus, children }: Prop
       modal={!side}
       disablePointerDismissal={side}
     >
-      <Dialog.Portal container={side ? document.querySelector<HTMLElement>(ROOM) : undefined}>
+      <Dialog.Portal
+        container={side ? document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR) : undefined}
+      >
         {!side && <Dialog.Backdrop className="dialog-backdrop" />}
         <Dialog.Popup
           className={`dialog ${shape}`}
           ref={popup}
-          initialFocus={() => focus?.() ?? popup.current}
+          initialFocus={() => initialFocus?.() ?? popup.current}
           // `useFocusRecovery` restores the focus.
           finalFocus={false}
         >
@@ -49,15 +51,17 @@ export function DialogFrame({ title, about, shape, foot, focus, children }: Prop
             <Dialog.Title className="dialog-title">{title}</Dialog.Title>
             <Dialog.Close
               render={
-                <Button look="quiet" label="Close" hotkey="Esc">
+                <Button variant="quiet" label="Close" hotkey="Esc">
                   <X aria-hidden="true" />
                 </Button>
               }
             />
-            {about !== undefined && <Dialog.Description className="dialog-about">{about}</Dialog.Description>}
+            {description !== undefined && (
+              <Dialog.Description className="dialog-about">{description}</Dialog.Description>
+            )}
           </div>
           <div className="dialog-body">{children}</div>
-          {foot !== undefined && <div className="dialog-foot">{foot}</div>}
+          {footer !== undefined && <div className="dialog-foot">{footer}</div>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

@@ -9,12 +9,12 @@ interface Props {
 }
 
 /** Accepts a file dropped anywhere on the page, and shows an overlay during the drag. */
-export function DropZone({ text, onFile }: Props) {
-  const [above, setAbove] = useState(false)
+export function FileDropZone({ text, onFile }: Props) {
+  const [isDragging, setDragging] = useState(false)
   const open = useRef(onFile)
   open.current = onFile
-  useEffect(() => listenForFileDrops((file) => open.current(file), setAbove), [])
-  if (!above) return null
+  useEffect(() => listenForFileDrops((file) => open.current(file), setDragging), [])
+  if (!isDragging) return null
   return (
     <div className="drop-zone">
       <p>{text}</p>

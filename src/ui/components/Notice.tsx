@@ -4,39 +4,39 @@ import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../
 import { Button } from './Button.tsx'
 import './notice.css'
 
-const STAYS_MS = 6000
+const TOAST_DURATION_MS = 6000
 /** How often to retry dismissing a toast that is hovered or focused. */
-const LINGERS_MS = 1500
+const DISMISS_RETRY_MS = 1500
 
 const dismiss = () => setToast(null)
 
 /** Displays the current toast. It disappears after a few seconds unless it is an error, hovered or focused. */
-export function Notice() {
-  const notice = useUiState((state) => state.toast)
+export function ToastRegion() {
+  const toast = useUiState((state) => state.toast)
   // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="notice-place" role="status" aria-live="polite">
-      {notice !== null && <Toast notice={notice} />}
+      {toast !== null && <ToastCard toast={toast} />}
     </div>
   )
 }
 
-function Toast({ notice }: { notice: Said }) {
+function ToastCard({ toast }: { toast: Said }) {
   const box = useRef<HTMLDivElement>(null)
-  const bad = notice.tone === 'bad'
+  const isError = toast.tone === 'bad'
   useEffect(() => {
-    if (bad) return
-    const leave = () => {
-      if (box.current?.matches(':hover, :focus-within')) timer = setTimeout(leave, LINGERS_MS)
-      else if (uiStore.getState().toast === notice) dismiss()
+    if (isError) return
+    const tryDismiss = () => {
+      if (box.current?.matches(':hover, :focus-within')) timer = setTimeout(tryDismiss, DISMISS_RETRY_MS)
+      else if (uiStore.getState().toast === toast) dismiss()
     }
-    let timer = setTimeout(leave, STAYS_MS)
+    let timer = setTimeout(tryDismiss, TOAST_DURATION_MS)
     return () => clearTimeout(timer)
-  }, [bad, notice])
-  const { text, action } = notice
+  }, [isError, toast])
+  const { text, action } = toast
   return (
-    <div className={bad ? 'notice bad' : 'notice'} ref={box}>
-      <p role={bad ? 'alert' : undefined}>{text}</p>
+    <div className={isError ? 'notice bad' : 'notice'} ref={box}>
+      <p role={isError ? 'alert' : undefined}>{text}</p>
       {action !== null && (
         <Button
           small
@@ -49,7 +49,7 @@ function Toast({ notice }: { notice: Said }) {
           {action.label}
         </Button>
       )}
-      <Button small look="quiet" label="Close" onClick={dismiss}>
+      <Button small variant="quiet" label="Close" onClick={dismiss}>
         <X aria-hidden="true" />
       </Button>
     </div>

@@ -1,6 +1,6 @@
 import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
 
-interface Props {
+interface PaperSectionLinkProps {
   /** The citation as displayed, for example `§5.4.2`. */
   readonly rule: string
   readonly className?: string
@@ -9,7 +9,7 @@ interface Props {
 }
 
 /** A link that opens a section of the Raft paper or thesis in a new tab. */
-export function Section({ rule, className = '', tabIndex }: Props) {
+export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectionLinkProps) {
   const title = formatPaperSectionTitle(rule)
   return (
     <a

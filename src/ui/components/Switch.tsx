@@ -3,12 +3,12 @@ import './switch.css'
 interface SwitchProps {
   readonly labelId: string
   readonly value: boolean
-  readonly fixed: boolean
+  readonly disabled: boolean
   readonly onCommit: (on: boolean) => void
 }
 
 /** An on/off radio group, labeled by the element with the ID `labelId`. */
-export function Switch({ labelId, value, fixed, onCommit }: SwitchProps) {
+export function OnOffSwitch({ labelId, value, disabled, onCommit }: SwitchProps) {
   return (
     <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>
       {[true, false].map((on) => (
@@ -17,7 +17,7 @@ export function Switch({ labelId, value, fixed, onCommit }: SwitchProps) {
             type="radio"
             name={labelId}
             checked={on === value}
-            disabled={fixed}
+            disabled={disabled}
             onChange={() => onCommit(on)}
           />
           <span>{on ? 'on' : 'off'}</span>

@@ -2,7 +2,7 @@ import { Tabs as BaseTabs } from '@base-ui/react/tabs'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 
 /** One tab in a `Tabs` list. */
-export interface Tab<Id extends string> {
+export interface TabDefinition<Id extends string> {
   readonly id: Id
   readonly label: string
   /** Replaces the label where space is tight. */
@@ -13,7 +13,7 @@ export interface Tab<Id extends string> {
 
 interface TabsProps<Id extends string> {
   readonly name: string
-  readonly tabs: readonly Tab<Id>[]
+  readonly tabs: readonly TabDefinition<Id>[]
   readonly open: Id
   readonly onOpen: (id: Id) => void
   /** The content of the open tab. */

@@ -3,35 +3,35 @@ import { createPortal } from 'react-dom'
 import { GLOSSARY, type GlossaryEntry } from '../../content/narration/glossary.ts'
 import './words.css'
 
-const BY_FORM = new Map(
-  GLOSSARY.flatMap((one) => one.forms.map((form) => [form.toLowerCase(), one] as const)),
+const ENTRY_BY_FORM = new Map(
+  GLOSSARY.flatMap((entry) => entry.forms.map((form) => [form.toLowerCase(), entry] as const)),
 )
 // Longest first, so that "election timeout" matches before "election".
-const FORMS = [...BY_FORM.keys()].sort((a, b) => b.length - a.length)
-const ANY = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
+const FORMS = [...ENTRY_BY_FORM.keys()].sort((a, b) => b.length - a.length)
+const TERM_PATTERN = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
 
 /** Renders text in which the first occurrence of each glossary term shows its definition on click. */
-export function Words({ text }: { text: string }) {
-  return explained(text, new Set())
+export function GlossaryText({ text }: { text: string }) {
+  return linkGlossaryTerms(text, new Set())
 }
 
 /**
  * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
  */
-export function explained(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
-  const parts = text.split(new RegExp(ANY, 'gi'))
+export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
+  const parts = text.split(new RegExp(TERM_PATTERN, 'gi'))
   let tail = ''
   return parts.map((whole, i) => {
     const part = whole.slice(tail.length)
     tail = ''
-    const found = i % 2 === 1 ? BY_FORM.get(part.toLowerCase()) : undefined
+    const found = i % 2 === 1 ? ENTRY_BY_FORM.get(part.toLowerCase()) : undefined
     if (found === undefined || seen.has(found)) return part
     seen.add(found)
     // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
     tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
     return (
       <span key={i} className="word-whole">
-        <Word about={found}>{part}</Word>
+        <GlossaryButton entry={found}>{part}</GlossaryButton>
         {tail}
       </span>
     )
@@ -39,7 +39,7 @@ export function explained(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
 }
 
 /** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
-function Word({ about, children }: { about: GlossaryEntry; children: string }) {
+function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: string }) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const card = useRef<HTMLDivElement>(null)
@@ -47,7 +47,7 @@ function Word({ about, children }: { about: GlossaryEntry; children: string }) {
   useEffect(() => {
     if (!isOpen) return
     const closeIfOutside = ({ target }: Event) => {
-      const isInside = target instanceof Node && [button, card].some((it) => it.current?.contains(target))
+      const isInside = target instanceof Node && [button, card].some((ref) => ref.current?.contains(target))
       if (!isInside) setOpen(false)
     }
     const closeOnKey = (event: KeyboardEvent) => {
@@ -78,7 +78,7 @@ function Word({ about, children }: { about: GlossaryEntry; children: string }) {
       {isOpen &&
         createPortal(
           <div id={id} ref={card} role="alert" className="word-card">
-            <b>{about.word}</b> {about.definition}
+            <b>{entry.word}</b> {entry.definition}
           </div>,
           document.body,
         )}

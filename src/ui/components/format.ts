@@ -1,6 +1,6 @@
 import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
-import { colorName } from './term-colors.ts'
+import { termColorToken } from './term-colors.ts'
 
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
 
@@ -8,35 +8,36 @@ const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
  * Formats microseconds as milliseconds, rounded down to one decimal and without a unit: 1842600 becomes "1
  * 842.6".
  */
-export function msText(micros: number): string {
+export function formatMillis(micros: number): string {
   // Adding 0 turns -0 into 0, which would otherwise be printed with its sign.
   return ONE_DECIMAL.format(Math.floor(micros / 100) / 10 + 0).replaceAll(',', '\u202f')
 }
 
 /** Formats microseconds as milliseconds with a unit: 80000 becomes "80 ms" and 1500 becomes "1.5 ms". */
-export function durationText(micros: number): string {
+export function formatDurationMs(micros: number): string {
   const ms = micros / 1000
   return `${Number.isInteger(ms) ? ms : ms.toFixed(1)} ms`
 }
 
 /** Formats a slowdown factor as a playback speed: 50 becomes "1/50×" and 1 becomes "1×". */
-export const speedText = (slowdown: number): string => (slowdown === 1 ? '1×' : `1/${slowdown}×`)
+export const formatPlaybackSpeed = (slowdown: number): string => (slowdown === 1 ? '1×' : `1/${slowdown}×`)
 
 /** Formats a number with thousands separators, for example "412,000". */
-export const grouped = (n: number): string => n.toLocaleString('en')
+export const formatInteger = (n: number): string => n.toLocaleString('en')
 
 /** Formats a count with its noun, spelling out 0 and 1: "no servers", "one server", "3 servers". */
-export const count = (n: number, what: string): string =>
-  `${['no', 'one'][n] ?? grouped(n)} ${pluralForm(n, what)}`
+export const formatCount = (n: number, noun: string): string =>
+  `${['no', 'one'][n] ?? formatInteger(n)} ${pluralForm(n, noun)}`
 
 /** Returns a server's display name: 3 becomes "S3". */
-export const serverName = (id: number): string => formatNodeName(serverId(id))
+export const formatServerName = (id: number): string => formatNodeName(serverId(id))
 
 /**
  * Returns the CSS color for a candidate and its votes. It depends on the server ID, to distinguish rivals in
  * the same term.
  */
-export const candidateColor = (id: number): string => `var(--${colorName(id)})`
+export const candidateColor = (id: number): string => `var(--${termColorToken(id)})`
 
 /** Returns the CSS color for a Raft term. Term 0 is gray. */
-export const termColor = (term: number): string => (term === 0 ? 'var(--edge)' : `var(--${colorName(term)})`)
+export const termColor = (term: number): string =>
+  term === 0 ? 'var(--edge)' : `var(--${termColorToken(term)})`

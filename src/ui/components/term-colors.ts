@@ -2,7 +2,7 @@
  * Names of the CSS color tokens for terms. There are eight because Figure 7 of the paper shows terms 1 to 8
  * at once.
  */
-export const TERM_COLORS = [
+export const TERM_COLOR_TOKENS = [
   'term-1',
   'term-2',
   'term-3',
@@ -14,5 +14,5 @@ export const TERM_COLORS = [
 ] as const
 
 /** Returns the name of the color token for a term (1 or higher). Colors repeat every eight terms. */
-export const colorName = (term: number): (typeof TERM_COLORS)[number] =>
-  TERM_COLORS[(term - 1) % TERM_COLORS.length] ?? 'term-1'
+export const termColorToken = (term: number): (typeof TERM_COLOR_TOKENS)[number] =>
+  TERM_COLOR_TOKENS[(term - 1) % TERM_COLOR_TOKENS.length] ?? 'term-1'

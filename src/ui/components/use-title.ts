@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 
 /** Sets the document title to "`title` — Whitewater" and restores the previous title on unmount. */
-export function useTitle(title: string): void {
+export function usePageTitle(title: string): void {
   useEffect(() => {
     const before = document.title
     document.title = `${title} — Whitewater`

@@ -5,10 +5,10 @@ import {
   LECTURES_URL_FRAGMENT,
   TRACE_URL_FRAGMENT,
 } from '../../services/routing/routes.ts'
-import { Notice } from '../components/Notice.tsx'
+import { ToastRegion } from '../components/Notice.tsx'
 import './learn.css'
 
-const PARTS = {
+const TABS = {
   Lessons: COURSE_URL_FRAGMENT,
   Challenges: `${COURSE_URL_FRAGMENT}/challenges`,
   Lectures: LECTURES_URL_FRAGMENT,
@@ -20,12 +20,12 @@ const PARTS = {
  * Shared layout of the course pages: a header that links to the simulator, the title, and tabs for the other
  * pages.
  */
-export function CourseFrame({
-  part,
+export function CourseLayout({
+  activeTab,
   title,
   children,
 }: {
-  readonly part: keyof typeof PARTS
+  readonly activeTab: keyof typeof TABS
   readonly title: string
   readonly children: ReactNode
 }) {
@@ -35,15 +35,15 @@ export function CourseFrame({
         <a href="#/" className="learn-home">
           Whitewater
         </a>
-        <Notice />
+        <ToastRegion />
         <a href="#/">To the cluster</a>
       </header>
       <main>
         <div className="learn-top">
           <h1>{title}</h1>
           <nav aria-label="Course">
-            {Object.entries(PARTS).map(([name, address]) => (
-              <a key={name} href={address} aria-current={part === name ? 'page' : undefined}>
+            {Object.entries(TABS).map(([name, href]) => (
+              <a key={name} href={href} aria-current={activeTab === name ? 'page' : undefined}>
                 {name}
               </a>
             ))}

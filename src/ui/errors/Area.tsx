@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 import { useRun } from '../hooks/run-context.ts'
-import { Guard } from './Guard.tsx'
+import { RunErrorBoundary } from './Guard.tsx'
 import './failure.css'
 
-interface Props {
+interface PanelErrorBoundaryProps {
   /** The panel's name as it starts the error message, for example "The timeline". */
   readonly name: string
   readonly children: ReactNode
 }
 
 /** Error boundary for one panel. Shows the failure in its place while the rest of the page keeps working. */
-export const Area = ({ name, children }: Props) => (
-  <Guard broken={() => <Broken name={name} />}>{children} </Guard>
+export const PanelErrorBoundary = ({ name, children }: PanelErrorBoundaryProps) => (
+  <RunErrorBoundary fallback={() => <PanelError name={name} />}>{children} </RunErrorBoundary>
 )
 
-function Broken({ name }: { name: string }) {
+function PanelError({ name }: { name: string }) {
   const run = useRun()
   return (
     <div className="broken-area" role="alert">

@@ -12,7 +12,7 @@ import './failure.css'
  * Shows a fatal simulation or rendering error, with buttons to restart, save the scenario or reload. It
  * avoids other views, lazy chunks and the worker, because any of them may be what failed.
  */
-export function Failure({ message }: { message: string }) {
+export function FatalErrorScreen({ message }: { message: string }) {
   const run = useRun()
   // A lesson's scenario cannot be replaced with a new cluster.
   const isLesson = currentRoute().kind === 'lesson'

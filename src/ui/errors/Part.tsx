@@ -1,24 +1,24 @@
 import { type ReactNode, Suspense } from 'react'
 import { notifyUnexpectedError } from '../../services/ui-state/faults.ts'
 import { useRun } from '../hooks/run-context.ts'
-import { Guard } from './Guard.tsx'
+import { RunErrorBoundary } from './Guard.tsx'
 
-interface Props {
+interface ToastErrorBoundaryProps {
   readonly children: ReactNode
   /** Called when the children throw or fail to load. */
-  readonly onMissing?: () => void
+  readonly onError?: () => void
 }
 
 /** Error boundary for optional UI: if it throws or fails to load, it is hidden and a toast reports the error. */
-export function Part({ children, onMissing }: Props) {
+export function ToastErrorBoundary({ children, onError }: ToastErrorBoundaryProps) {
   const run = useRun()
-  const tell = (error: unknown) => {
+  const handleError = (error: unknown) => {
     notifyUnexpectedError(run, error)
-    onMissing?.()
+    onError?.()
   }
   return (
-    <Guard broken={() => null} onBroken={tell}>
+    <RunErrorBoundary fallback={() => null} onError={handleError}>
       <Suspense>{children}</Suspense>
-    </Guard>
+    </RunErrorBoundary>
   )
 }

@@ -11,18 +11,18 @@ import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { registeredFeatures } from './registry.ts'
 
 /** Returns the core commands, followed by those of the registered features. */
-export const commandTable = (): readonly UiCommand[] => [
+export const listUiCommands = (): readonly UiCommand[] => [
   ...CORE_COMMANDS,
   ...registeredFeatures().flatMap(({ commands = [] }) => commands),
 ]
 
 /** Looks up a command by ID. Returns undefined if the feature that supplies it is not registered. */
-export const findCommand = (id: CommandId): UiCommand | undefined =>
-  commandTable().find((command) => command.id === id)
+export const findUiCommand = (id: CommandId): UiCommand | undefined =>
+  listUiCommands().find((command) => command.id === id)
 
 /** Returns a command's first shortcut, formatted for a button or menu item, or undefined if it has none. */
-export function shortcutHint(id: CommandId): string | undefined {
-  const shortcut = findCommand(id)?.keys?.[0]
+export function getShortcutHint(id: CommandId): string | undefined {
+  const shortcut = findUiCommand(id)?.keys?.[0]
   return shortcut && formatShortcut(shortcut)
 }
 
@@ -48,7 +48,7 @@ export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
 }
 
 function runFirstEnabled(run: Run, matches: (command: UiCommand) => boolean, shortcut?: Shortcut): boolean {
-  const candidates = resolveCommands(commandTable(), activeScope).filter(matches)
+  const candidates = resolveCommands(listUiCommands(), activeScope).filter(matches)
   candidates.find(({ enabled }) => enabled?.(run) ?? true)?.run?.(run, shortcut)
   return candidates.length > 0
 }

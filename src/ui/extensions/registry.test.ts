@@ -1,10 +1,10 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { isSlotFilled, registerFeatures, Slot } from './registry.ts'
+import { FeatureSlot, isSlotFilled, registerFeatures } from './registry.ts'
 
 const render = () =>
-  renderToStaticMarkup(createElement(Slot<'violationActions'>, { name: 'violationActions', event: 7 }))
+  renderToStaticMarkup(createElement(FeatureSlot<'violationActions'>, { name: 'violationActions', event: 7 }))
 
 afterEach(() => registerFeatures([]))
 

@@ -19,7 +19,7 @@ export interface Feature {
   readonly dialogs?: { readonly [Id in NonNullable<DialogId>]?: ComponentType }
   /** Extra tabs in the side panel of a simulation. */
   readonly panels?: readonly PanelDefinition[]
-  readonly slots?: { readonly [Name in keyof SlotProps]?: ComponentType<SlotProps[Name]> }
+  readonly slots?: { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
   /** Extra items for a server's menu and inspector. */
   readonly serverActions?: (run: Run, server: ServerFrame) => readonly ServerAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
@@ -29,11 +29,11 @@ export interface Feature {
 }
 
 /** The places where features can render, each with the props that it passes. `object` means no props. */
-export interface SlotProps {
+export interface FeatureSlotProps {
   /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
   comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
   /** Replaces the workspace in present mode. `endAction` is offered after the tour's last step. */
-  presentationView: { onward: { readonly label: string; readonly go: () => void } | null }
+  presentationView: { endAction: { readonly label: string; readonly go: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */
   remoteControl: object
   /** Icon buttons in the header of a lesson and the footer of present mode. */
@@ -72,17 +72,17 @@ export interface ServerAction {
   /** The key that applies the action to the selected server. */
   readonly hotkey?: string | undefined
   /** Why the action is disabled, or `null` if it is enabled. */
-  readonly whyNot: string | null
+  readonly disabledReason: string | null
   /** The handler, or the items of a submenu. */
-  readonly does: (() => void) | readonly ServerActionChoice[]
+  readonly onSelect: (() => void) | readonly ServerActionChoice[]
 }
 
 /** An item in the submenu of a server action. */
 export interface ServerActionChoice {
   readonly label: string
   /** Whether the item is checked, or `null` if it has no checked state. */
-  readonly holds: boolean | null
-  readonly does: () => void
+  readonly checked: boolean | null
+  readonly onSelect: () => void
 }
 
 let features: readonly Feature[] = []
@@ -96,14 +96,16 @@ export function registerFeatures(all: readonly Feature[]): void {
 export const registeredFeatures = (): readonly Feature[] => features
 
 /** Whether any feature fills a slot. Use it to hide controls that would open an empty view. */
-export const isSlotFilled = (name: keyof SlotProps): boolean =>
+export const isSlotFilled = (name: keyof FeatureSlotProps): boolean =>
   features.some(({ slots }) => slots?.[name] !== undefined)
 
 /** Renders every component registered for the slot `name` with the given props, without a wrapper element. */
-export function Slot<Name extends keyof SlotProps>(props: { name: Name } & Attributes & SlotProps[Name]) {
+export function FeatureSlot<Name extends keyof FeatureSlotProps>(
+  props: { name: Name } & Attributes & FeatureSlotProps[Name],
+) {
   const children = features.map(({ slots }) => {
-    const component: ComponentType<SlotProps[Name]> | undefined = slots?.[props.name]
-    return component && createElement<SlotProps[Name]>(component, props)
+    const component: ComponentType<FeatureSlotProps[Name]> | undefined = slots?.[props.name]
+    return component && createElement<FeatureSlotProps[Name]>(component, props)
   })
   return createElement(Fragment, null, ...children)
 }

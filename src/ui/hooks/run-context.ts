@@ -25,6 +25,6 @@ export function useRunState<T>(selector: Select<T>): T {
 }
 
 /** Like `useRunState`, but delivers new frames at most ten times per second. Use it for text and tables. */
-export function useCalm<T>(selector: Select<T>): T {
+export function useThrottledRunState<T>(selector: Select<T>): T {
   return useStore(getThrottledRunStores(useRun()).throttled, selector)
 }

@@ -14,22 +14,22 @@ export function useTour<T>(selector: (tour: Tour) => T): T {
 }
 
 /** Whether the playhead is at the tour's current step rather than elsewhere in the run. */
-export function useIsAtStop(): boolean {
+export function useIsAtTourStep(): boolean {
   const run = useRun()
-  const tour = useTour((now) => now)
+  const tour = useTour((state) => state)
   return useRunState(() => isAtTourStep(run, tour))
 }
 
 /** Whether the tour is suspended because the user has edited its scenario. */
-export function useIsAway(): boolean {
+export function useIsTourSuspended(): boolean {
   const run = useRun()
-  const tour = useTour((now) => now)
+  const tour = useTour((state) => state)
   return useRunState(() => isTourSuspended(run, tour))
 }
 
 /** Returns the 0-based index of the tour step that the playhead has reached, or -1 before the first. */
-export function usePlace(): number {
+export function useTourStepIndex(): number {
   const run = useRun()
-  const tour = useTour((now) => now)
+  const tour = useTour((state) => state)
   return useRunState(() => getCurrentTourIndex(run, tour))
 }

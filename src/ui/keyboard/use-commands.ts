@@ -3,7 +3,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { CommandScope } from '../../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
 import { type DialogId, isScreenBlank, uiStore } from '../../services/ui-state/page.ts'
-import { isFocusClicked } from '../components/focus.ts'
+import { wasFocusedByPointer } from '../components/focus.ts'
 import { activateCommandScope, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
 
@@ -15,7 +15,7 @@ interface Options extends CommandScope {
 }
 
 /** Turns on keyboard shortcuts and applies the view's bindings. Only a page's top-level view calls this. */
-export function useCommands({ target, focusOwnsKey, ...scope }: Options = {}): void {
+export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options = {}): void {
   const contextRun = useRun()
   const run = target ?? contextRun
   // Layout effects, so that keys work from the first paint.
@@ -31,7 +31,7 @@ export function useCommands({ target, focusOwnsKey, ...scope }: Options = {}): v
     }
     // As in a media player, a clicked button leaves Space and Enter to the page. One reached by Tab keeps them.
     const onKeyAfterClick = (event: KeyboardEvent) => {
-      if (!pressesButton(event) || !isFocusClicked() || isModalOpen() || isScreenBlank()) return
+      if (!isButtonActivationKey(event) || !wasFocusedByPointer() || isModalOpen() || isScreenBlank()) return
       event.stopPropagation()
       dispatch(event)
     }
@@ -49,19 +49,19 @@ const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'find', 'stop
 const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
 
 /** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */
-export const isKeyWithin = ({ target }: KeyboardEvent, selector: string): boolean =>
+export const isKeyEventWithin = ({ target }: KeyboardEvent, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null
 
 /** Whether the key activates the focused button or link. */
-export const pressesButton = (event: KeyboardEvent): boolean =>
-  (event.key === ' ' || event.key === 'Enter') && isKeyWithin(event, 'button, a, summary, [role=button]')
+export const isButtonActivationKey = (event: KeyboardEvent): boolean =>
+  (event.key === ' ' || event.key === 'Enter') && isKeyEventWithin(event, 'button, a, summary, [role=button]')
 
 const TEXT_FIELDS =
   'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable]'
 const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid], [data-own-arrows]'
 
 const controlOwnsKey = (event: KeyboardEvent): boolean =>
-  isKeyWithin(event, TEXT_FIELDS) ||
-  pressesButton(event) ||
-  (event.key === ' ' && isKeyWithin(event, '[type=radio], [type=checkbox]')) ||
-  (/^(Arrow|Home|End|Page)/.test(event.key) && isKeyWithin(event, ARROW_CONTROLS))
+  isKeyEventWithin(event, TEXT_FIELDS) ||
+  isButtonActivationKey(event) ||
+  (event.key === ' ' && isKeyEventWithin(event, '[type=radio], [type=checkbox]')) ||
+  (/^(Arrow|Home|End|Page)/.test(event.key) && isKeyEventWithin(event, ARROW_CONTROLS))

@@ -4,7 +4,7 @@ import { toggleBlankScreen } from '../../services/ui-state/page.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 /** Blacks out the screen and pauses playback until the next key press or click. */
-export function Blank() {
+export function BlankScreen() {
   const run = useRun()
   useEffect(() => {
     const { playing } = run.state.getState()

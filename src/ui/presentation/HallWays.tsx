@@ -5,27 +5,27 @@ import { useRunState } from '../hooks/run-context.ts'
 
 interface Props {
   /** The label of the forward button. Defaults to "Next". */
-  readonly wayOn?: string
+  readonly nextLabel?: string
   /** Extra buttons, placed before the exit button. */
   readonly children?: ReactNode
 }
 
 /** The presenter's buttons in present mode: back, play or pause, next and exit. */
-export function HallWays({ wayOn = 'Next', children }: Props) {
+export function PresentationControls({ nextLabel = 'Next', children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
     <div className="hall-ways">
-      <CommandButton command="presentation.back" look="quiet" label="Back">
+      <CommandButton command="presentation.back" variant="quiet" label="Back">
         <ChevronLeft aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="time.play" hideShortcut look="quiet" label={playing ? 'Pause' : 'Play'}>
+      <CommandButton command="time.play" hideShortcut variant="quiet" label={playing ? 'Pause' : 'Play'}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
       </CommandButton>
-      <CommandButton command="presentation.next" look="quiet" label={wayOn}>
+      <CommandButton command="presentation.next" variant="quiet" label={nextLabel}>
         <ChevronRight aria-hidden="true" />
       </CommandButton>
       {children}
-      <CommandButton command="presentation.toggle" look="quiet" label="Leave present mode">
+      <CommandButton command="presentation.toggle" variant="quiet" label="Leave present mode">
         <X aria-hidden="true" />
       </CommandButton>
     </div>

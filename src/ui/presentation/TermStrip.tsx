@@ -5,20 +5,20 @@ import type { Tour } from '../../services/tour/tour.ts'
 import { ServerStatusIndex } from '../cluster/timeline/condition-index.ts'
 import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'
 import { termColor } from '../components/format.ts'
-import { useCalm, useRun } from '../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 
 /** The strip's initial duration for a run without a tour. */
-const USUAL = 300_000
+const DEFAULT_DURATION_MICROS = 300_000
 
 /** The compact seek bar of present mode. Shows each term up to the playhead as a colored segment. */
-export function TermStrip() {
+export function TermSeekBar() {
   const run = useRun()
   const strip = useRef<HTMLDivElement>(null)
-  const reigns = useReigns()
-  const planned = useTour(lastMoment)
-  const now = useCalm(({ frame }) => frame?.time ?? 0)
-  const until = untilOf(planned || USUAL, now)
+  const terms = useLeaderTerms()
+  const planned = useTour(lastStepTime)
+  const now = useThrottledRunState(({ frame }) => frame?.time ?? 0)
+  const until = growDuration(planned || DEFAULT_DURATION_MICROS, now)
   useEffect(
     () =>
       run.player.onTick((now) => {
@@ -30,7 +30,7 @@ export function TermStrip() {
       }),
     [run, until],
   )
-  const pull = ({ clientX, buttons, currentTarget }: React.PointerEvent<HTMLElement>) => {
+  const seekToPointer = ({ clientX, buttons, currentTarget }: React.PointerEvent<HTMLElement>) => {
     if (buttons !== 1) return
     const { left, width } = currentTarget.getBoundingClientRect()
     seekToTime(run, Math.max(0, Math.min(1, (clientX - left) / width)) * until)
@@ -44,17 +44,17 @@ export function TermStrip() {
       aria-label="Simulated time"
       aria-valuemin={0}
       aria-valuenow={0}
-      onPointerDown={pull}
-      onPointerMove={pull}
-      onKeyDown={(event) => step(run, event)}
+      onPointerDown={seekToPointer}
+      onPointerMove={seekToPointer}
+      onKeyDown={(event) => handleArrowKey(run, event)}
     >
       <div className="hall-terms">
-        {reigns.map(({ at, term }, i) => (
+        {terms.map(({ at, term }, i) => (
           <i
             key={at}
             style={{
               left: `${(100 * at) / until}%`,
-              width: `${(100 * ((reigns[i + 1]?.at ?? 2 * until) - at)) / until}%`,
+              width: `${(100 * ((terms[i + 1]?.at ?? 2 * until) - at)) / until}%`,
               background: termColor(term),
             }}
           />
@@ -66,24 +66,24 @@ export function TermStrip() {
 }
 
 /** Returns the time of the tour's latest step in µs, or 0 if there is no tour. */
-const lastMoment = ({ entries }: Tour): number => Math.max(0, ...entries.map(({ step }) => step.at))
+const lastStepTime = ({ entries }: Tour): number => Math.max(0, ...entries.map(({ step }) => step.at))
 
 /** Grows the duration by factors of 1.5 until it includes `now`, so that the strip rarely rescales. */
-function untilOf(planned: number, now: number): number {
+function growDuration(planned: number, now: number): number {
   let until = planned
   while (until < now) until *= 1.5
   return until
 }
 
-function useReigns() {
+function useLeaderTerms() {
   const run = useRun()
   const index = useMemo(() => (run === null ? null : new ServerStatusIndex()), [run])
-  useCalm(() => run.records.version)
+  useThrottledRunState(() => run.records.version)
   index?.update(run.records.conditions)
   return [...(index?.termStarts ?? [])]
 }
 
-function step(run: Run, event: React.KeyboardEvent): void {
+function handleArrowKey(run: Run, event: React.KeyboardEvent): void {
   const by = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key]
   if (by === undefined) return
   event.preventDefault()

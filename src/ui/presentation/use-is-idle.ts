@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 
-const RESTS_MS = 3000
+const IDLE_TIMEOUT_MS = 3000
 
 /** Whether the pointer has been inactive for three seconds. Present mode then hides its controls. */
-export function useIsIdle(): boolean {
+export function useIsPointerIdle(): boolean {
   const [isIdle, setIdle] = useState(false)
   useEffect(() => {
-    let timer = setTimeout(() => setIdle(true), RESTS_MS)
+    let timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
     const wake = () => {
       clearTimeout(timer)
       setIdle(false)
-      timer = setTimeout(() => setIdle(true), RESTS_MS)
+      timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
     }
     for (const kind of ['pointermove', 'pointerdown']) addEventListener(kind, wake)
     return () => {

@@ -2,30 +2,30 @@ import { Check, X } from 'lucide-react'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/stops.ts'
 import { chooseTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
-import { serverName } from '../components/format.ts'
+import { formatServerName } from '../components/format.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
-import { Marked } from './Marked.tsx'
+import { TourMarkupText } from './Marked.tsx'
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
-export function Ask({ question }: { question: TourQuestion }) {
+export function QuestionForm({ question }: { question: TourQuestion }) {
   const isAnswered = useTour((tour) => tour.isAnswered)
-  const isTried = question.kind === 'winners' && isAnswered
+  const showsElectionResults = question.kind === 'winners' && isAnswered
   return (
     <div className="ask">
-      {!isTried && <h2>{question.text}</h2>}
-      {question.kind === 'choice' && <Options question={question} />}
-      {question.kind === 'servers' && !isAnswered && <Servers isOne={question.right.length === 1} />}
-      {question.kind === 'winners' && !isAnswered && <Servers isOne={false} />}
+      {!showsElectionResults && <h2>{question.text}</h2>}
+      {question.kind === 'choice' && <ChoiceOptions question={question} />}
+      {question.kind === 'servers' && !isAnswered && <ServerOptions isSingle={question.right.length === 1} />}
+      {question.kind === 'winners' && !isAnswered && <ServerOptions isSingle={false} />}
       {question.kind === 'number' && <NumberField isAnswered={isAnswered} />}
-      {isTried && <Candidacies />}
-      {question.kind === 'servers' && isAnswered && <RightServers />}
+      {showsElectionResults && <ElectionResults />}
+      {question.kind === 'servers' && isAnswered && <CorrectServers />}
       {isAnswered && 'reply' in question && question.reply !== '' && <Reply text={question.reply} />}
     </div>
   )
 }
 
-function Options({ question: { options, right } }: { question: TourQuestion & { kind: 'choice' } }) {
+function ChoiceOptions({ question: { options, right } }: { question: TourQuestion & { kind: 'choice' } }) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosen[0] ?? -1)
   const isAnswered = useTour((tour) => tour.isAnswered)
@@ -47,36 +47,36 @@ function Options({ question: { options, right } }: { question: TourQuestion & { 
           </button>
         ))}
       </div>
-      {isAnswered && <Reply text={replyTo(options, chosen, right)} />}
+      {isAnswered && <Reply text={composeReply(options, chosen, right)} />}
     </>
   )
 }
 
 function Reply({ text }: { text: string }) {
   return (
-    <p className="ask-reply" ref={bringIntoView}>
-      <Marked text={text} />
+    <p className="ask-reply" ref={revealReply}>
+      <TourMarkupText text={text} />
     </p>
   )
 }
 
 /** On a small screen, the reply may appear below the visible area. */
-const bringIntoView = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
+const revealReply = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
 
 /** Joins the explanations of the chosen option and the correct one, omitting a duplicate. */
-function replyTo(options: readonly { readonly reply: string }[], chosen: number, right: number | null) {
+function composeReply(options: readonly { readonly reply: string }[], chosen: number, right: number | null) {
   const replies = [chosen, right ?? (chosen === -1 ? 0 : -1)].map((i) => options[i]?.reply ?? '')
   return [...new Set(replies)].join(' ').trim()
 }
 
-function Servers({ isOne }: { isOne: boolean }) {
+function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosen)
   const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
   return (
     <>
       <p className="ask-how">
-        {isOne
+        {isSingle
           ? 'Choose it here or in the picture.'
           : 'Choose here or in the picture. There may be more than one.'}
       </p>
@@ -88,10 +88,10 @@ function Servers({ isOne }: { isOne: boolean }) {
             className="ask-option"
             aria-pressed={chosen.includes(i + 1)}
             disabled={state === 'down'}
-            title={state === 'down' ? `${serverName(i + 1)} is down` : undefined}
+            title={state === 'down' ? `${formatServerName(i + 1)} is down` : undefined}
             onClick={() => chooseTourAnswer(run, i + 1)}
           >
-            {serverName(i + 1)}
+            {formatServerName(i + 1)}
           </button>
         ))}
       </div>
@@ -119,14 +119,14 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
 /**
  * Lists the outcome of each server's simulated election and highlights those that the user predicted wrongly.
  */
-function Candidacies() {
+function ElectionResults() {
   const candidacies = useTour((tour) => tour.candidacies) ?? []
   const chosen = useTour((tour) => tour.chosen)
   return (
     <>
       <h2>{formatWinnersHeading(candidacies)}</h2>
       <p className="ask-how">
-        <Marked text="Each server tried to become leader, in its own copy of this cluster." />
+        <TourMarkupText text="Each server tried to become leader, in its own copy of this cluster." />
       </p>
       <ul className="ask-results">
         {candidacies
@@ -139,7 +139,7 @@ function Candidacies() {
                 <span className={wins ? 'ask-mark good' : 'ask-mark bad'}>
                   {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
                 </span>
-                <b>{serverName(server)}</b>
+                <b>{formatServerName(server)}</b>
                 <span>{describeCandidacy(candidacy)}</span>
               </li>
             )
@@ -149,12 +149,12 @@ function Candidacies() {
   )
 }
 
-function RightServers() {
+function CorrectServers() {
   const right = useTour(getCorrectAnswerServers) ?? []
   return (
     <p className="ask-how">
       <Check aria-hidden="true" />{' '}
-      <b>{right.length === 0 ? 'None of them' : right.map(serverName).join(', ')}</b>
+      <b>{right.length === 0 ? 'None of them' : right.map(formatServerName).join(', ')}</b>
     </p>
   )
 }

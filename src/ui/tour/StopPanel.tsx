@@ -1,11 +1,11 @@
 import { Button } from '../components/Button.tsx'
-import { shortcutHint } from '../extensions/command-table.ts'
+import { getShortcutHint } from '../extensions/command-table.ts'
 import { useTour } from '../hooks/use-tour.ts'
-import { StopWords } from './StopWords.tsx'
-import { type Onward, Ways } from './Ways.tsx'
+import { TourStepContent } from './StopWords.tsx'
+import { type TourEndAction, TourNavigation } from './Ways.tsx'
 
 /** Shows the current step's content above the navigation buttons. */
-export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () => void }) {
+export function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTry: () => void }) {
   const isTravelling = useTour((tour) => tour.isAnimating)
   const isAwaited = useTour((tour) => tour.isSeeking)
   return (
@@ -15,14 +15,14 @@ export function StopPanel({ onward, onTry }: { onward: Onward | null; onTry: () 
         {isAwaited && <p className="stop-awaited">Simulating …</p>}
         {!isAwaited && !isTravelling && (
           <>
-            <StopWords />
-            <Button look="quiet" className="stop-try" aria-live="off" onClick={onTry}>
+            <TourStepContent />
+            <Button variant="quiet" className="stop-try" aria-live="off" onClick={onTry}>
               Try it yourself
             </Button>
           </>
         )}
       </div>
-      <Ways onward={onward} hotkey={shortcutHint('tour.next')} />
+      <TourNavigation endAction={endAction} hotkey={getShortcutHint('tour.next')} />
     </section>
   )
 }

@@ -1,23 +1,23 @@
 import { useTour } from '../hooks/use-tour.ts'
-import { Ask } from './Ask.tsx'
-import { Marked } from './Marked.tsx'
+import { QuestionForm } from './Ask.tsx'
+import { TourMarkupText } from './Marked.tsx'
 
 /** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
-export function StopWords() {
-  const stop = useTour((tour) => tour.entries[tour.index]?.step)
+export function TourStepContent() {
+  const step = useTour((tour) => tour.entries[tour.index]?.step)
   const isAnswered = useTour((tour) => tour.isAnswered)
-  if (stop === undefined) return null
-  const { text, question } = stop
+  if (step === undefined) return null
+  const { text, question } = step
   // The election results need the space, so they replace the text.
-  const isTried = question?.kind === 'winners' && isAnswered
+  const showsElectionResults = question?.kind === 'winners' && isAnswered
   return (
     <>
-      {!isTried && (
+      {!showsElectionResults && (
         <p className="stop-text">
-          <Marked text={text} />
+          <TourMarkupText text={text} />
         </p>
       )}
-      {question !== null && <Ask question={question} />}
+      {question !== null && <QuestionForm question={question} />}
     </>
   )
 }

@@ -18,33 +18,33 @@ import { ClusterStage } from '../cluster/stage/Stage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { useFocus } from '../components/focus.ts'
-import { Notice } from '../components/Notice.tsx'
-import { Area } from '../errors/Area.tsx'
-import { restoreFeatureSession, Slot } from '../extensions/registry.ts'
+import { useFocusRecovery } from '../components/focus.ts'
+import { ToastRegion } from '../components/Notice.tsx'
+import { PanelErrorBoundary } from '../errors/Area.tsx'
+import { FeatureSlot, restoreFeatureSession } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
-import { useIsAway, useTour } from '../hooks/use-tour.ts'
-import { isKeyWithin, pressesButton, useCommands } from '../keyboard/use-commands.ts'
-import { OpenDialog } from '../workspace/Dialogs.tsx'
-import { Workspace } from '../workspace/Workspace.tsx'
-import { StopPanel } from './StopPanel.tsx'
-import { useExplore } from './use-explore.ts'
+import { useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
+import { isButtonActivationKey, isKeyEventWithin, useKeyboardCommands } from '../keyboard/use-commands.ts'
+import { ActiveDialog } from '../workspace/Dialogs.tsx'
+import { WorkspaceModeSwitch } from '../workspace/Workspace.tsx'
+import { StepPanel } from './StopPanel.tsx'
+import { useOpenInSimulator } from './use-explore.ts'
 import { useTourRun } from './use-tour-run.ts'
-import type { Onward } from './Ways.tsx'
+import type { TourEndAction } from './Ways.tsx'
 import './lesson.css'
 
 interface Props {
   /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */
-  readonly acts: readonly TourPartWithScenes[]
+  readonly parts: readonly TourPartWithScenes[]
   /** The step to start at. This and the step passed to `onStepChange` are 1-based. */
-  readonly stop: number
-  readonly onStop: (stop: number, isLast: boolean) => void
+  readonly initialStep: number
+  readonly onStepChange: (step: number, isLast: boolean) => void
   /** The label and URL fragment of the header's back button. */
-  readonly home: { readonly label: string; readonly address: string }
-  readonly onward: Onward | null
+  readonly home: { readonly label: string; readonly fragment: string }
+  readonly endAction: TourEndAction | null
 }
 
-interface OpenProps extends Props {
+interface ActiveTourProps extends Props {
   readonly onExplore: (scenario: Scenario) => void
 }
 
@@ -53,18 +53,18 @@ interface OpenProps extends Props {
  * scenario is unaffected.
  */
 export function TourPage(props: Props) {
-  const run = useTourRun(props.acts, props.stop)
-  const explore = useExplore()
+  const run = useTourRun(props.parts, props.initialStep)
+  const explore = useOpenInSimulator()
   if (run === null) return <div className="lesson" aria-busy="true" />
   return (
     <RunContext value={run}>
-      <Open {...props} onExplore={explore} />
+      <ActiveTour {...props} onExplore={explore} />
     </RunContext>
   )
 }
 
-function Open(props: OpenProps) {
-  const { onStop, onward } = props
+function ActiveTour(props: ActiveTourProps) {
+  const { onStepChange, endAction } = props
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
   useEffect(() => {
@@ -73,14 +73,14 @@ function Open(props: OpenProps) {
     restoreFeatureSession()
     return () => endComparison()
   }, [])
-  useFocus()
+  useFocusRecovery()
   useEffect(() => {
-    if (index >= 0) onStop(index + 1, index === count - 1)
-  }, [onStop, index, count])
+    if (index >= 0) onStepChange(index + 1, index === count - 1)
+  }, [onStepChange, index, count])
   return (
-    <Workspace onward={onward} onExplore={props.onExplore}>
-      <Desk {...props} />
-    </Workspace>
+    <WorkspaceModeSwitch endAction={endAction} onExplore={props.onExplore}>
+      <TourLayout {...props} />
+    </WorkspaceModeSwitch>
   )
 }
 
@@ -91,46 +91,46 @@ const LESSON_COMMANDS = {
     { id: 'tour.back', run: (run) => stepTour(run, -1) },
     { id: 'tour.goToStop', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
   ],
-  focusOwnsKey: (event) => pressesButton(event) || isKeyWithin(event, 'input, [role=slider]'),
-} satisfies Parameters<typeof useCommands>[0]
+  focusOwnsKey: (event) => isButtonActivationKey(event) || isKeyEventWithin(event, 'input, [role=slider]'),
+} satisfies Parameters<typeof useKeyboardCommands>[0]
 
-function Desk({ home, onward, onExplore }: OpenProps) {
+function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
-  const shows = useTour((tour) => tour.entries[tour.index]?.step.shows ?? NOTHING)
+  const shows = useTour((tour) => tour.entries[tour.index]?.step.shows ?? NO_VIEWS)
   const run = useRun()
-  useCommands(LESSON_COMMANDS)
+  useKeyboardCommands(LESSON_COMMANDS)
   // Discard any edits that were made in present mode.
-  const isAway = useIsAway()
+  const isSuspended = useIsTourSuspended()
   useEffect(() => {
-    if (isAway) void returnToTourStep(run)
-  }, [run, isAway])
-  const takeOver = () => onExplore({ ...getCurrentScenario(run), stops: [] })
+    if (isSuspended) void returnToTourStep(run)
+  }, [run, isSuspended])
+  const openInSimulator = () => onExplore({ ...getCurrentScenario(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
       <header className="lesson-head">
-        <Button look="quiet" label={home.label} onClick={() => navigate(home.address)}>
+        <Button variant="quiet" label={home.label} onClick={() => navigate(home.fragment)}>
           <ChevronLeft aria-hidden="true" />
         </Button>
         <h1>{title}</h1>
-        <Notice />
+        <ToastRegion />
         <span className="lesson-count">
           {index + 1} / {count}
         </span>
-        <Slot name="tourToolbar" />
-        <CommandButton command="dialog.picture" look="quiet" className="lesson-picture" iconOnly>
+        <FeatureSlot name="tourToolbar" />
+        <CommandButton command="dialog.picture" variant="quiet" className="lesson-picture" iconOnly>
           <Image aria-hidden="true" />
         </CommandButton>
         <Button
-          look="quiet"
+          variant="quiet"
           className="lesson-print"
           label="Print as a hand-out"
           onClick={() => navigate(handoutUrlFragment(currentFragment()))}
         >
           <Printer aria-hidden="true" />
         </Button>
-        <Button look="quiet" onClick={takeOver}>
+        <Button variant="quiet" onClick={openInSimulator}>
           Try it yourself
         </Button>
         <CommandButton command="presentation.toggle">Present</CommandButton>
@@ -142,24 +142,24 @@ function Desk({ home, onward, onExplore }: OpenProps) {
         <div className="lesson-side">
           {shows.includes('logs') && (
             <div className="lesson-logs">
-              <Area name="The log view">
+              <PanelErrorBoundary name="The log view">
                 <LogMatrix plain />
-              </Area>
+              </PanelErrorBoundary>
             </div>
           )}
-          <StopPanel onward={onward} onTry={takeOver} />
+          <StepPanel endAction={endAction} onTry={openInSimulator} />
         </div>
       </main>
       {shows.includes('timeline') && (
         <footer className="lesson-time">
-          <Area name="The timeline">
+          <PanelErrorBoundary name="The timeline">
             <Timeline />
-          </Area>
+          </PanelErrorBoundary>
         </footer>
       )}
-      <OpenDialog />
+      <ActiveDialog />
     </div>
   )
 }
 
-const NOTHING: readonly string[] = []
+const NO_VIEWS: readonly string[] = []

@@ -3,29 +3,35 @@ import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import { jumpToTourStep, stepTour, type Tour } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
-import { useIsAtStop, usePlace, useTour } from '../hooks/use-tour.ts'
+import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts'
 import './stop.css'
 
 /** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
-export interface Onward {
+export interface TourEndAction {
   readonly label: string
   readonly go: () => void
 }
 
 /** A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next. */
-export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: string | undefined }) {
+export function TourNavigation({
+  endAction,
+  hotkey,
+}: {
+  endAction: TourEndAction | null
+  hotkey?: string | undefined
+}) {
   const run = useRun()
-  const place = usePlace()
-  const isAtStop = useIsAtStop()
+  const stepIndex = useTourStepIndex()
+  const isAtStep = useIsAtTourStep()
   const count = useTour((tour) => tour.entries.length)
   const isTravelling = useTour((tour) => tour.isAnimating)
-  const way = useWayOn()
-  const isOver = place === count - 1 && !isTravelling && way === 'Next'
+  const nextLabel = useNextButtonLabel()
+  const isOver = stepIndex === count - 1 && !isTravelling && nextLabel === 'Next'
   return (
     <div className="stop-ways">
       <Button
-        look="quiet"
-        disabled={place < 0 || (place === 0 && isAtStop)}
+        variant="quiet"
+        disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
         onClick={() => stepTour(run, -1)}
       >
         <ChevronLeft aria-hidden="true" /> Back
@@ -36,8 +42,8 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
             <button
               type="button"
               aria-label={`Stop ${i + 1}`}
-              aria-current={i === place ? 'step' : undefined}
-              data-past={i < place ? '' : undefined}
+              aria-current={i === stepIndex ? 'step' : undefined}
+              data-past={i < stepIndex ? '' : undefined}
               onClick={() => void jumpToTourStep(run, i)}
             />
           </li>
@@ -45,14 +51,14 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
       </ol>
       {isOver ? (
         // Show "The end" only while the playhead is actually at the last step.
-        (isAtStop || onward !== null) && (
-          <Button look="primary" disabled={onward === null} onClick={onward?.go}>
-            {onward?.label ?? 'The end'}
+        (isAtStep || endAction !== null) && (
+          <Button variant="primary" disabled={endAction === null} onClick={endAction?.go}>
+            {endAction?.label ?? 'The end'}
           </Button>
         )
       ) : (
-        <Button look="primary" onClick={() => revealAnswerOrAdvanceTour(run)} hotkey={hotkey}>
-          {way}
+        <Button variant="primary" onClick={() => revealAnswerOrAdvanceTour(run)} hotkey={hotkey}>
+          {nextLabel}
         </Button>
       )}
     </div>
@@ -60,15 +66,15 @@ export function Ways({ onward, hotkey }: { onward: Onward | null; hotkey?: strin
 }
 
 /** Returns the current label of the tour's forward button, such as "Next", "Show me" or "Skip ahead". */
-export function useWayOn(): string {
-  const isAtStop = useIsAtStop()
-  return useTour((tour) => wayOn(tour, isAtStop))
+export function useNextButtonLabel(): string {
+  const isAtStep = useIsAtTourStep()
+  return useTour((tour) => getNextLabel(tour, isAtStep))
 }
 
-function wayOn({ entries, index, isAnimating, isAnswered, chosen }: Tour, isAtStop: boolean): string {
+function getNextLabel({ entries, index, isAnimating, isAnswered, chosen }: Tour, isAtStep: boolean): string {
   const question = entries[index]?.step.question ?? null
   if (isAnimating) return 'Skip ahead'
-  if (!isAtStop || question === null) return 'Next'
+  if (!isAtStep || question === null) return 'Next'
   if (question.kind === 'do') return question.button
   if (isAnswered) return 'Next'
   return chosen.length === 0 && question.kind !== 'what if' ? 'Show me' : 'Try it'

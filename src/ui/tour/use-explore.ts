@@ -5,17 +5,17 @@ import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 /** The fragment of the page that the user left to explore a scenario, or null if there is none to return to. */
-export const excursion = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
+export const returnPageStore = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
 
 /**
  * Returns a function that opens a scenario in the main simulator and remembers the current page for the
  * return button.
  */
-export function useExplore(): (scenario: Scenario) => void {
-  const own = useRun()
+export function useOpenInSimulator(): (scenario: Scenario) => void {
+  const mainRun = useRun()
   return (scenario) => {
-    excursion.setState({ from: currentFragment() })
+    returnPageStore.setState({ from: currentFragment() })
     navigate('#/')
-    void openScenario(own, scenario)
+    void openScenario(mainRun, scenario)
   }
 }

@@ -4,23 +4,23 @@ import { pausePlayback } from '../../services/actions/navigate.ts'
 import { startTour, type TourPartWithScenes } from '../../services/tour/tour.ts'
 
 /** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
-export function useTourRun(acts: readonly TourPartWithScenes[], stop: number): Run | null {
+export function useTourRun(parts: readonly TourPartWithScenes[], step: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the tour.
-  const [first] = useState(stop)
+  const [initialStep] = useState(step)
   useEffect(() => {
-    const scene = acts.flatMap(({ scenes }) => scenes)[0]
+    const scene = parts.flatMap(({ scenes }) => scenes)[0]
     if (scene === undefined) return
-    const made = new Run(scene)
-    pausePlayback(made)
-    made.player.start()
-    made.start()
-    void startTour(made, acts, first - 1)
-    setRun(made)
+    const tourRun = new Run(scene)
+    pausePlayback(tourRun)
+    tourRun.player.start()
+    tourRun.start()
+    void startTour(tourRun, parts, initialStep - 1)
+    setRun(tourRun)
     return () => {
       setRun(null)
-      made.close()
+      tourRun.close()
     }
-  }, [acts, first])
+  }, [parts, initialStep])
   return run
 }

@@ -8,12 +8,12 @@ import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
 import { LogMatrix } from '../cluster/logs/Logs.tsx'
 import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
 import { UpcomingEventsPanel } from '../cluster/upcoming/WhatComesNext.tsx'
-import { serverName } from '../components/format.ts'
-import { type Tab, Tabs } from '../components/Tabs.tsx'
-import { Area } from '../errors/Area.tsx'
-import { Part } from '../errors/Part.tsx'
+import { formatServerName } from '../components/format.ts'
+import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
+import { PanelErrorBoundary } from '../errors/Area.tsx'
+import { ToastErrorBoundary } from '../errors/Part.tsx'
 import { type PanelDefinition, registeredFeatures } from '../extensions/registry.ts'
-import { useCalm } from '../hooks/run-context.ts'
+import { useThrottledRunState } from '../hooks/run-context.ts'
 import '../cluster/panels/panels.css'
 
 /** The side panel tab that lists past events. */
@@ -28,9 +28,9 @@ export const EVENTS_PANEL: PanelDefinition = {
 export const SAFETY_PANEL: PanelDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
 
 /** Tabs in display order. The first is the default. */
-export type PanelList = readonly [PanelDefinition, ...PanelDefinition[]]
+export type SidePanelTabs = readonly [PanelDefinition, ...PanelDefinition[]]
 
-const simulationPanels = (): PanelList => [
+const simulationPanels = (): SidePanelTabs => [
   EVENTS_PANEL,
   { id: 'next', label: 'What comes next', short: 'Next', Body: UpcomingEventsPanel },
   ...registeredFeatures().flatMap(({ panels }) => panels ?? []),
@@ -41,41 +41,43 @@ const simulationPanels = (): PanelList => [
 ]
 
 /** The column beside the stage: the logs above tabbed `panels`, which default to those of a simulation. */
-export const Aside = ({ panels = simulationPanels() }: { panels?: PanelList }) => (
+export const SidePanel = ({ panels = simulationPanels() }: { panels?: SidePanelTabs }) => (
   <aside className="app-side" aria-label="Logs and details">
-    <Area name="The log view">
+    <PanelErrorBoundary name="The log view">
       <LogMatrix />
-    </Area>
-    <Area name="The panel">
+    </PanelErrorBoundary>
+    <PanelErrorBoundary name="The panel">
       <Panels panels={panels} />
-    </Area>
+    </PanelErrorBoundary>
   </aside>
 )
 
-function Panels({ panels }: { panels: PanelList }) {
-  const wanted = useUiState((state) => state.panel)
-  const selected = useCalm((state) => (state.selection?.kind === 'server' ? state.selection.server : null))
-  const hasBegun = useCalm(({ frame }) => frame !== null && frame.events > 0)
-  const alarm = useCalm(({ frame }) => frame && alarmAt(frame))
-  const tabs = panels.map((panel): Tab<SidePanelId> => {
+function Panels({ panels }: { panels: SidePanelTabs }) {
+  const requested = useUiState((state) => state.panel)
+  const selected = useThrottledRunState((state) =>
+    state.selection?.kind === 'server' ? state.selection.server : null,
+  )
+  const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
+  const alarm = useThrottledRunState(({ frame }) => frame && getSafetyWarning(frame))
+  const tabs = panels.map((panel): TabDefinition<SidePanelId> => {
     if (panel.id === 'server' && selected !== null)
-      return { ...panel, label: `Server ${serverName(selected)}`, short: serverName(selected) }
+      return { ...panel, label: `Server ${formatServerName(selected)}`, short: formatServerName(selected) }
     return panel.id === 'safety' ? { ...panel, alarm: alarm ?? undefined } : panel
   })
-  const { id: open, Body } = panels.find(({ id }) => id === wanted) ?? panels[0]
+  const { id: open, Body } = panels.find(({ id }) => id === requested) ?? panels[0]
   return (
     <section className="panels" aria-label="Details">
       <Tabs name="Panels" tabs={tabs} open={open} onOpen={openPanel}>
-        <Part>
+        <ToastErrorBoundary>
           <Body />
-        </Part>
+        </ToastErrorBoundary>
       </Tabs>
       {hasBegun && <ScreenReaderAnnouncer />}
     </section>
   )
 }
 
-function alarmAt({ end, safety, events }: Frame): string | null {
+function getSafetyWarning({ end, safety, events }: Frame): string | null {
   if (end !== null) return 'The run ends here'
   return safety.stops.includes(events - 1) ? 'A promise is broken here' : null
 }

@@ -1,19 +1,19 @@
 import { useContext } from 'react'
 import { closeDialog, useUiState } from '../../services/ui-state/page.ts'
-import { DropZone } from '../components/DropZone.tsx'
-import { Part } from '../errors/Part.tsx'
+import { FileDropZone } from '../components/DropZone.tsx'
+import { ToastErrorBoundary } from '../errors/Part.tsx'
 import { registeredFeatures } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
 /** Renders the active dialog and the page-wide drop zone that opens files. */
-export function Dialogs() {
+export function WorkspaceOverlays() {
   const run = useRun()
   const openFile = useContext(FileOpenerContext)
   return (
     <>
-      <OpenDialog />
-      <DropZone text="Drop the file to open it" onFile={(file) => void openFile?.(run, file)} />
+      <ActiveDialog />
+      <FileDropZone text="Drop the file to open it" onFile={(file) => void openFile?.(run, file)} />
     </>
   )
 }
@@ -22,12 +22,12 @@ export function Dialogs() {
  * Renders the component that a feature registered for the open dialog, if any. Closes the dialog if it
  * throws.
  */
-export function OpenDialog() {
+export function ActiveDialog() {
   const dialog = useUiState((state) => state.dialog)
-  const Shown = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
+  const Component = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
   return (
-    <Part key={dialog} onMissing={closeDialog}>
-      {Shown && <Shown />}
-    </Part>
+    <ToastErrorBoundary key={dialog} onError={closeDialog}>
+      {Component && <Component />}
+    </ToastErrorBoundary>
   )
 }

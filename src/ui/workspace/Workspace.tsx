@@ -6,13 +6,13 @@ import {
   stopPresenting,
   useUiState,
 } from '../../services/ui-state/page.ts'
-import { Part } from '../errors/Part.tsx'
-import { isSlotFilled, Slot, type SlotProps } from '../extensions/registry.ts'
+import { ToastErrorBoundary } from '../errors/Part.tsx'
+import { FeatureSlot, type FeatureSlotProps, isSlotFilled } from '../extensions/registry.ts'
 
-type Props = SlotProps['presentationView'] & Pick<SlotProps['comparisonView'], 'onExplore'>
+type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>
 
 /** Shows the view that a feature registered for the current mode, or `children` in normal mode. */
-export function Workspace({ onward, onExplore, children }: PropsWithChildren<Props>) {
+export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
   const presenting = useUiState(isPresenting)
   useEffect(() => {
@@ -21,14 +21,14 @@ export function Workspace({ onward, onExplore, children }: PropsWithChildren<Pro
   }, [comparison])
   if (comparison !== null)
     return (
-      <Part key="comparison" onMissing={endComparison}>
-        <Slot name="comparisonView" whatIf={comparison} onExplore={onExplore} />
-      </Part>
+      <ToastErrorBoundary key="comparison" onError={endComparison}>
+        <FeatureSlot name="comparisonView" whatIf={comparison} onExplore={onExplore} />
+      </ToastErrorBoundary>
     )
   if (!presenting) return children
   return (
-    <Part key="presentation" onMissing={stopPresenting}>
-      <Slot name="presentationView" onward={onward} />
-    </Part>
+    <ToastErrorBoundary key="presentation" onError={stopPresenting}>
+      <FeatureSlot name="presentationView" endAction={endAction} />
+    </ToastErrorBoundary>
   )
 }

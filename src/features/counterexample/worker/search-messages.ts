@@ -3,7 +3,7 @@ import type { CounterexampleScenario } from '../../../content/counterexample/cou
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** A message from the page to a counterexample search worker. */
-export type SearchJob =
+export type SearchWorkerRequest =
   | {
       readonly kind: 'search'
       readonly settings: Settings
@@ -27,7 +27,7 @@ export type SearchJob =
   | { readonly kind: 'enough' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
-export type SearchReport =
+export type SearchWorkerReport =
   /** The search has started. `looksFor` lists the targeted kinds of violation, or is `null` for all of them. */
   | { readonly kind: 'begun'; readonly looksFor: readonly SearchFindingKind[] | null }
   | { readonly kind: 'tried'; readonly scenarios: number; readonly events: number }

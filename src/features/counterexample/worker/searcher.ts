@@ -1,21 +1,21 @@
 // Entry point of a counterexample search worker. Each search starts its own pool of them.
 
-import type { SearchJob, SearchReport } from './search-messages.ts'
-import { Searching } from './searching.ts'
+import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
+import { CounterexampleSearcher } from './searching.ts'
 
-const searching = new Searching((report: SearchReport) => self.postMessage(report))
+const searcher = new CounterexampleSearcher((report: SearchWorkerReport) => self.postMessage(report))
 
 // A MessageChannel yields to the page's messages between slices without the minimum delay of a timer.
-const turn = new MessageChannel()
+const scheduler = new MessageChannel()
 let isWorking = false
-turn.port1.onmessage = () => {
-  isWorking = searching.slice()
-  if (isWorking) turn.port2.postMessage(null)
+scheduler.port1.onmessage = () => {
+  isWorking = searcher.runSlice()
+  if (isWorking) scheduler.port2.postMessage(null)
 }
 
-self.onmessage = ({ data }: MessageEvent<SearchJob>) => {
-  searching.tell(data)
+self.onmessage = ({ data }: MessageEvent<SearchWorkerRequest>) => {
+  searcher.handleRequest(data)
   if (isWorking) return
   isWorking = true
-  turn.port2.postMessage(null)
+  scheduler.port2.postMessage(null)
 }

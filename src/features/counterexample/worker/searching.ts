@@ -10,20 +10,20 @@ import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
 } from '../../../content/counterexample/counterexample-scenario.ts'
-import type { SearchJob, SearchReport } from './search-messages.ts'
+import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
 
-type Task = Extract<SearchJob, { kind: 'search' }>
+type Task = Extract<SearchWorkerRequest, { kind: 'search' }>
 
 /** Wall-clock time to work before yielding to incoming messages. */
-const SLICE = 120
-const STEP = 10
+const SLICE_MS = 120
+const SCENARIOS_PER_CLOCK_CHECK = 10
 
 /**
  * Searches one worker's share of the scenarios and shrinks the counterexample that it finds. Runs in time
  * slices, so that it can receive messages in between.
  */
-export class Searching {
-  private readonly post: (report: SearchReport) => void
+export class CounterexampleSearcher {
+  private readonly post: (report: SearchWorkerReport) => void
   private readonly clock: () => number
   private task: Task | null = null
   private search: CounterexampleSearch | null = null
@@ -31,59 +31,59 @@ export class Searching {
   /** Exclusive upper bound on the scenario indexes to search. */
   private end = Number.POSITIVE_INFINITY
   private shrinking: Generator<Counterexample, Counterexample> | null = null
-  private isOver = false
-  private isEnough = false
+  private isSearchDone = false
+  private shouldStopShrinking = false
 
-  constructor(post: (report: SearchReport) => void, clock: () => number = () => performance.now()) {
+  constructor(post: (report: SearchWorkerReport) => void, clock: () => number = () => performance.now()) {
     this.post = post
     this.clock = clock
   }
 
-  tell(job: SearchJob): void {
-    if (job.kind === 'search') this.begin(job)
+  handleRequest(job: SearchWorkerRequest): void {
+    if (job.kind === 'search') this.startSearch(job)
     else if (job.kind === 'upTo') this.end = job.scenario
-    else if (job.kind === 'enough') this.isEnough = true
+    else if (job.kind === 'enough') this.shouldStopShrinking = true
     else this.beginShrinking()
   }
 
   /** Runs one time slice. Returns false if there is nothing left to do until the next request. */
-  slice(): boolean {
-    if (this.shrinking !== null) return this.shrinkFor(this.shrinking)
-    const { search, task, isOver } = this
-    if (search === null || task === null || isOver) return false
-    this.isOver = !this.searchFor(search, task)
-    return !this.isOver
+  runSlice(): boolean {
+    if (this.shrinking !== null) return this.shrinkSlice(this.shrinking)
+    const { search, task, isSearchDone } = this
+    if (search === null || task === null || isSearchDone) return false
+    this.isSearchDone = !this.searchSlice(search, task)
+    return !this.isSearchDone
   }
 
-  private begin(task: Task): void {
+  private startSearch(task: Task): void {
     const { settings, clocks, seed, first, stride } = task
     this.task = task
     this.breakages = listActiveBugs(settings, clocks)
-    const wanted = this.wantedOf(task)
-    const beyond = this.breakages.flatMap((one) => one.extraFaults)
+    const wanted = this.resolveTargets(task)
+    const beyond = this.breakages.flatMap((rule) => rule.extraFaults)
     this.search = new CounterexampleSearch({ settings, wanted, seed, first, stride, beyond })
     this.post({ kind: 'begun', looksFor: wanted })
   }
 
-  private wantedOf({ wanted }: Task): readonly SearchFindingKind[] | null {
+  private resolveTargets({ wanted }: Task): readonly SearchFindingKind[] | null {
     if (wanted === 'any') return null
     return wanted === 'best' ? expectedViolationKinds(this.breakages) : [wanted]
   }
 
-  private searchFor(search: CounterexampleSearch, { first, stride }: Task): boolean {
-    const deadline = this.clock() + SLICE
-    const left = () => Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarios)
-    do search.step(Math.min(STEP, left()))
-    while (search.progress().found === null && left() > 0 && this.clock() < deadline)
+  private searchSlice(search: CounterexampleSearch, { first, stride }: Task): boolean {
+    const deadline = this.clock() + SLICE_MS
+    const remaining = () => Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarios)
+    do search.step(Math.min(SCENARIOS_PER_CLOCK_CHECK, remaining()))
+    while (search.progress().found === null && remaining() > 0 && this.clock() < deadline)
     const { scenarios, events, found } = search.progress()
     this.post({ kind: 'tried', scenarios, events })
     if (found !== null) {
       const scenario = first + (scenarios - 1) * stride
       this.post({ kind: 'found', scenario, size: found.setup.script.length })
-    } else if (left() === 0) {
+    } else if (remaining() === 0) {
       this.post({ kind: 'done' })
     }
-    return found === null && left() > 0
+    return found === null && remaining() > 0
   }
 
   private beginShrinking(): void {
@@ -92,26 +92,26 @@ export class Searching {
     this.shrinking = shrinkIncrementally(found, { settings: this.task.settings })
   }
 
-  private shrinkFor(steps: Generator<Counterexample, Counterexample>): boolean {
-    const deadline = this.clock() + SLICE
+  private shrinkSlice(steps: Generator<Counterexample, Counterexample>): boolean {
+    const deadline = this.clock() + SLICE_MS
     let step = steps.next()
-    while (step.done !== true && !this.isEnough && this.clock() < deadline) step = steps.next()
+    while (step.done !== true && !this.shouldStopShrinking && this.clock() < deadline) step = steps.next()
     const size = step.value.setup.script.length
     this.post({ kind: 'shrinking', size })
-    if (step.done !== true && !this.isEnough) return true
+    if (step.done !== true && !this.shouldStopShrinking) return true
     this.shrinking = null
     this.search = null
-    void this.tellOf(step.value)
+    void this.reportResult(step.value)
     return false
   }
 
-  private async tellOf(small: Counterexample): Promise<void> {
+  private async reportResult(shrunk: Counterexample): Promise<void> {
     const [only, ...others] = this.breakages
     const found = buildCounterexampleScenario(
-      small,
+      shrunk,
       only === undefined || others.length > 0 ? '' : only.title,
     )
-    const link = await encodeCounterexampleLink(small, found).catch(() => null)
-    this.post({ kind: 'shrunk', found, size: small.setup.script.length, link })
+    const link = await encodeCounterexampleLink(shrunk, found).catch(() => null)
+    this.post({ kind: 'shrunk', found, size: shrunk.setup.script.length, link })
   }
 }

@@ -16,7 +16,7 @@ import {
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { ManualWorkerPort } from '../../../engine/worker/testing/test-port.ts'
-import { GOALS } from './goals.ts'
+import { CHALLENGE_GOALS } from './goals.ts'
 
 /**
  * A solution for each challenge, and a time at which it is solved. Without interventions, S3 leads from 183
@@ -80,18 +80,18 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
   },
 }
 
-test.each(CHALLENGES.map((one) => [one.title, one] as const))(
+test.each(CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
   '%s starts unsolved and can be solved',
-  async (_, one) => {
-    const { script, ms } = SOLUTIONS[one.id] ?? { script: [], ms: 0 }
+  async (_, challenge) => {
+    const { script, ms } = SOLUTIONS[challenge.id] ?? { script: [], ms: 0 }
     const [run, port] = [new Run(), new ManualWorkerPort()]
     run.state.setState({ playing: false })
     run.start(() => port)
     const isSolvedAt = async (time: number) => {
-      void run.open({ ...one.scenario, script, view: { ...one.scenario.view, at: millis(time) } })
+      void run.open({ ...challenge.scenario, script, view: { ...challenge.scenario.view, at: millis(time) } })
       await port.respondToAll()
       const { frame } = run.state.getState()
-      return frame !== null && GOALS[one.id]?.({ frame, facts: run.records.facts, script })
+      return frame !== null && CHALLENGE_GOALS[challenge.id]?.({ frame, facts: run.records.facts, script })
     }
     expect(await isSolvedAt(10)).toBe(false)
     expect(await isSolvedAt(ms)).toBe(true)

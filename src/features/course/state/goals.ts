@@ -10,16 +10,16 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** The run state against which a challenge's goal is checked. */
-interface Situation {
+interface GoalContext {
   readonly frame: Frame
   readonly facts: Run['records']['facts']
   readonly script: readonly { readonly act: object }[]
 }
 
-const HALF_A_SECOND = 500_000
+const HALF_SECOND_MICROS = 500_000
 
 /** Maps each challenge ID to a predicate that is true if the current frame solves it. */
-export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
+export const CHALLENGE_GOALS: Readonly<Record<string, (context: GoalContext) => boolean>> = {
   'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
   'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
   'race-ahead': ({ frame }) =>
@@ -35,16 +35,23 @@ export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
         !script.some(({ act }) => 'server' in act && act.server === fact.server),
     ),
   'stop-all-commits': ({ frame, facts }) =>
-    frame.clients.some(({ open }) => open.some(({ issuedAt }) => frame.time - issuedAt >= HALF_A_SECOND)) &&
+    frame.clients.some(({ open }) =>
+      open.some(({ issuedAt }) => frame.time - issuedAt >= HALF_SECOND_MICROS),
+    ) &&
     runningLeaders(frame.servers).length > 0 &&
-    crashedIn(frame, facts).size === 0 &&
+    findCrashedServers(frame, facts).size === 0 &&
     frame.servers.every(({ state }) => state === 'up'),
   'three-crashes': ({ frame, facts }) => {
     const operations = frame.clients.flatMap(({ done }) => done)
     const answered = operations.filter(({ state }) => state === 'answered').length
-    const isWell =
+    const isHealthy =
       runningLeaders(frame.servers).length === 1 && frame.clients.every(({ open }) => open.length === 0)
-    return crashedIn(frame, facts).size >= 3 && answered >= 3 && answered === operations.length && isWell
+    return (
+      findCrashedServers(frame, facts).size >= 3 &&
+      answered >= 3 &&
+      answered === operations.length &&
+      isHealthy
+    )
   },
   'longer-than-the-leader': ({ frame }) => {
     const leader = currentLeader(frame.servers)
@@ -58,7 +65,7 @@ export const GOALS: Readonly<Record<string, (now: Situation) => boolean>> = {
   'read-the-past': ({ frame }) => frame.safety.broken.includes('Linearizability'),
 }
 
-const crashedIn = ({ events }: Frame, facts: Situation['facts']): ReadonlySet<ServerId> =>
+const findCrashedServers = ({ events }: Frame, facts: GoalContext['facts']): ReadonlySet<ServerId> =>
   new Set(
     facts.flatMap(({ event, fact }) =>
       event < events && fact.kind === 'ServerCrashed' ? [fact.server] : [],
@@ -70,7 +77,8 @@ function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
   return leader.tail.some((term, i) => {
     const index = leader.lastIndex - leader.tail.length + 1 + i
     const isOld = term < leader.currentTerm && !getCommitKnowledge(frame, logIndex(index)).isCommitted
-    const stores = (id: ServerId) => frame.servers.some((one) => one.id === id && termAt(one, index) === term)
+    const stores = (id: ServerId) =>
+      frame.servers.some((server) => server.id === id && termAt(server, index) === term)
     return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
   })
 }

@@ -1,5 +1,5 @@
 /** This script's URL. embed.html is in the same directory. */
-const HERE = new URL(
+const SCRIPT_URL = new URL(
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href,
 )
 
@@ -19,7 +19,7 @@ class RaftScenario extends HTMLElement {
 
   connectedCallback(): void {
     this.style.display ||= 'block'
-    this.show()
+    this.mountFrame()
     addEventListener('message', this.onMessage)
   }
 
@@ -29,31 +29,31 @@ class RaftScenario extends HTMLElement {
     this.frame = null
   }
 
-  attributeChangedCallback(_name: string, before: string | null, now: string | null): void {
-    if (this.frame !== null && before !== now) this.show()
+  attributeChangedCallback(_name: string, oldValue: string | null, newValue: string | null): void {
+    if (this.frame !== null && oldValue !== newValue) this.mountFrame()
   }
 
   play(): void {
-    this.order('play')
+    this.sendCommand('play')
   }
 
   pause(): void {
-    this.order('pause')
+    this.sendCommand('pause')
   }
 
   /** Steps one event forward (1) or backward (-1). */
   step(by: 1 | -1 = 1): void {
-    this.order('step', { by })
+    this.sendCommand('step', { by })
   }
 
   /** Seeks to a simulated time in milliseconds. */
   seek(ms: number): void {
-    this.order('seek', { ms })
+    this.sendCommand('seek', { ms })
   }
 
   /** Loads another scenario from its share URL. */
   load(src: string): void {
-    this.order('load', { src })
+    this.sendCommand('load', { src })
   }
 
   /** Resolves to the current time, playback status and server states. */
@@ -66,13 +66,13 @@ class RaftScenario extends HTMLElement {
         resolve(event.detail)
       }
       this.addEventListener('state', onState)
-      this.order('state', { id })
+      this.sendCommand('state', { id })
     })
   }
 
-  private show(): void {
+  private mountFrame(): void {
     const frame = document.createElement('iframe')
-    frame.src = this.address()
+    frame.src = this.buildFrameUrl()
     frame.loading = 'lazy'
     frame.allow = 'fullscreen'
     frame.title = this.title || 'A Raft cluster'
@@ -85,35 +85,35 @@ class RaftScenario extends HTMLElement {
   }
 
   /** Builds the iframe's URL. Only the fragment of `src` is used, so it cannot point to another site. */
-  private address(): string {
-    const address = new URL('embed.html', HERE)
+  private buildFrameUrl(): string {
+    const url = new URL('embed.html', SCRIPT_URL)
     for (const name of ['theme', 'controls', 'logs', 'autoplay', 'from', 'to']) {
       const value = this.getAttribute(name)
       // An attribute without a value means yes, like `autoplay` on a video.
-      if (value !== null) address.searchParams.set(name, value || 'yes')
+      if (value !== null) url.searchParams.set(name, value || 'yes')
     }
-    address.searchParams.set('host', location.origin)
-    if (this.closest('.reveal') !== null) address.searchParams.set('slide', 'yes')
-    address.hash = /#.*/s.exec(this.getAttribute('src') ?? '')?.[0] ?? ''
-    return address.href
+    url.searchParams.set('host', location.origin)
+    if (this.closest('.reveal') !== null) url.searchParams.set('slide', 'yes')
+    url.hash = /#.*/s.exec(this.getAttribute('src') ?? '')?.[0] ?? ''
+    return url.href
   }
 
-  private order(what: string, about: Readonly<Record<string, unknown>> = {}): void {
-    this.frame?.contentWindow?.postMessage({ ...about, whitewater: what }, HERE.origin)
+  private sendCommand(type: string, payload: Readonly<Record<string, unknown>> = {}): void {
+    this.frame?.contentWindow?.postMessage({ ...payload, whitewater: type }, SCRIPT_URL.origin)
   }
 
   /** reveal.js notifies iframes of slide changes, but not if their slide is already visible when they load. */
-  private tellSlide(): void {
+  private notifyIfSlideVisible(): void {
     if (this.closest(HIDDEN_SLIDE) === null)
-      this.frame?.contentWindow?.postMessage('slide:start', HERE.origin)
+      this.frame?.contentWindow?.postMessage('slide:start', SCRIPT_URL.origin)
   }
 
   /** Dispatches messages from the iframe as DOM events on this element. */
   private readonly onMessage = ({ source, origin, data }: MessageEvent): void => {
-    if (source !== this.frame?.contentWindow || origin !== HERE.origin) return
-    const { whitewater: what, ...detail } = data ?? {}
-    if (what === 'listening') return this.tellSlide()
-    if (typeof what === 'string') this.dispatchEvent(new CustomEvent(what, { detail }))
+    if (source !== this.frame?.contentWindow || origin !== SCRIPT_URL.origin) return
+    const { whitewater: type, ...detail } = data ?? {}
+    if (type === 'listening') return this.notifyIfSlideVisible()
+    if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }))
   }
 }
 

@@ -8,9 +8,9 @@ import { showToast } from '../../../services/ui-state/page.ts'
  * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and
  * returns false.
  */
-export function openLecture(text: string): boolean {
-  const read = parseLectureFile(text)
-  if (read.ok) navigate(lectureEditorUrlFragment(addLecture(read.lecture)))
-  else showToast(read.sentence, 'bad')
-  return read.ok
+export function importLectureFile(text: string): boolean {
+  const parsed = parseLectureFile(text)
+  if (parsed.ok) navigate(lectureEditorUrlFragment(addLecture(parsed.lecture)))
+  else showToast(parsed.sentence, 'bad')
+  return parsed.ok
 }

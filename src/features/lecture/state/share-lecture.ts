@@ -11,7 +11,7 @@ import { showToast } from '../../../services/ui-state/page.ts'
  * Copies a link that contains the lecture without its speaker notes. Offers a file instead if the link is too
  * long.
  */
-export async function copyLecture(lecture: Lecture): Promise<void> {
+export async function copyLectureLink(lecture: Lecture): Promise<void> {
   const link = encodeLectureLink(lecture).then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
   if (!fitsShareUrlLimit(await link)) {
     showToast(

@@ -1,4 +1,4 @@
-import { Marked } from '../../../ui/tour/Marked.tsx'
+import { TourMarkupText } from '../../../ui/tour/Marked.tsx'
 import type { PresentationStatus } from './channel.ts'
 
 /** What the speaker wants to know at this stop, the most private first. */
@@ -16,14 +16,14 @@ export const SpeakerNotes = ({
         <p>You are trying something. “Back” returns to the lecture.</p>
       ) : (
         <p>
-          <Marked text={words} />
+          <TourMarkupText text={words} />
         </p>
       )}
       {!isAway && question !== '' && <p className="prompter-question">{question}</p>}
     </section>
     <section aria-label="Next">
       <h2>Next</h2>
-      <p>{next === '' ? 'This is the last stop.' : <Marked text={next} />}</p>
+      <p>{next === '' ? 'This is the last stop.' : <TourMarkupText text={next} />}</p>
     </section>
   </div>
 )

@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/navigate.ts'
 import { ClusterStage } from '../../../ui/cluster/stage/Stage.tsx'
-import { Notice } from '../../../ui/components/Notice.tsx'
+import { ToastRegion } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
-import { Dialogs } from '../../../ui/workspace/Dialogs.tsx'
+import { WorkspaceOverlays } from '../../../ui/workspace/Dialogs.tsx'
 import { SpeakerClock } from './Clock.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerChannel } from './channel.ts'
 import { mirrorPresentation } from './follow.ts'
@@ -52,8 +52,8 @@ export function SpeakerPage({ presentationId }: { presentationId: string }) {
           <SpeakerNotes status={status} />
         </aside>
         <SpeakerControls status={status} send={channel.send} />
-        <Notice />
-        <Dialogs />
+        <ToastRegion />
+        <WorkspaceOverlays />
       </div>
     </RunContext>
   )

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
 import type { CommandId } from '../../../services/commands/command.ts'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
-import { useCommands } from '../../../ui/keyboard/use-commands.ts'
+import { useKeyboardCommands } from '../../../ui/keyboard/use-commands.ts'
 import type { PresentationStatus, PresenterCommand } from './channel.ts'
 
 /** The hall's controls, and the way to any stop. */
@@ -14,7 +14,7 @@ export function SpeakerControls({
 }) {
   // These run in the audience's window. All other commands act on the cluster in this one.
   const remote = (id: CommandId) => ({ id, run: () => send({ kind: 'command', id }) })
-  useCommands({
+  useKeyboardCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
@@ -27,7 +27,7 @@ export function SpeakerControls({
       <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {isAway ? 'Back to the lecture' : 'Back'}
       </CommandButton>
-      <CommandButton command="presentation.next" look="primary">
+      <CommandButton command="presentation.next" variant="primary">
         {question !== '' && !isAnswered && !isAway ? 'Answer' : 'Next'} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>

@@ -3,7 +3,7 @@ import type { EventSentence } from '../../../content/narration/sentence.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { ServerFrame, TraceSourceLine } from '../../../engine/protocol/protocol.ts'
-import { serverName } from '../../../ui/components/format.ts'
+import { formatServerName } from '../../../ui/components/format.ts'
 import type { LocatedTraceProblem, TraceCheckResult } from '../worker/trace-messages.ts'
 
 /** All that a report tells. */
@@ -53,7 +53,7 @@ export function SequenceDiagram({ data: { steps, servers, messages, problem } }:
       {servers.map(({ id }) => (
         <g key={id}>
           <text x={0} y={yOf(id) + 5}>
-            {serverName(id)}
+            {formatServerName(id)}
           </text>
           <line className="lane" x1={LABEL_WIDTH_PX} x2={DIAGRAM_WIDTH_PX} y1={yOf(id)} y2={yOf(id)} />
         </g>

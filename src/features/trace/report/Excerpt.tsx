@@ -1,4 +1,4 @@
-import { grouped } from '../../../ui/components/format.ts'
+import { formatInteger } from '../../../ui/components/format.ts'
 import { getContextLines, splitAroundJsonField } from './lines.ts'
 
 interface Props {
@@ -16,7 +16,7 @@ export function TraceExcerpt({ line, texts, field = null }: Props) {
         const [before, marked, after] = splitAroundJsonField(one.text, one.line === line ? field : null)
         return (
           <li key={one.line} aria-current={one.line === line || undefined}>
-            <span className="trace-number">{grouped(one.line)}</span>
+            <span className="trace-number">{formatInteger(one.line)}</span>
             <code>
               {before}
               {marked !== '' && <mark>{marked}</mark>}

@@ -1,7 +1,7 @@
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { formatEntryPayload } from '../../../core/raft/format-command.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { count, grouped, msText, serverName } from '../../../ui/components/format.ts'
+import { formatCount, formatInteger, formatMillis, formatServerName } from '../../../ui/components/format.ts'
 import { type ReportData, SequenceDiagram } from './Diagram.tsx'
 import { TraceExcerpt } from './Excerpt.tsx'
 
@@ -12,10 +12,10 @@ export function Report({ data }: { data: ReportData }) {
   return (
     <main>
       <p className="about">
-        <b>{name}</b> · {count(result.servers, 'server')} · {count(result.events, 'event')}
+        <b>{name}</b> · {formatCount(result.servers, 'server')} · {formatCount(result.events, 'event')}
       </p>
       <h1>
-        Line {grouped(line)}: {sentence} <small>Raft {section}</small>
+        Line {formatInteger(line)}: {sentence} <small>Raft {section}</small>
       </h1>
       <p>{detail}</p>
       <TraceExcerpt line={line} texts={result.texts} field={field} />
@@ -28,10 +28,10 @@ export function Report({ data }: { data: ReportData }) {
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
-            {msText(at)} ms: {sentences.map(toPlainText).join(' ')}
+            {formatMillis(at)} ms: {sentences.map(toPlainText).join(' ')}
             {line !== null && (
               <code>
-                {grouped(line.line)}: {line.text}
+                {formatInteger(line.line)}: {line.text}
               </code>
             )}
           </li>
@@ -60,7 +60,7 @@ export function Report({ data }: { data: ReportData }) {
           <ul>
             {consequences.slice(0, 10).map((other) => (
               <li key={`${other.line} ${other.sentence}`}>
-                Line {grouped(other.line)}: {other.sentence} {other.section}
+                Line {formatInteger(other.line)}: {other.sentence} {other.section}
               </li>
             ))}
           </ul>
@@ -75,10 +75,10 @@ function ServerRow({ server }: { server: ServerFrame }) {
   const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
   return (
     <tr>
-      <th>{serverName(id)}</th>
+      <th>{formatServerName(id)}</th>
       <td>{state === 'down' ? 'crashed' : role}</td>
       <td>{currentTerm}</td>
-      <td>{votedFor === null ? '–' : serverName(votedFor)}</td>
+      <td>{votedFor === null ? '–' : formatServerName(votedFor)}</td>
       <td>{commitIndex}</td>
       <td>
         {entries.map((entry, i) => (

@@ -1,4 +1,4 @@
-import { grouped } from '../../../ui/components/format.ts'
+import { formatInteger } from '../../../ui/components/format.ts'
 
 export interface NumberedLine {
   readonly line: number
@@ -30,8 +30,8 @@ const MAX_LISTED_LINES = 8
 
 /** `58, 59 and 61`; of many only the first, and how many more. */
 export function formatLineNumbers(lines: readonly number[]): string {
-  const shown = lines.slice(0, MAX_LISTED_LINES).map(grouped)
+  const shown = lines.slice(0, MAX_LISTED_LINES).map(formatInteger)
   const more = lines.length - shown.length
-  const last = more > 0 ? `${grouped(more)} more` : shown.pop()
+  const last = more > 0 ? `${formatInteger(more)} more` : shown.pop()
   return shown.length === 0 ? `${last}` : `${shown.join(', ')} and ${last}`
 }

@@ -51,7 +51,7 @@ export const MessageActions = memo(function FlightActions({ message, showLabels 
           <Button
             key={label}
             small
-            look="quiet"
+            variant="quiet"
             label={label}
             singleClick={label === 'Drop' || label === 'Deliver now'}
             onClick={deed}

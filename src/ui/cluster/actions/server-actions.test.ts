@@ -19,7 +19,8 @@ function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (k
   }
 }
 
-const labels = ({ does }: ServerAction) => (typeof does === 'function' ? [] : does.map(({ label }) => label))
+const labels = ({ onSelect }: ServerAction) =>
+  typeof onSelect === 'function' ? [] : onSelect.map(({ label }) => label)
 
 describe('server actions', () => {
   test('are labeled according to the server state', () => {
@@ -30,13 +31,13 @@ describe('server actions', () => {
   })
 
   test('give a reason when disabled', () => {
-    expect(actionsOn({})('time out').whyNot).toBeNull()
-    expect(actionsOn({ role: 'leader' })('time out').whyNot).toBe(
+    expect(actionsOn({})('time out').disabledReason).toBeNull()
+    expect(actionsOn({ role: 'leader' })('time out').disabledReason).toBe(
       'S1 is the leader: a leader has no election timer.',
     )
-    expect(actionsOn({ state: 'down' })('pause').whyNot).toBe('S1 is down.')
-    expect(actionsOn({})('transfer').whyNot).toBe('S1 is not the leader.')
-    expect(actionsOn({}, { end: {} as Frame['end'] })('crash').whyNot).toBe('The run has ended.')
+    expect(actionsOn({ state: 'down' })('pause').disabledReason).toBe('S1 is down.')
+    expect(actionsOn({})('transfer').disabledReason).toBe('S1 is not the leader.')
+    expect(actionsOn({}, { end: {} as Frame['end'] })('crash').disabledReason).toBe('The run has ended.')
   })
 
   test('list both directions of each link', () => {

@@ -31,8 +31,8 @@ import {
   whyCannotTransferLeadership,
 } from '../../../services/actions/servers.ts'
 import { openCommandBox } from '../../../services/selection/tools.ts'
-import { durationText } from '../../components/format.ts'
-import { shortcutHint } from '../../extensions/command-table.ts'
+import { formatDurationMs } from '../../components/format.ts'
+import { getShortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
 import { getLatestMembers } from '../selectors/members.ts'
 
@@ -55,49 +55,49 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'crash',
       label: isDown ? 'Restart' : 'Crash',
       icon: isDown ? RotateCcw : Power,
-      hotkey: shortcutHint('tool.crash'),
-      whyNot: null,
-      does: () => crashOrRestartServer(run, id),
+      hotkey: getShortcutHint('tool.crash'),
+      disabledReason: null,
+      onSelect: () => crashOrRestartServer(run, id),
     },
     {
       kind: 'pause',
       label: state === 'paused' ? 'Resume' : 'Pause',
       icon: state === 'paused' ? CirclePlay : CirclePause,
-      whyNot: isDown ? `${formatNodeName(id)} is down.` : null,
-      does: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
+      disabledReason: isDown ? `${formatNodeName(id)} is down.` : null,
+      onSelect: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
     },
     {
       kind: 'time out',
       label: 'Time out',
       icon: AlarmClock,
-      hotkey: shortcutHint('tool.timeout'),
-      whyNot: whyCannotForceTimeout(server),
-      does: () => forceElectionTimeout(run, id),
+      hotkey: getShortcutHint('tool.timeout'),
+      disabledReason: whyCannotForceTimeout(server),
+      onSelect: () => forceElectionTimeout(run, id),
     },
     {
       kind: 'isolate',
       label: isCutOff ? 'Heal all links' : 'Isolate',
       ...(isCutOff && { fullLabel: 'Heal all links' }),
       icon: isCutOff ? Link2 : Unlink,
-      hotkey: shortcutHint('cluster.isolate'),
-      whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
-      does: () => toggleServerIsolation(run, id),
+      hotkey: getShortcutHint('cluster.isolate'),
+      disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
+      onSelect: () => toggleServerIsolation(run, id),
     },
     {
       kind: 'command',
       label: 'Send a command',
       fullLabel: `Send a command to ${formatNodeName(id)}`,
       icon: Terminal,
-      hotkey: shortcutHint('tool.command'),
-      whyNot: null,
-      does: () => openCommandBox(run),
+      hotkey: getShortcutHint('tool.command'),
+      disabledReason: null,
+      onSelect: () => openCommandBox(run),
     },
     {
       kind: 'transfer',
       label: 'Transfer leadership to',
       icon: Crown,
-      whyNot: whyCannotTransferLeadership(server),
-      does: listTransferTargets(server).map((to) => ({
+      disabledReason: whyCannotTransferLeadership(server),
+      onSelect: listTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
         holds: null,
         does: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
@@ -109,8 +109,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'links',
       label: 'Cut links',
       icon: Scissors,
-      whyNot: frame.servers.length === 1 ? 'There is no other server.' : null,
-      does: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
+      disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
+      onSelect: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
         holds: isCut,
         does: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
@@ -120,10 +120,12 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'disk',
       label: 'Disk latency',
       icon: HardDrive,
-      whyNot: null,
-      does: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
+      disabledReason: null,
+      onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
         label:
-          latency === null ? `cluster’s, ${durationText(frame.settings.diskLatency)}` : durationText(latency),
+          latency === null
+            ? `cluster’s, ${formatDurationMs(frame.settings.diskLatency)}`
+            : formatDurationMs(latency),
         holds: latency === server.diskLatency,
         does: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
       })),
@@ -132,8 +134,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'clock',
       label: 'Clock speed',
       icon: Gauge,
-      whyNot: null,
-      does: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
+      disabledReason: null,
+      onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
         holds: rate === server.clockRate,
         does: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
@@ -143,15 +145,15 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       kind: 'forget vote',
       label: 'Restart without its vote',
       icon: Eraser,
-      whyNot: null,
-      does: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
+      disabledReason: null,
+      onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
     },
     {
       kind: 'lose disk',
       label: 'Restart with an empty disk',
       icon: Eraser,
-      whyNot: null,
-      does: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
+      disabledReason: null,
+      onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
   return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
@@ -184,8 +186,8 @@ function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
     kind: 'membership',
     label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
     icon: isMember ? UserMinus : UserPlus,
-    whyNot: whyCannotChangeMembers(wanted, members, frame),
-    does: () => requestMembershipChange(run, wanted, members),
+    disabledReason: whyCannotChangeMembers(wanted, members, frame),
+    onSelect: () => requestMembershipChange(run, wanted, members),
   }
 }
 

@@ -2,7 +2,7 @@ import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
-import { Section } from '../../components/Section.tsx'
+import { PaperSectionLink } from '../../components/Section.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
 import './now.css'
@@ -40,7 +40,7 @@ export function EventCaption() {
           {rule !== null && (
             <span>
               {' · '}
-              <Section rule={rule} />
+              <PaperSectionLink rule={rule} />
             </span>
           )}
         </p>

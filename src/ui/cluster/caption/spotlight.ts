@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { findHighlightTargets } from '../../../content/narration/fact-highlights.ts'
 import type { HighlightTarget } from '../../../core/scenario/stops.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useIsAtStop, useTour } from '../../hooks/use-tour.ts'
+import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
 import { findCaptionFact } from './caption-at.ts'
 
 const NO_TARGETS: readonly HighlightTarget[] = []
@@ -14,7 +14,7 @@ const NO_TARGETS: readonly HighlightTarget[] = []
 export function useHighlightTargets(): readonly HighlightTarget[] {
   const run = useRun()
   const targets = useTour(({ index, entries }) => entries[index]?.step.targets ?? NO_TARGETS)
-  const stepTargets = useIsAtStop() ? targets : null
+  const stepTargets = useIsAtTourStep() ? targets : null
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || stepTargets !== null) return null
     const found = findCaptionFact(run.records, frame.events)

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { formatNodeName, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { ClientFrame, Frame } from '../../../engine/protocol/protocol.ts'
-import { useCalm } from '../../hooks/run-context.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from './CommandBox.tsx'
 import './clients.css'
 import { OperationRow } from './OperationRow.tsx'
@@ -14,7 +14,7 @@ const MAX_FINISHED_SHOWN = 6
  * (Raft §8).
  */
 export function ClientsPanel() {
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
   const [manual, steady] = frame.clients
   return (

@@ -6,7 +6,7 @@ import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
-import { durationText } from '../../components/format.ts'
+import { formatDurationMs } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { isStaleRead } from './is-stale.ts'
@@ -33,7 +33,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
       {open ? (
         <Button
           small
-          look="quiet"
+          variant="quiet"
           title="Time out this request now"
           onClick={() => addIntervention(run, { kind: 'ClientTimeOut', client, serial })}
         >
@@ -42,7 +42,7 @@ export const OperationRow = memo(function OperationRow({ client, operation }: Op
       ) : (
         <Button
           small
-          look="quiet"
+          variant="quiet"
           title="Go to the moment it finished"
           onClick={() => seekToEvent(run, cause + 1)}
         >
@@ -98,12 +98,12 @@ function OperationStatus({ client, operation }: OperationRowProps) {
         <>
           {isStaleRead(run, client, operation) && <b className="operation-stale">stale: </b>}
           {result === null ? 'done' : formatCommandResult(command, result)}, from {formatNodeName(server)}{' '}
-          after {durationText(dueAt - issuedAt)}
+          after {formatDurationMs(dueAt - issuedAt)}
           {tried}
         </>
       )
     case 'given up':
-      return `gave up after ${durationText(dueAt - issuedAt)}; the command may still take effect`
+      return `gave up after ${formatDurationMs(dueAt - issuedAt)}; the command may still take effect`
     default:
       return unreachable(state)
   }

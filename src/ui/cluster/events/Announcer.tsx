@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { useCalm } from '../../hooks/run-context.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'
 
 /** Playback faster than this is not announced. */
@@ -11,8 +11,10 @@ const MIN_INTERVAL_MS = 1500
 
 /** An ARIA live region that announces each manual step, and notable events during slow playback. */
 export function ScreenReaderAnnouncer() {
-  const frame = useCalm((state) => (state.playing && state.slowdown < MIN_SLOWDOWN ? null : state.frame))
-  const playing = useCalm((state) => state.playing)
+  const frame = useThrottledRunState((state) =>
+    state.playing && state.slowdown < MIN_SLOWDOWN ? null : state.frame,
+  )
+  const playing = useThrottledRunState((state) => state.playing)
   const [text, setText] = useState('')
   const spoken = useRef({ event: -1, at: -MIN_INTERVAL_MS })
   useEffect(() => {

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, memo } from 'react'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
-import { msText } from '../../components/format.ts'
-import { Section } from '../../components/Section.tsx'
-import { Telling } from '../../components/Telling.tsx'
+import { formatMillis } from '../../components/format.ts'
+import { PaperSectionLink } from '../../components/Section.tsx'
+import { SentenceText } from '../../components/Telling.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import type { EventListRow } from './rows.ts'
@@ -35,7 +35,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
       aria-current={tense === 'now' ? 'step' : undefined}
     >
       <time>
-        {msText(at)}
+        {formatMillis(at)}
         <span className="unseen"> ms</span>
       </time>
       <span className="story-who" style={color === null ? undefined : { color }}>
@@ -48,7 +48,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
         onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
       >
-        <Telling sentence={sentence} />
+        <SentenceText sentence={sentence} />
       </button>
       {showCauseLink && cause >= 0 && (
         <button
@@ -61,7 +61,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
         </button>
       )}
       {sentence.rule !== null && (
-        <Section className="story-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
+        <PaperSectionLink className="story-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
       )}
     </li>
   )
@@ -77,7 +77,7 @@ export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number
       </time>
       <span className="story-who">{sentence.subject}</span>
       <span className="story-text">
-        <Telling sentence={sentence} />
+        <SentenceText sentence={sentence} />
       </span>
     </li>
   )

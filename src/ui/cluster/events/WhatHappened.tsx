@@ -6,7 +6,7 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { resolveUpcomingEvent } from '../upcoming/ahead.ts'
 import {
   buildEventListWindow,
@@ -29,7 +29,7 @@ const READABLE_SLOWDOWN = 50
 
 /** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
 export function EventListPanel() {
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   const [filter, setFilter] = useState<EventListFilter>('all')
   if (frame === null) return <p className="panel story-wait">The cluster is being started…</p>
   return (
@@ -68,7 +68,7 @@ function FilterButton({ filter, label, title, current, onSelect }: FilterButtonP
   return (
     <Button
       small
-      look="quiet"
+      variant="quiet"
       title={title}
       aria-pressed={filter === current}
       onClick={() => onSelect(filter)}
@@ -80,8 +80,8 @@ function FilterButton({ filter, label, title, current, onSelect }: FilterButtonP
 
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
-  const playing = useCalm((state) => state.playing)
-  const slow = useCalm((state) => state.slowdown >= READABLE_SLOWDOWN)
+  const playing = useThrottledRunState((state) => state.playing)
+  const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
   const expandCurrent = !playing || (filter === 'all' && slow)
   /** Absolute index of the first fact shown while the user has scrolled away; `null` while auto-scrolling. */
   const [pinnedAt, setHeld] = useState<number | null>(null)
@@ -191,8 +191,8 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
 }
 
 function UpcomingPreview({ frame }: { frame: Frame }) {
-  const script = useCalm((state) => state.scenario.script)
-  const isTooFast = useCalm(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
+  const script = useThrottledRunState((state) => state.scenario.script)
+  const isTooFast = useThrottledRunState(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
   if (isTooFast) return <li className="story-more story-hint">Pause or slow down to see what comes next.</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {

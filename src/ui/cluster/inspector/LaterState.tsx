@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatNodeName, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { isVoter, majoritySize } from '../../../core/raft/configuration.ts'
 import type { Frame, LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { durationText, termColor } from '../../components/format.ts'
+import { formatDurationMs, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { formatServerRanges } from '../selectors/members.ts'
 import { Field } from './Field.tsx'
@@ -224,7 +224,9 @@ export function LeaderHeardField({ frame, server }: { frame: Frame; server: Serv
   return (
     <Field name="leader heard">
       <ElapsedTime at={heardAt} />
-      <small>ago; for {durationText(frame.settings.electionTimeoutMin)} it refuses other candidates</small>
+      <small>
+        ago; for {formatDurationMs(frame.settings.electionTimeoutMin)} it refuses other candidates
+      </small>
     </Field>
   )
 }

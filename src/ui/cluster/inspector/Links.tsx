@@ -76,7 +76,7 @@ function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowPro
       >
         {cut ? 'Repair' : 'Cut'}
       </Button>
-      <Button small look="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
+      <Button small variant="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
         <SlidersHorizontal />
       </Button>
       {open && <LinkForm from={from} to={to} own={own} cluster={cluster} onDone={onOpen} />}

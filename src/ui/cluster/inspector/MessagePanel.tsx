@@ -8,9 +8,9 @@ import type { Frame, UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback, seekToEvent, seekToTime } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
-import { msText } from '../../components/format.ts'
-import { Slot } from '../../extensions/registry.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { formatMillis } from '../../components/format.ts'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/FlightActions.tsx'
 import { isSameMessageId } from '../selectors/is-selected.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
@@ -26,8 +26,10 @@ import { MessageProgress } from './MessageProgress.tsx'
  */
 export function MessagePanel() {
   const run = useRun()
-  const frame = useCalm((state) => state.frame)
-  const name = useCalm((state) => (state.selection?.kind === 'message' ? state.selection.message : null))
+  const frame = useThrottledRunState((state) => state.frame)
+  const name = useThrottledRunState((state) =>
+    state.selection?.kind === 'message' ? state.selection.message : null,
+  )
   const known = useLastKnown(frame, name)
   if (frame === null) return null
   if (name === null) return <MessagePicker frame={frame} />
@@ -84,7 +86,7 @@ const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: InFl
           <MessageProgress flight={flight} />
           <MessageActions message={flight.name} showLabels />
           <span className="panel-actions">
-            <Slot name="messageActions" message={flight.name} compact={false} />
+            <FeatureSlot name="messageActions" message={flight.name} compact={false} />
           </span>
         </>
       )}
@@ -113,7 +115,7 @@ function Title({ flight }: { flight: InFlightMessage }) {
 function NotInFlightDetails({ name, known }: { name: MessageId; known: InFlightMessage | null }) {
   const run = useRun()
   const record = run.records.messages.findLast((one) => isSameMessageId(one, name))
-  const now = useCalm((state) => state.frame?.time ?? 0)
+  const now = useThrottledRunState((state) => state.frame?.time ?? 0)
   return (
     <>
       {known === null ? <p className="panel-title">{formatEndpoints(name)}</p> : <Title flight={known} />}
@@ -130,9 +132,9 @@ function NotInFlightDetails({ name, known }: { name: MessageId; known: InFlightM
 }
 
 function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
-  if (now < sentAt) return `It is sent at ${msText(sentAt)} ms.`
-  if (lost) return `It was sent at ${msText(sentAt)} ms and lost at ${msText(endsAt)} ms.`
-  return `It was sent at ${msText(sentAt)} ms and reached ${formatNodeName(to)} at ${msText(endsAt)} ms.`
+  if (now < sentAt) return `It is sent at ${formatMillis(sentAt)} ms.`
+  if (lost) return `It was sent at ${formatMillis(sentAt)} ms and lost at ${formatMillis(endsAt)} ms.`
+  return `It was sent at ${formatMillis(sentAt)} ms and reached ${formatNodeName(to)} at ${formatMillis(endsAt)} ms.`
 }
 
 function SeekButtons({ record }: { record: MessageRecord }) {
@@ -159,7 +161,7 @@ const formatEndpoints = ({ from, to }: MessageId): string =>
   `Message ${formatNodeName(from as NodeId)} → ${formatNodeName(to as NodeId)}`
 
 function MessagePicker({ frame }: { frame: Frame }) {
-  const script = useCalm((state) => state.scenario.script)
+  const script = useThrottledRunState((state) => state.scenario.script)
   const messages = frame.upcoming.filter(
     (next): next is UpcomingEvent & { flight: InFlightMessage } => 'flight' in next,
   )

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
-import { msText } from '../../components/format.ts'
+import { formatMillis } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { messageProgressAt } from '../stage/flights.ts'
@@ -35,9 +35,9 @@ export function MessageProgress({ flight }: { flight: InFlightMessage }) {
       </div>
       <span className="mono">{formatNodeName(message.to)}</span>
       <p>
-        Sent at <span className="mono">{msText(sentAt)} ms</span>,{' '}
+        Sent at <span className="mono">{formatMillis(sentAt)} ms</span>,{' '}
         {lost === null ? 'arrives' : lost === 'Cut' ? 'is dropped at the cut link' : 'is lost on the way'} at{' '}
-        <span className="mono">{msText(at)} ms</span>, in{' '}
+        <span className="mono">{formatMillis(at)} ms</span>, in{' '}
         <span className="mono">
           <Countdown at={at} />
         </span>

@@ -34,14 +34,15 @@ export function ActionButtons({ frame, server }: { frame: Frame; server: ServerF
 }
 
 function ActionControl({ action }: { action: ServerAction }) {
-  const { kind, label, icon: Icon, whyNot, does } = action
-  if (typeof does !== 'function' && whyNot === null) return <Choices label={label} choices={does} />
+  const { kind, label, icon: Icon, disabledReason, onSelect } = action
+  if (typeof onSelect !== 'function' && disabledReason === null)
+    return <Choices label={label} choices={onSelect} />
   return (
     <Button
       small
-      look={kind === 'crash' && label === 'Crash' ? 'danger' : 'plain'}
-      whyNot={whyNot}
-      onClick={typeof does === 'function' ? does : undefined}
+      variant={kind === 'crash' && label === 'Crash' ? 'danger' : 'plain'}
+      disabledReason={disabledReason}
+      onClick={typeof onSelect === 'function' ? onSelect : undefined}
     >
       <Icon aria-hidden="true" />
       {label}
@@ -50,16 +51,22 @@ function ActionControl({ action }: { action: ServerAction }) {
 }
 
 /** Renders a dropdown if one choice is currently selected, otherwise a button per choice. */
-function Choices({ label, choices }: { label: string; choices: Exclude<ServerAction['does'], () => void> }) {
+function Choices({
+  label,
+  choices,
+}: {
+  label: string
+  choices: Exclude<ServerAction['onSelect'], () => void>
+}) {
   const id = useId()
-  const selectedIndex = choices.findIndex(({ holds }) => holds)
+  const selectedIndex = choices.findIndex(({ checked }) => checked)
   if (selectedIndex === -1)
     return (
       <fieldset className="inspector-choices">
         <legend className="unseen">{label}</legend>
         <span aria-hidden="true">{label}</span>
         {choices.map((choice) => (
-          <Button key={choice.label} small onClick={choice.does}>
+          <Button key={choice.label} small onClick={choice.onSelect}>
             {choice.label}
           </Button>
         ))}
@@ -72,7 +79,7 @@ function Choices({ label, choices }: { label: string; choices: Exclude<ServerAct
         id={id}
         className="panel-select small"
         value={selectedIndex}
-        onChange={({ target }) => choices[Number(target.value)]?.does()}
+        onChange={({ target }) => choices[Number(target.value)]?.onSelect()}
       >
         {choices.map((choice, i) => (
           <option key={choice.label} value={i}>

@@ -5,7 +5,7 @@ import { selectServer } from '../../../services/selection/selection.ts'
 import { openPanel } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
 import { logIndexesInViolation, serversInViolation } from '../safety/blame.ts'
 import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
@@ -27,8 +27,8 @@ import { KeyValueStoreSection, PersistentStateSection, VolatileStateSection } fr
  * picker.
  */
 export function ServerPanel() {
-  const frame = useCalm((state) => state.frame)
-  const selection = useCalm((state) => state.selection)
+  const frame = useThrottledRunState((state) => state.frame)
+  const selection = useThrottledRunState((state) => state.selection)
   if (frame === null) return null
   const id = selection?.kind === 'server' ? selection.server : null
   const server = frame.servers.find((candidate) => candidate.id === id)

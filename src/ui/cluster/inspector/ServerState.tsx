@@ -1,7 +1,7 @@
 import { HardDrive, MemoryStick } from 'lucide-react'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { durationText, termColor } from '../../components/format.ts'
+import { formatDurationMs, termColor } from '../../components/format.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { Field } from './Field.tsx'
 import { LeaderHeardField } from './LaterState.tsx'
@@ -31,7 +31,7 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
         </Field>
         {latency > 0 && (
           <Field name="disk latency">
-            {durationText(latency)}
+            {formatDurationMs(latency)}
             {diskLatency !== null && <small>this disk only</small>}
           </Field>
         )}

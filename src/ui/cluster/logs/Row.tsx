@@ -3,7 +3,7 @@ import type { EntryPayload } from '../../../core/raft/commands.ts'
 import { formatEntryPayload } from '../../../core/raft/format-command.ts'
 import type { LogEntry } from '../../../core/raft/log.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { serverName, termColor } from '../../components/format.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { logCellElementId, logOffsetStyle } from './places.ts'
 import { SnapshotCells } from './SnapshotCells.tsx'
@@ -42,7 +42,7 @@ export const LogRow = memo(function Row(props: LogRowProps) {
     <tr
       className={`logs-row ${state}`}
       aria-rowindex={id + 1}
-      aria-label={serverName(id)}
+      aria-label={formatServerName(id)}
       style={{ height: pitch }}
     >
       {isScrolledPast(props) && (
@@ -177,7 +177,7 @@ interface CellProps {
 const Cell = memo(function Cell(props: CellProps) {
   const { server, index, term, text, kind, status, isWritten, column, isLow, isActive, isHighlighted } = props
   const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isLow) : text
-  const label = `${serverName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
+  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
   return (
     <td
       className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' own' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' lit' : ''}`}

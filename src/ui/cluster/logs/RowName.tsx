@@ -3,8 +3,8 @@ import { memo } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { selectAndInspect } from '../../../services/selection/selection.ts'
-import { serverName, termColor } from '../../components/format.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import type { MembershipStatus } from '../selectors/members.ts'
 
 interface RowHeaderProps {
@@ -28,7 +28,7 @@ export const RowHeader = memo(function RowName({
   plain,
 }: RowHeaderProps) {
   const run = useRun()
-  const label = useCalm(({ frame }) => describeLog(frame, id, plain))
+  const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
   const tag = standing === 'learner' || standing === 'outside' ? standing : null
   return (
     <button
@@ -40,7 +40,7 @@ export const RowHeader = memo(function RowName({
       style={term > 0 ? { color: termColor(term) } : undefined}
       onClick={() => selectAndInspect(run, { kind: 'server', server: id })}
     >
-      {serverName(id)}
+      {formatServerName(id)}
       {term > 0 && <Crown fill="currentColor" />}
       {state === 'paused' && <span className="logs-paused" />}
       {tag !== null && <small>{tag}</small>}
@@ -51,7 +51,7 @@ export const RowHeader = memo(function RowName({
 /** Summarizes a server's log for the tooltip and for screen readers. */
 function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
   const server = frame?.servers.find((one) => one.id === id)
-  if (frame === null || server === undefined) return serverName(id)
+  if (frame === null || server === undefined) return formatServerName(id)
   const { state, lastIndex, commitIndex, snapshot } = server
   const leader = latestLeader(frame.servers)
   const peer = plain ? null : findPeer(leader, id)
@@ -66,7 +66,7 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
       ? 'no entries'
       : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}committed up to ${commitIndex}`
   const known = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
-  return `${serverName(id)}${role}: ${length}${known}`
+  return `${formatServerName(id)}${role}: ${length}${known}`
 }
 
 /** Returns the leader with the highest term, or `null` if there is none. */

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { serverName, termColor } from '../../components/format.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
 import { logCellElementId } from './places.ts'
 
 interface SnapshotCellsProps {
@@ -53,7 +53,7 @@ function SnapshotCell({
   const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * column)
   // If the block's end is scrolled out of view, its label sticks to the left edge.
   const isCut = last * column > left + visible * column
-  const label = `${serverName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
+  const label = `${formatServerName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
   return (
     <td
       className={active === last ? 'logs-snapshot active' : 'logs-snapshot'}

@@ -2,37 +2,37 @@
 // frame.
 
 import { assert, unreachable } from '../../../core/base/assert.ts'
-import type { PainterMessage, Painting } from '../../canvas/painting.ts'
+import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/painting.ts'
 import { StageRenderer } from '../stage/stage-painting.ts'
 import { TimelineRenderer } from '../timeline/timeline-painting.ts'
 
 /** After this, text is drawn in a fallback font. */
 const FONT_TIMEOUT_MS = 3000
 
-const renderers = new Map<number, Painting<never>>()
-const dirty = new Set<Painting<never>>()
+const renderers = new Map<number, CanvasRenderer<never>>()
+const dirty = new Set<CanvasRenderer<never>>()
 /** IDs of renderers that draw text. They wait for the font, because browsers cache a fallback match. */
 const needsFont = new Set<number>()
 let fontLoaded = Promise.resolve()
 
-addEventListener('message', ({ data }: MessageEvent<PainterMessage>) => onMessage(data))
+addEventListener('message', ({ data }: MessageEvent<RenderWorkerMessage>) => onMessage(data))
 
-function onMessage(message: PainterMessage): void {
+function onMessage(message: RenderWorkerMessage): void {
   if (message.kind === 'all') {
     for (const one of message.messages) onMessage(one)
   } else if (message.kind === 'font') {
     fontLoaded = loadFont(message.family, message.source, message.weight)
   } else {
-    if (message.kind === 'open' && message.what === TimelineRenderer.kind) needsFont.add(message.id)
+    if (message.kind === 'open' && message.rendererKind === TimelineRenderer.kind) needsFont.add(message.id)
     if (needsFont.has(message.id)) void fontLoaded.then(() => dispatch(message))
     else dispatch(message)
   }
 }
 
-function dispatch(message: Exclude<PainterMessage, { kind: 'all' | 'font' }>): void {
+function dispatch(message: Exclude<RenderWorkerMessage, { kind: 'all' | 'font' }>): void {
   switch (message.kind) {
     case 'open': {
-      const type = [StageRenderer, TimelineRenderer].find(({ kind }) => kind === message.what)
+      const type = [StageRenderer, TimelineRenderer].find(({ kind }) => kind === message.rendererKind)
       assert(type !== undefined, 'the worker knows every kind of painting')
       renderers.set(message.id, new type(message.surface))
       return
@@ -40,7 +40,7 @@ function dispatch(message: Exclude<PainterMessage, { kind: 'all' | 'font' }>): v
     case 'order': {
       const renderer = renderers.get(message.id)
       if (renderer === undefined) return
-      renderer.take(message.order as never)
+      renderer.receive(message.command as never)
       if (dirty.size === 0) requestAnimationFrame(renderDirty)
       dirty.add(renderer)
       return

@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
-import { msText } from '../../components/format.ts'
-import { setText } from '../../components/set-text.ts'
+import { formatMillis } from '../../components/format.ts'
+import { setElementText } from '../../components/set-text.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -27,8 +27,8 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
     if (digits === null) return
     let shown = ''
     const write = (now: number) => {
-      const text = `${msText(Math.max(0, sign * (at - now)))} ms`
-      if (text !== shown) setText(digits, text)
+      const text = `${formatMillis(Math.max(0, sign * (at - now)))} ms`
+      if (text !== shown) setElementText(digits, text)
       shown = text
     }
     return subscribeToClock(run, write)

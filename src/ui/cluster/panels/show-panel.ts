@@ -1,9 +1,9 @@
 import { openPanel, type SidePanelId } from '../../../services/ui-state/page.ts'
-import { bring } from '../../components/bring.ts'
+import { smoothScrollIntoView } from '../../components/bring.ts'
 
 /** Opens a side panel and scrolls it into view, since on phones the panels are below the stage. */
 export function showPanel(panel: SidePanelId): void {
   openPanel(panel)
   // Wait until the panel has its new height.
-  requestAnimationFrame(() => bring(document.querySelector('.panels'), 'nearest'))
+  requestAnimationFrame(() => smoothScrollIntoView(document.querySelector('.panels'), 'nearest'))
 }

@@ -15,10 +15,10 @@ import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
 import { canEditRun } from '../../../services/actions/edit.ts'
 import { seekToLandmark, setSlowdown } from '../../../services/actions/navigate.ts'
-import { Clock } from '../../components/Clock.tsx'
+import { SimulationClock } from '../../components/Clock.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
-import { speedText } from '../../components/format.ts'
-import { Slot } from '../../extensions/registry.ts'
+import { formatPlaybackSpeed } from '../../components/format.ts'
+import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { zoomTimelineIn, zoomTimelineOut } from '../timeline/camera.ts'
 import { sliderStepToSlowdown, slowdownToSliderStep } from './speed.ts'
@@ -31,12 +31,12 @@ export function PlaybackBar() {
     <section className="transport" aria-label="Playback">
       <div className="transport-main">
         <StepButtons />
-        <Clock run={run} />
+        <SimulationClock run={run} />
       </div>
       <div className="transport-more">
         <SpeedSlider />
         <span className="transport-gap" />
-        {canEditRun(run) && <Slot name="playbackToolbar" />}
+        {canEditRun(run) && <FeatureSlot name="playbackToolbar" />}
         <JumpButtons what="election" name="Election" />
         <JumpButtons what="commit" name="Commit" />
         <JumpButtons what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
@@ -56,17 +56,17 @@ function StepButtons() {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <>
-      <CommandButton command="time.start" hideShortcut look="quiet" iconOnly disabled={atStart}>
+      <CommandButton command="time.start" hideShortcut variant="quiet" iconOnly disabled={atStart}>
         <SkipBack />
       </CommandButton>
-      <CommandButton command="time.previousEvent" look="quiet" iconOnly disabled={beforeFirst}>
+      <CommandButton command="time.previousEvent" variant="quiet" iconOnly disabled={beforeFirst}>
         <ChevronLeft />
       </CommandButton>
       <PlayButton />
-      <CommandButton command="time.nextEvent" look="quiet" iconOnly disabled={nothingNext}>
+      <CommandButton command="time.nextEvent" variant="quiet" iconOnly disabled={nothingNext}>
         <ChevronRight />
       </CommandButton>
-      <CommandButton command="time.end" hideShortcut look="quiet" iconOnly disabled={isWaiting}>
+      <CommandButton command="time.end" hideShortcut variant="quiet" iconOnly disabled={isWaiting}>
         <SkipForward />
       </CommandButton>
     </>
@@ -97,7 +97,7 @@ function SpeedSlider() {
   return (
     <label className="transport-speed" title="Slower ([), faster (])">
       <span>Speed</span>
-      <b>{speedText(slowdown)}</b>
+      <b>{formatPlaybackSpeed(slowdown)}</b>
       <input
         type="range"
         min={0}
@@ -142,10 +142,10 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
 function UndoRedoButtons() {
   return (
     <div className="transport-pair">
-      <CommandButton command="page.undo" look="quiet" iconOnly>
+      <CommandButton command="page.undo" variant="quiet" iconOnly>
         <Undo2 />
       </CommandButton>
-      <CommandButton command="page.redo" look="quiet" iconOnly>
+      <CommandButton command="page.redo" variant="quiet" iconOnly>
         <Redo2 />
       </CommandButton>
     </div>

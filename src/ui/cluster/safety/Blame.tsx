@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { serverName } from '../../components/format.ts'
+import { formatServerName } from '../../components/format.ts'
 import { logCellElementId } from '../logs/places.ts'
 import { logIndexesInViolation, serversInViolation } from './blame.ts'
 
@@ -25,7 +25,7 @@ export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation
 
 function outlineRules(violation: SafetyViolation, servers: Frame['servers']): string {
   const rules = serversInViolation(violation).flatMap((id) => {
-    const glyph = `.server[aria-label^="${serverName(id)},"]`
+    const glyph = `.server[aria-label^="${formatServerName(id)},"]`
     return [
       `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
       `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,

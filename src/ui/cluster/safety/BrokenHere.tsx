@@ -12,10 +12,10 @@ import { seekToEvent, startPlayback } from '../../../services/actions/navigate.t
 import { describeActiveUnsafeVariants } from '../../../services/actions/unsafe.ts'
 import { findLastBrokenRuleFact, isGuaranteeViolatedAt } from '../../../services/tour/broken.ts'
 import { Button } from '../../components/Button.tsx'
-import { msText } from '../../components/format.ts'
-import { Telling } from '../../components/Telling.tsx'
-import { Slot } from '../../extensions/registry.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { formatMillis } from '../../components/format.ts'
+import { SentenceText } from '../../components/Telling.tsx'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CausalChainList } from './Causes.tsx'
 
 interface ViolationDetailsProps {
@@ -28,7 +28,7 @@ interface ViolationDetailsProps {
 /** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
 export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
-  const canUndo = useCalm((state) => state.undoable.length > 0)
+  const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isHere = events === frame.events
   const isGuaranteed = isGuaranteeViolatedAt(frame)
@@ -40,7 +40,7 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
     <section className="safety-broken" data-promised={isGuaranteed} aria-label={name}>
       <div className="safety-what" role="status">
         <h3>
-          <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${msText(frame.at)} ms`}
+          <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${formatMillis(frame.at)} ms`}
         </h3>
         <ViolationText frame={frame} />
       </div>
@@ -48,7 +48,7 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       {isHere && <Evidence violation={violation} />}
       {isHere && <p className="safety-why">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="panel-actions">
-        <Slot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
+        <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isHere ? (
           <Button small onClick={() => seekToEvent(run, events - 1)}>
             Go back before it
@@ -75,10 +75,10 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
 }
 
 function describeConsequence({ end, at }: Frame, isGuaranteed: boolean): string {
-  if (end !== null) return `The run ends at ${msText(end.at)} ms. ${describeHaltReason(end.fact)}`
+  if (end !== null) return `The run ends at ${formatMillis(end.at)} ms. ${describeHaltReason(end.fact)}`
   if (!isGuaranteed)
     return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
-  return `Play has stopped at ${msText(at)} ms. The servers agree among themselves as before, so it can go on.`
+  return `Play has stopped at ${formatMillis(at)} ms. The servers agree among themselves as before, so it can go on.`
 }
 
 function ViolationText({ frame }: { frame: Frame }) {
@@ -92,7 +92,7 @@ function ViolationText({ frame }: { frame: Frame }) {
         <p>{what}</p>
         {breach !== null && (
           <p>
-            At {msText(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
+            At {formatMillis(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
           </p>
         )}
         <p className="safety-why">{why}</p>
@@ -103,14 +103,14 @@ function ViolationText({ frame }: { frame: Frame }) {
   const sentence = describeFact(end.fact)
   return (
     <p>
-      {sentence.subject} <Telling sentence={sentence} />
+      {sentence.subject} <SentenceText sentence={sentence} />
     </p>
   )
 }
 
 /** Lists the Raft rules that were deliberately broken in `frame`. */
 function BrokenRules({ frame }: { frame: Frame }) {
-  const broken = useCalm((state) => describeActiveUnsafeVariants({ ...state, frame }))
+  const broken = useThrottledRunState((state) => describeActiveUnsafeVariants({ ...state, frame }))
   if (broken === '') return null
   const names = broken.split('\n')
   return (

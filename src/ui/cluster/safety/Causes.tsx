@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from 'react'
 import { fetchCausalChain, type CausalChain as Links } from '../../../engine/client/run/causes.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
-import { msText } from '../../components/format.ts'
-import { Telling } from '../../components/Telling.tsx'
+import { formatMillis } from '../../components/format.ts'
+import { SentenceText } from '../../components/Telling.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -98,10 +98,10 @@ function ChainItem({ link: { event, at, sentences }, isHere }: { link: Links[num
         aria-current={isHere ? 'step' : undefined}
         onClick={() => seekToEvent(run, event + 1)}
       >
-        <time>{msText(at)} ms</time>{' '}
+        <time>{formatMillis(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (
           <span key={i}>
-            <b>{sentence.subject}</b> <Telling sentence={sentence} />
+            <b>{sentence.subject}</b> <SentenceText sentence={sentence} />
             {'. '}
           </span>
         ))}

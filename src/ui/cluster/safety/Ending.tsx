@@ -13,7 +13,7 @@ import {
 } from '../../../services/tour/broken.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
-import { msText } from '../../components/format.ts'
+import { formatMillis } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { showPanel } from '../panels/show-panel.ts'
@@ -87,7 +87,7 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
     const breach = findLastBrokenRuleFact(run, frame)
     return [
       what,
-      breach === null ? why : `At ${msText(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
+      breach === null ? why : `At ${formatMillis(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
     ]
   }
   return end === null || end.fact === null ? [] : [toPlainText(describeFact(end.fact))]

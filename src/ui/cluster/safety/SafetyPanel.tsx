@@ -8,10 +8,10 @@ import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { listViolationFrames } from '../../../services/tour/broken.ts'
-import { msText } from '../../components/format.ts'
-import { Section } from '../../components/Section.tsx'
-import { Slot } from '../../extensions/registry.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { formatMillis } from '../../components/format.ts'
+import { PaperSectionLink } from '../../components/Section.tsx'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { ViolationDetails } from './BrokenHere.tsx'
 import './safety.css'
 
@@ -28,7 +28,7 @@ const LEMMAS = ALL_PROPERTIES.filter(
  */
 export function SafetyPanel() {
   const run = useRun()
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
   const { safety } = frame
   return (
@@ -36,7 +36,7 @@ export function SafetyPanel() {
       {listViolationFrames(run, frame).map((broken) => (
         <ViolationDetails key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
       ))}
-      {!run.isRecorded && <Slot name="safetyActions" />}
+      {!run.isRecorded && <FeatureSlot name="safetyActions" />}
       <PropertyList
         ids={FIGURE_3_PROPERTIES}
         safety={safety}
@@ -62,7 +62,7 @@ export function SafetyPanel() {
         by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
         moment on the screen, from what the servers hold and what clients see, never from what servers say.
       </p>
-      {!run.isRecorded && <Slot name="safetyPanelFooter" />}
+      {!run.isRecorded && <FeatureSlot name="safetyPanelFooter" />}
     </div>
   )
 }
@@ -109,12 +109,12 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
         </p>
         {state.kind === 'broken' && (
           <button type="button" className="safety-when" onClick={() => seekToEvent(run, state.event + 1)}>
-            at {msText(state.at)} ms
+            at {formatMillis(state.at)} ms
           </button>
         )}
         {state.note !== null && <p className="safety-why">{state.note}</p>}
       </div>
-      <Section className="safety-section" rule={section} />
+      <PaperSectionLink className="safety-section" rule={section} />
     </li>
   )
 }

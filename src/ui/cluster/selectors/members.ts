@@ -6,7 +6,7 @@ import {
 import type { ServerId } from '../../../core/base/ids.ts'
 import { type Configuration, majoritySize } from '../../../core/raft/configuration.ts'
 import type { MembershipFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { serverName } from '../../components/format.ts'
+import { formatServerName } from '../../components/format.ts'
 
 /**
  * A server's status in the configuration. `old`, `new` and `both` name its voter sets during joint consensus
@@ -47,7 +47,7 @@ export function getMembershipStatus(
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
   const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
   const [first] = including
-  const name = ({ id }: ServerView) => (id === server.id ? 'itself' : serverName(id))
+  const name = ({ id }: ServerView) => (id === server.id ? 'itself' : formatServerName(id))
   if (first !== undefined) {
     const isDisputed = including.length < observers.length
     return { standing: statusSeenBy(first, server.id), to: isDisputed ? including.map(name).join(', ') : '' }
@@ -70,7 +70,7 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   )
   if (others.length > 0)
     return [source, ...others]
-      .map(({ id, members }) => `${serverName(id)}: ${formatQuorum(members)}`)
+      .map(({ id, members }) => `${formatServerName(id)}: ${formatQuorum(members)}`)
       .join(', ')
   const isInitial =
     source.members.index === 0 && servers.every(({ id }) => statusSeenBy(source, id) === 'voter')
@@ -85,7 +85,7 @@ const formatMajority = (set: readonly ServerId[]): string =>
 
 /** Formats sorted server IDs with ranges, such as `S1–S4, S6`. */
 export const formatServerRanges = (set: readonly number[]): string =>
-  collapseRanges(set, serverName).join(', ')
+  collapseRanges(set, formatServerName).join(', ')
 
 /** Formats a configuration to fit a log cell: `S1–5`, or `1–5+3–7` in joint consensus. */
 export function formatCompactConfiguration({ voters, next }: Configuration): string {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { usePainterGeneration } from '../../canvas/painter.ts'
+import { useCanvasGeneration } from '../../canvas/painter.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { StageCanvas } from './flight-canvas.ts'
 import { formatSvgTransform, type StageLayout } from './geometry.ts'
@@ -16,7 +16,7 @@ interface Props {
  * stage.
  */
 export function StageAnimationLayer(props: Props) {
-  return <CanvasHost key={usePainterGeneration()} {...props} />
+  return <CanvasHost key={useCanvasGeneration()} {...props} />
 }
 
 function CanvasHost({ layout, stageId }: Props) {

@@ -11,13 +11,13 @@ import {
 } from '../../../services/actions/members.ts'
 import { openDialog } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import './members-box.css'
 import { getLatestMembers } from '../selectors/members.ts'
 
 /** Controls for adding a server or choosing a new set of members. */
 export function MembershipControls() {
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
 }
 
@@ -43,8 +43,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
       <legend className="unseen">Members of the cluster</legend>
       <Button
         small
-        look={changed ? 'plain' : 'primary'}
-        whyNot={next === null ? 'A cluster has at most nine servers.' : null}
+        variant={changed ? 'plain' : 'primary'}
+        disabledReason={next === null ? 'A cluster has at most nine servers.' : null}
         title="It starts with an empty log and joins the cluster"
         onClick={add}
       >
@@ -61,8 +61,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
       </span>
       <Button
         small
-        look={changed && why === null ? 'primary' : 'plain'}
-        whyNot={why}
+        variant={changed && why === null ? 'primary' : 'plain'}
+        disabledReason={why}
         onClick={() => requestMembershipChange(run, wanted, members)}
       >
         Change

@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide-react'
 import type { KeyboardEvent } from 'react'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import {
   listServerActions,
   QUICK_ACTION_COUNT,
@@ -21,7 +21,7 @@ interface OverflowMenuProps {
 /** Menu of the server actions that have no toolbar button. */
 export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   const run = useRun()
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
   const actions = listServerActions(run, frame, server).slice(QUICK_ACTION_COUNT)
@@ -61,24 +61,24 @@ function suppressShortcuts(event: KeyboardEvent): void {
   else event.stopPropagation()
 }
 
-function ActionItem({ action: { kind, label, whyNot, does } }: { action: ServerAction }) {
-  if (typeof does === 'function')
+function ActionItem({ action: { kind, label, disabledReason, onSelect } }: { action: ServerAction }) {
+  if (typeof onSelect === 'function')
     return (
-      <Menu.Item className="more-item" disabled={whyNot !== null} onClick={does}>
+      <Menu.Item className="more-item" disabled={disabledReason !== null} onClick={onSelect}>
         {label}
-        {whyNot !== null && <small>{whyNot}</small>}
+        {disabledReason !== null && <small>{disabledReason}</small>}
       </Menu.Item>
     )
   return (
     <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="more-item" disabled={whyNot !== null}>
+      <Menu.SubmenuTrigger className="more-item" disabled={disabledReason !== null}>
         {label}
-        {whyNot === null ? <ChevronRight aria-hidden="true" /> : <small>{whyNot}</small>}
+        {disabledReason === null ? <ChevronRight aria-hidden="true" /> : <small>{disabledReason}</small>}
       </Menu.SubmenuTrigger>
       <Menu.Portal>
         <Menu.Positioner className="more-place" sideOffset={2} alignOffset={-5}>
           <Menu.Popup className="more" onKeyDown={suppressShortcuts}>
-            {kind === 'links' ? <CheckboxItems choices={does} /> : <RadioItems choices={does} />}
+            {kind === 'links' ? <CheckboxItems choices={onSelect} /> : <RadioItems choices={onSelect} />}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
@@ -88,22 +88,27 @@ function ActionItem({ action: { kind, label, whyNot, does } }: { action: ServerA
 
 /** Independent toggles. The menu stays open after a click. */
 const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
-  choices.map(({ label, holds, does }) => (
-    <Menu.CheckboxItem key={label} className="more-item" checked={holds === true} onCheckedChange={does}>
+  choices.map(({ label, checked, onSelect }) => (
+    <Menu.CheckboxItem
+      key={label}
+      className="more-item"
+      checked={checked === true}
+      onCheckedChange={onSelect}
+    >
       {label}
       <Menu.CheckboxItemIndicator className="more-chosen">✓</Menu.CheckboxItemIndicator>
     </Menu.CheckboxItem>
   ))
 
 const RadioItems = ({ choices }: { choices: readonly ServerActionChoice[] }) => (
-  <Menu.RadioGroup value={choices.find(({ holds }) => holds)?.label}>
-    {choices.map(({ label, holds, does }) =>
-      holds === null ? (
-        <Menu.Item key={label} className="more-item" onClick={does}>
+  <Menu.RadioGroup value={choices.find(({ checked }) => checked)?.label}>
+    {choices.map(({ label, checked, onSelect }) =>
+      checked === null ? (
+        <Menu.Item key={label} className="more-item" onClick={onSelect}>
           {label}
         </Menu.Item>
       ) : (
-        <Menu.RadioItem key={label} className="more-item" value={label} closeOnClick onClick={does}>
+        <Menu.RadioItem key={label} className="more-item" value={label} closeOnClick onClick={onSelect}>
           {label}
           <Menu.RadioItemIndicator className="more-chosen">✓</Menu.RadioItemIndicator>
         </Menu.RadioItem>

@@ -15,7 +15,7 @@ export function PartitionControls() {
   return (
     <>
       <span>{text}</span>
-      <Button look="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
+      <Button variant="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
         Partition
       </Button>
     </>

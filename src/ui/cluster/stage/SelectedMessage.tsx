@@ -1,13 +1,13 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import { Slot } from '../../extensions/registry.ts'
-import { useCalm } from '../../hooks/run-context.ts'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/FlightActions.tsx'
 import { isMessageSelected } from '../selectors/is-selected.ts'
 
 /** Shows the actions for the selected message while it is in flight. */
 export function SelectedMessage() {
-  const flight = useCalm(({ frame, selection }) =>
+  const flight = useThrottledRunState(({ frame, selection }) =>
     frame?.flights.find(({ name }) => isMessageSelected(selection, name)),
   )
   if (flight === undefined) return null
@@ -18,7 +18,7 @@ export function SelectedMessage() {
         {formatMessageTitle(kind)}, {formatNodeName(from)} → {formatNodeName(to)}
       </span>
       <MessageActions message={flight.name} />
-      <Slot name="messageActions" message={flight.name} compact />
+      <FeatureSlot name="messageActions" message={flight.name} compact />
     </div>
   )
 }

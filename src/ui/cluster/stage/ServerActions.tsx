@@ -3,8 +3,8 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import { Button } from '../../components/Button.tsx'
-import { Part } from '../../errors/Part.tsx'
-import { useCalm, useRun, useRunState } from '../../hooks/run-context.ts'
+import { ToastErrorBoundary } from '../../errors/Part.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { listServerActions, QUICK_ACTION_COUNT } from '../actions/server-actions.ts'
 import { type BoundingBox, positionServerToolbar } from './actions-place.ts'
 import type { StageLayout } from './geometry.ts'
@@ -17,7 +17,7 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
   const id = useRunState(({ selection, tool }) =>
     selection?.kind === 'server' && tool !== 'partition' ? selection.server : null,
   )
-  const frame = useCalm((state) => state.frame)
+  const frame = useThrottledRunState((state) => state.frame)
   const bar = useRef<HTMLDivElement>(null)
   const boxes = useOverlayBounds(bar, id)
   const server = id === null ? undefined : frame?.servers[id - 1]
@@ -29,19 +29,21 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
     <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
       {listServerActions(run, frame, server)
         .slice(0, QUICK_ACTION_COUNT)
-        .map(({ kind, label, fullLabel = `${label} ${name}`, icon: Icon, hotkey, whyNot, does }) => (
-          <Button
-            key={kind}
-            look="quiet"
-            small
-            label={fullLabel}
-            hotkey={hotkey}
-            whyNot={whyNot}
-            onClick={typeof does === 'function' ? does : undefined}
-          >
-            <Icon aria-hidden="true" />
-          </Button>
-        ))}
+        .map(
+          ({ kind, label, fullLabel = `${label} ${name}`, icon: Icon, hotkey, disabledReason, onSelect }) => (
+            <Button
+              key={kind}
+              variant="quiet"
+              small
+              label={fullLabel}
+              hotkey={hotkey}
+              disabledReason={disabledReason}
+              onClick={typeof onSelect === 'function' ? onSelect : undefined}
+            >
+              <Icon aria-hidden="true" />
+            </Button>
+          ),
+        )}
       <OverflowButton key={server.id} id={server.id} />
     </div>
   )
@@ -98,7 +100,7 @@ function OverflowButton({ id }: { id: ServerId }) {
     <>
       <Button
         ref={button}
-        look="quiet"
+        variant="quiet"
         small
         label={`More for ${formatNodeName(id)}`}
         aria-haspopup="menu"
@@ -108,9 +110,9 @@ function OverflowButton({ id }: { id: ServerId }) {
         <Ellipsis aria-hidden="true" />
       </Button>
       {open && (
-        <Part onMissing={close}>
+        <ToastErrorBoundary onError={close}>
           <OverflowMenu id={id} anchor={button.current} onClose={close} />
-        </Part>
+        </ToastErrorBoundary>
       )}
     </>
   )

@@ -1,7 +1,7 @@
 import { Fragment, type KeyboardEvent, memo } from 'react'
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { candidateColor, serverName, termColor } from '../../components/format.ts'
+import { candidateColor, formatServerName, termColor } from '../../components/format.ts'
 import type { MembershipStatus } from '../selectors/members.ts'
 import { formatSvgTransform } from './geometry.ts'
 import { MIN_FONT_SIZE_PX, SERVER_DISC_RADIUS, type StagePoint, serverLabelMetrics } from './glyph-size.ts'
@@ -96,7 +96,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       )}
       {vote !== null && <VoteDots votes={[{ id: vote, vote: 'granted' }]} color={candidateColor(vote)} />}
       <text className="server-name" y={hasRoom ? name.y : 0.36 * name.size} style={{ fontSize: name.size }}>
-        {serverName(id)}
+        {formatServerName(id)}
       </text>
       {hasRoom && (
         <text className="server-term" y={term.y} style={{ fontSize: term.size }}>
@@ -173,7 +173,7 @@ function statusLabels({ server, standing, to, round, vote }: Props): string[] {
   if (standing === 'learner') return [`Learner, round ${round}`, ...waits]
   if (standing === 'outside')
     return role === 'follower' ? ['Not a member', ...waits] : [name, 'not a member', ...waits]
-  if (to === '') return [vote === null ? name : `Vote: ${serverName(vote)}`, ...waits]
+  if (to === '') return [vote === null ? name : `Vote: ${formatServerName(vote)}`, ...waits]
   const by = to === 'itself' ? 'by its log' : `for ${to}`
   return role === 'follower' ? [`Member ${by}`, ...waits] : [name, by, ...waits]
 }
@@ -185,8 +185,8 @@ function accessibleLabel(props: Props): string {
   const set =
     standing in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[standing as keyof typeof VOTER_SET_LABELS]}` : ''
   const roles = statusLabels({ ...props, vote: null })
-  const voted = vote === null ? '' : `, voted for ${serverName(vote)}`
-  return `${serverName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${currentTerm}, ${log}`
+  const voted = vote === null ? '' : `, voted for ${formatServerName(vote)}`
+  return `${formatServerName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${currentTerm}, ${log}`
 }
 
 const VOTER_SET_LABELS = {

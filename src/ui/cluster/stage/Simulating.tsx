@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
 import { cancelSeekAndPause } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
-import { grouped } from '../../components/format.ts'
+import { formatInteger } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import './simulating.css'
 
@@ -36,7 +36,7 @@ function Progress() {
       <p>
         <b role="status">Simulating …</b> <span className="tabular">{text}</span>
       </p>
-      <Button small look="primary" onClick={() => cancelSeekAndPause(run)}>
+      <Button small variant="primary" onClick={() => cancelSeekAndPause(run)}>
         Stop
       </Button>
     </div>
@@ -45,8 +45,8 @@ function Progress() {
 
 function progressText(goal: Position | null, frame: Frame | null): string {
   if (goal === null || frame === null) return ''
-  if (goal.kind === 'events') return `${grouped(frame.events)} of ${grouped(goal.events)} events`
+  if (goal.kind === 'events') return `${formatInteger(frame.events)} of ${formatInteger(goal.events)} events`
   return `${formatSeconds(frame.time)} of ${formatSeconds(goal.at)} s`
 }
 
-const formatSeconds = (micros: number): string => grouped(Math.round(micros / 100_000) / 10)
+const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

@@ -9,9 +9,9 @@ import { selectAndInspect, setSelection } from '../../../services/selection/sele
 import { toggleStepHighlight } from '../../../services/tour/stops.ts'
 import { getErrorMessage } from '../../../services/ui-state/faults.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
-import { Failure } from '../../errors/Failure.tsx'
-import { Guard } from '../../errors/Guard.tsx'
-import { Part } from '../../errors/Part.tsx'
+import { FatalErrorScreen } from '../../errors/Failure.tsx'
+import { RunErrorBoundary } from '../../errors/Guard.tsx'
+import { ToastErrorBoundary } from '../../errors/Part.tsx'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
@@ -52,10 +52,10 @@ export function ClusterStage({ isLesson = false, beside = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
     <>
-      <Guard broken={(error) => <Failure message={getErrorMessage(error)} />}>
+      <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
         <StageContent isLesson={isLesson} beside={beside} />
-      </Guard>
-      {failure !== null && <Failure message={failure} />}
+      </RunErrorBoundary>
+      {failure !== null && <FatalErrorScreen message={failure} />}
     </>
   )
 }
@@ -124,9 +124,9 @@ function StageContent({ isLesson, beside }: Required<Props>) {
           />
           <StageAnimationLayer layout={layout} stageId={beside?.name} />
           {hasSelected && !isLesson && isEditable && (
-            <Part>
+            <ToastErrorBoundary>
               <ServerToolbar layout={layout} isBeside={isBeside} />
-            </Part>
+            </ToastErrorBoundary>
           )}
         </>
       )}

@@ -6,7 +6,7 @@ import { resetStageTool } from '../../../services/selection/tools.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
-import { Part } from '../../errors/Part.tsx'
+import { ToastErrorBoundary } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
 import { MembershipControls } from './MembersBox.tsx'
@@ -44,7 +44,7 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
         <CommandButton
           command={`tool.${each}`}
           key={each}
-          look="quiet"
+          variant="quiet"
           title={name}
           aria-pressed={tool === each}
         >
@@ -52,7 +52,7 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
           <span className="tools-name">{name}</span>
         </CommandButton>
       ))}
-      <CommandButton command="dialog.settings" look="quiet" title="Network">
+      <CommandButton command="dialog.settings" variant="quiet" title="Network">
         <Network aria-hidden="true" className="tools-icon" />
         <span className="tools-name">Network</span>
       </CommandButton>
@@ -77,15 +77,21 @@ function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boo
   if (tool === 'select') {
     // If there is a side panel, it shows the message actions instead.
     return !hasPanel && hasMessage ? (
-      <Part>
+      <ToastErrorBoundary>
         <SelectedMessage />
-      </Part>
+      </ToastErrorBoundary>
     ) : null
   }
   return (
     <div className="tools-help">
-      <Part onMissing={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</Part>
-      <Button small look="quiet" label="Put the tool away" hotkey="Esc" onClick={() => resetStageTool(run)}>
+      <ToastErrorBoundary onError={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</ToastErrorBoundary>
+      <Button
+        small
+        variant="quiet"
+        label="Put the tool away"
+        hotkey="Esc"
+        onClick={() => resetStageTool(run)}
+      >
         <X aria-hidden="true" />
       </Button>
     </div>

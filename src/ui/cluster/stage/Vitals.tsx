@@ -4,7 +4,7 @@ import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluste
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { countUnsafeSettings } from '../../../services/actions/unsafe.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
-import { serverName } from '../../components/format.ts'
+import { formatServerName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
@@ -123,7 +123,7 @@ export function getStatusChipValues({
  */
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
   const texts = listLeaders(servers).map(
-    ({ id, currentTerm }) => serverName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
+    ({ id, currentTerm }) => formatServerName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
   )
   return texts.length === 0 ? 'none' : texts.join(', ')
 }

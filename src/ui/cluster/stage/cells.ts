@@ -1,5 +1,5 @@
 import type { Message } from '../../../core/raft/messages.ts'
-import { TERM_COLORS } from '../../components/term-colors.ts'
+import { TERM_COLOR_TOKENS } from '../../components/term-colors.ts'
 
 /** Maximum number of entries drawn in an AppendEntries glyph. A plus sign indicates more. */
 export const MAX_GLYPH_ENTRIES = 6
@@ -9,7 +9,7 @@ export const SNAPSHOT_GLYPH_LAYERS = 4
  * The base in which `encodeGlyphData` packs terms. Terms wrap at a multiple of the palette size; digit 0
  * means none.
  */
-export const GLYPH_DATA_RADIX = 15 * TERM_COLORS.length + 1
+export const GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 
 /**
  * Packs the variable part of a message's glyph into one number, in base `GLYPH_DATA_RADIX`:

@@ -1,6 +1,6 @@
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { type Opened, openPainting } from '../../canvas/painter.ts'
+import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/painter.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { isMessageSelected } from '../selectors/is-selected.ts'
 import { findRecentlyLostMessages } from './flights.ts'
@@ -17,7 +17,7 @@ const BURST_MS = 500
 export class StageCanvas {
   private readonly run: Run
   private readonly canvas = document.createElement('canvas')
-  private readonly renderer: Opened<StageRenderCommand>
+  private readonly renderer: CanvasRendererHandle<StageRenderCommand>
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
   private layout: StageLayout | null = null
@@ -28,7 +28,7 @@ export class StageCanvas {
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.prepend(this.canvas)
-    this.renderer = openPainting(StageRenderer, this.canvas)
+    this.renderer = attachCanvasRenderer(StageRenderer, this.canvas)
     const theme = new MutationObserver(this.sendLayout)
     theme.observe(document.documentElement, { attributeFilter: ['data-theme'] })
     this.reducedMotion.addEventListener('change', this.sendLayout)
@@ -57,7 +57,7 @@ export class StageCanvas {
     const { layout, reducedMotion } = this
     if (layout === null) return
     const ratio = window.devicePixelRatio || 1
-    this.renderer.take({
+    this.renderer.send({
       kind: 'arrange',
       layout,
       palette: readStagePalette(),
@@ -75,7 +75,7 @@ export class StageCanvas {
     this.lastTime = now
     const scene = isSame ? null : packStageScene(this.run, frame, now)
     const buffers = scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((it) => it.buffer)
-    this.renderer.take({ kind: 'show', now, moment: scene }, buffers)
+    this.renderer.send({ kind: 'show', now, moment: scene }, buffers)
   }
 }
 

@@ -1,12 +1,12 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import { GLYPH_DATA_RADIX, MAX_GLYPH_ENTRIES, SNAPSHOT_GLYPH_LAYERS } from './cells.ts'
 import type { MessageGlyphKind } from './flights.ts'
 import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 
 /** Draws a message's shape, unscaled and centered on the origin. `data` comes from `encodeGlyphData`. */
 export function drawMessageGlyph(
-  context: Pen,
+  context: Context2D,
   palette: StagePalette,
   kind: MessageGlyphKind,
   data: number,
@@ -75,7 +75,12 @@ export function drawMessageGlyph(
 const PRE_VOTE_DASHES = [2.4, 4.6]
 
 /** Draws a check mark or cross on a disc, optionally with a dashed outline. */
-function drawReply(context: Pen, sign: string, accepted: boolean, dashes: number[] | null = null): void {
+function drawReply(
+  context: Context2D,
+  sign: string,
+  accepted: boolean,
+  dashes: number[] | null = null,
+): void {
   context.beginPath()
   context.arc(0, 0, 9.5, 0, 2 * Math.PI)
   context.fill()
@@ -101,7 +106,7 @@ function drawReply(context: Pen, sign: string, accepted: boolean, dashes: number
 }
 
 /** Prints a term or candidate ID, for monochrome output. */
-function drawNumber(context: Pen, color: string, number: number, x: number, size: number): void {
+function drawNumber(context: Context2D, color: string, number: number, x: number, size: number): void {
   const fits = number < 10 ? size : 0.7 * size
   context.fillStyle = color
   context.font = `650 ${fits}px Inter`
@@ -123,7 +128,7 @@ export function appendEntriesGlyphWidth(data: number): number {
   return 14 * Math.min(MAX_GLYPH_ENTRIES, length) + 10 + (length > MAX_GLYPH_ENTRIES ? 12 : 0)
 }
 
-function drawCapsule(context: Pen, palette: StagePalette, data: number): void {
+function drawCapsule(context: Context2D, palette: StagePalette, data: number): void {
   const width = appendEntriesGlyphWidth(data)
   const terms = decodeTerms(data)
   context.lineWidth = 2
@@ -150,7 +155,7 @@ function drawCapsule(context: Pen, palette: StagePalette, data: number): void {
 }
 
 /** Draws a stack of layers that fills from the bottom as chunks are sent. */
-function drawSnapshotBlock(context: Pen, palette: StagePalette, fill: number): void {
+function drawSnapshotBlock(context: Context2D, palette: StagePalette, fill: number): void {
   context.lineWidth = 2
   context.beginPath()
   context.roundRect(-11, -12, 22, 24, 4)
@@ -166,7 +171,7 @@ function drawSnapshotBlock(context: Pen, palette: StagePalette, fill: number): v
   }
 }
 
-function drawCrown(context: Pen, color: string): void {
+function drawCrown(context: Context2D, color: string): void {
   context.lineWidth = 2
   context.beginPath()
   for (const [x, y] of CROWN_POINTS) context.lineTo(x, y)

@@ -1,4 +1,4 @@
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import {
   interpolateMessageProgress,
   MESSAGE_GLYPH_KINDS,
@@ -20,7 +20,7 @@ import type { GlyphSpriteCache } from './sprites.ts'
 
 /** The canvas context and display settings that the stage's drawing functions share. */
 export interface StageDrawContext {
-  readonly context: Pen
+  readonly context: Context2D
   readonly palette: StagePalette
   /** `null` draws glyphs as paths instead of cached bitmaps, for resolution-independent output. */
   readonly sprites: GlyphSpriteCache | null

@@ -1,4 +1,4 @@
-import { TERM_COLORS } from '../../components/term-colors.ts'
+import { TERM_COLOR_TOKENS } from '../../components/term-colors.ts'
 import type { MessageGlyphKind } from './flights.ts'
 
 /** The theme's colors, resolved from CSS custom properties for use on the stage canvas. */
@@ -38,7 +38,7 @@ export function readStagePalette(element: Element = document.documentElement): S
     snapshot: append,
     timeoutNow: vote,
   }
-  const terms = TERM_COLORS.map((name) => color(`--${name}`))
+  const terms = TERM_COLOR_TOKENS.map((name) => color(`--${name}`))
   const trails = Object.fromEntries(
     [...Object.values(glyphs), ...terms].map((one) => [one, `color-mix(in srgb, ${one} 38%, transparent)`]),
   )
@@ -57,7 +57,7 @@ export function readStagePalette(element: Element = document.documentElement): S
 
 /** Returns the canvas color for a term. Colors repeat cyclically, and term 0 is neutral. */
 export const stageTermColor = (palette: StagePalette, term: number): string =>
-  term === 0 ? palette.edge : (palette.terms[(term - 1) % TERM_COLORS.length] ?? palette.edge)
+  term === 0 ? palette.edge : (palette.terms[(term - 1) % TERM_COLOR_TOKENS.length] ?? palette.edge)
 
 /**
  * Returns a message glyph's color. Votes use the color of their candidate (`data`), which makes split votes

@@ -1,10 +1,10 @@
-import { penOf, type Surface, sheet } from '../../canvas/painting.ts'
+import { type AnyCanvas, createBufferCanvas, getContext2D } from '../../canvas/painting.ts'
 import type { MessageGlyphKind } from './flights.ts'
 import { appendEntriesGlyphWidth, drawMessageGlyph } from './glyphs.ts'
 import type { StagePalette } from './palette.ts'
 
 interface Sprite {
-  readonly image: Surface
+  readonly image: AnyCanvas
   /** Half its width and height, in device pixels. */
   readonly half: number
 }
@@ -35,8 +35,8 @@ export class GlyphSpriteCache {
   private draw(kind: MessageGlyphKind, data: number): Sprite {
     const half = (kind === 'append' ? appendEntriesGlyphWidth(data) / 2 + 2 : 13) * this.scale
     const side = 2 * Math.ceil(half * this.ratio)
-    const image = sheet(side, side)
-    const context = penOf(image)
+    const image = createBufferCanvas(side, side)
+    const context = getContext2D(image)
     if (context !== null) {
       context.translate(side / 2, side / 2)
       context.scale(this.scale * this.ratio, this.scale * this.ratio)

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Painting, type Pen, penOf, type Surface } from '../../canvas/painting.ts'
+import { type AnyCanvas, type CanvasRenderer, type Context2D, getContext2D } from '../../canvas/painting.ts'
 import type { StageLayout } from './geometry.ts'
 import { PACKED_MESSAGE_STRIDE, type PackedStageScene } from './moment.ts'
 import {
@@ -32,20 +32,20 @@ const MAX_MESSAGES_WITH_TRAILS = 80
  * Draws the stage's timers, messages and message losses on a canvas. Runs in the render worker or on the main
  * thread.
  */
-export class StageRenderer implements Painting<StageRenderCommand> {
+export class StageRenderer implements CanvasRenderer<StageRenderCommand> {
   static readonly kind = 'stage'
-  private readonly surface: Surface
-  private readonly context: Pen | null
+  private readonly surface: AnyCanvas
+  private readonly context: Context2D | null
   private stage: StageDrawContext | null = null
   private scene: PackedStageScene | null = null
   private now = 0
 
-  constructor(surface: Surface) {
+  constructor(surface: AnyCanvas) {
     this.surface = surface
-    this.context = penOf(surface)
+    this.context = getContext2D(surface)
   }
 
-  take(command: StageRenderCommand): void {
+  receive(command: StageRenderCommand): void {
     switch (command.kind) {
       case 'arrange':
         this.arrange(command)

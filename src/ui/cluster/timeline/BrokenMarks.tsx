@@ -2,7 +2,7 @@ import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import type { CheckerNote } from '../../../core/check/properties.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { showPanel } from '../panels/show-panel.ts'
 import { serversInViolation } from '../safety/blame.ts'
 import { computeTimelineLayout, serverLaneY } from './layout.ts'
@@ -21,8 +21,8 @@ const NO_NOTES: readonly CheckerNote[] = []
 /** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
 export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
   const run = useRun()
-  const servers = useCalm((state) => lanes ?? state.frame?.servers.length ?? 0)
-  const notes = useCalm((state) => state.frame?.safety.notes ?? NO_NOTES)
+  const servers = useThrottledRunState((state) => lanes ?? state.frame?.servers.length ?? 0)
+  const notes = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_NOTES)
   const box = useRef<HTMLDivElement>(null)
   const layout = computeTimelineLayout(height, servers, presenting)
   useTimelineMarkerPositions(box)

@@ -8,10 +8,10 @@ import {
   stepByTime,
 } from '../../../services/actions/navigate.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
-import { usePainterGeneration } from '../../canvas/painter.ts'
+import { useCanvasGeneration } from '../../canvas/painter.ts'
 import { Button } from '../../components/Button.tsx'
-import { serverName } from '../../components/format.ts'
-import { Part } from '../../errors/Part.tsx'
+import { formatServerName } from '../../components/format.ts'
+import { ToastErrorBoundary } from '../../errors/Part.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
 import { ViolationMarkers } from './BrokenMarks.tsx'
@@ -41,11 +41,11 @@ export function Timeline({ label = 'Timeline', children }: Props) {
   return (
     <section className={presenting ? 'timeline low' : 'timeline'} aria-label={label}>
       <LaneNames height={height} lanes={servers} presenting={presenting} />
-      <Plot key={usePainterGeneration()} onHeight={setHeight} onServers={setServers}>
+      <Plot key={useCanvasGeneration()} onHeight={setHeight} onServers={setServers}>
         {noteCount > 0 && (
-          <Part>
+          <ToastErrorBoundary>
             <ViolationMarkers height={height} lanes={servers} presenting={presenting} />
-          </Part>
+          </ToastErrorBoundary>
         )}
         {children}
       </Plot>
@@ -141,7 +141,7 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
           className={i + 1 === selected ? 'selected' : undefined}
           style={{ top: serverLaneY(layout, i + 1) }}
         >
-          {serverName(i + 1)}
+          {formatServerName(i + 1)}
         </li>
       ))}
       <li className="timeline-unit" style={{ top: layout.bandTop + layout.bandHeight / 2 }}>

@@ -1,4 +1,4 @@
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import { findIndexAtTime, type TermStart } from './condition-index.ts'
 import { FUTURE_OVERLAY_OPACITY } from './draw-playhead.ts'
 import type { TimelineLayout } from './layout.ts'
@@ -21,7 +21,7 @@ const fullLabel = (term: number): string => (term === 0 ? 'no term yet' : `term 
  * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
  * string.
  */
-export function fitTermLabel(context: Pen, term: number, maxWidth: number): string {
+export function fitTermLabel(context: Context2D, term: number, maxWidth: number): string {
   const name = fullLabel(term)
   if (context.measureText(name).width <= maxWidth) return name
   return term > 0 && context.measureText(`${term}`).width <= maxWidth ? `${term}` : ''
@@ -35,11 +35,11 @@ interface Times {
 /** Keeps a term's label at the timeline's left edge after the start of that term has scrolled out of view. */
 export class StickyTermLabel {
   private readonly element: HTMLElement
-  private readonly measureContext: Pen
+  private readonly measureContext: Context2D
   /** Used to skip redundant DOM updates. */
   private lastInputs: readonly unknown[] = []
 
-  constructor(element: HTMLElement, measuring: Pen) {
+  constructor(element: HTMLElement, measuring: Context2D) {
     this.element = element
     this.measureContext = measuring
   }

@@ -1,6 +1,6 @@
 import { range, tickStep } from 'd3'
-import type { Pen } from '../../canvas/painting.ts'
-import { msText } from '../../components/format.ts'
+import type { Context2D } from '../../canvas/painting.ts'
+import { formatMillis } from '../../components/format.ts'
 import { TIMELINE_FONT_SIZE_PX, type TimelineLayout } from './layout.ts'
 import type { TimelinePalette } from './palette.ts'
 import type { TimelineViewport } from './view.ts'
@@ -19,7 +19,7 @@ export function computeAxisTicks(
 
 /** Draws the timeline's ticks and millisecond labels. Does nothing if the layout has no axis. */
 export function drawTimeAxis(
-  context: Pen,
+  context: Context2D,
   layout: TimelineLayout,
   palette: TimelinePalette,
   view: TimelineViewport,
@@ -47,6 +47,6 @@ export function drawTimeAxis(
 }
 
 function formatTick(tick: number): string {
-  const text = msText(tick)
+  const text = formatMillis(tick)
   return `${tick % 1000 === 0 ? text.slice(0, -2) : text} ms`
 }

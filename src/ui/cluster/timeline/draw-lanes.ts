@@ -1,5 +1,5 @@
 import type { ServerStatusChange } from '../../../core/simulation/columns.ts'
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './band-name.ts'
 import { findIndexAtTime, type TimelineLaneSlice } from './condition-index.ts'
 import { serverLaneY, type TimelineLayout } from './layout.ts'
@@ -11,7 +11,7 @@ import { type TimelineViewport, timeToViewportX } from './view.ts'
  * caller must clip it.
  */
 export function drawServerLanes(
-  context: Pen,
+  context: Context2D,
   { lanes }: TimelineLaneSlice,
   layout: TimelineLayout,
   palette: TimelinePalette,
@@ -36,7 +36,7 @@ export function drawServerLanes(
 
 /** Draws a thin, full-width guide line for each server's lane. */
 export function drawLaneGuides(
-  context: Pen,
+  context: Context2D,
   layout: TimelineLayout,
   palette: TimelinePalette,
   { width }: TimelineViewport,
@@ -47,7 +47,7 @@ export function drawLaneGuides(
 }
 
 function drawStatusSegment(
-  context: Pen,
+  context: Context2D,
   { role, term, state }: ServerStatusChange,
   x1: number,
   x2: number,
@@ -75,7 +75,14 @@ function drawStatusSegment(
 }
 
 /** Draws a rounded bar, which shrinks to a dot for a brief leadership. */
-function drawLeader(context: Pen, x1: number, x2: number, y: number, color: string, faint: boolean): void {
+function drawLeader(
+  context: Context2D,
+  x1: number,
+  x2: number,
+  y: number,
+  color: string,
+  faint: boolean,
+): void {
   context.globalAlpha = faint ? 0.35 : 1
   context.fillStyle = color
   context.beginPath()
@@ -85,7 +92,7 @@ function drawLeader(context: Pen, x1: number, x2: number, y: number, color: stri
 }
 
 /** Draws a double line that starts with a pause symbol. */
-function drawPaused(context: Pen, x1: number, x2: number, y: number, palette: TimelinePalette): void {
+function drawPaused(context: Context2D, x1: number, x2: number, y: number, palette: TimelinePalette): void {
   drawHorizontalLine(context, x1, x2, y - 2, palette.warn, 1)
   drawHorizontalLine(context, x1, x2, y + 2, palette.warn, 1)
   if (x2 - x1 < 12) return
@@ -97,7 +104,7 @@ function drawPaused(context: Pen, x1: number, x2: number, y: number, palette: Ti
 }
 
 function drawHorizontalLine(
-  context: Pen,
+  context: Context2D,
   x1: number,
   x2: number,
   y: number,
@@ -114,7 +121,7 @@ function drawHorizontalLine(
 
 /** Draws the colored band below the lanes that shows the cluster's highest term over time. */
 export function drawTermBand(
-  context: Pen,
+  context: Context2D,
   { termStarts }: TimelineLaneSlice,
   { bandTop, bandHeight }: TimelineLayout,
   palette: TimelinePalette,

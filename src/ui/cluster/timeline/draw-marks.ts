@@ -1,4 +1,4 @@
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import type { TimelineLayout } from './layout.ts'
 import { INTERVENTION_LABEL_INSET_PX, type InterventionMark, interventionLabelFont } from './mark.ts'
 import type { TimelinePalette } from './palette.ts'
@@ -8,7 +8,7 @@ const LABEL_HALO_PX = 4
 
 /** Draws a dashed vertical line and a label for each intervention mark in the viewport. */
 export function drawInterventionMarks(
-  context: Pen,
+  context: Context2D,
   marks: readonly InterventionMark[],
   layout: TimelineLayout,
   palette: TimelinePalette,

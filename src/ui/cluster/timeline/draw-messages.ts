@@ -1,5 +1,5 @@
 import { group, range } from 'd3'
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import type { TimelineLayout } from './layout.ts'
 import {
   MESSAGE_LINE_STYLES,
@@ -40,7 +40,7 @@ const TIGHT_LANE_GAP_PX = 15
 
 /** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
 export function drawMessageLines(
-  context: Pen,
+  context: Context2D,
   lines: PackedMessageLines,
   layout: TimelineLayout,
   palette: TimelinePalette,
@@ -77,7 +77,7 @@ interface Segment {
 }
 
 /** `starts` holds offsets into `lines`, which avoids allocating an object per line. */
-function strokeLines(context: Pen, lines: PackedMessageLines, starts: readonly number[]): void {
+function strokeLines(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
   context.beginPath()
   for (const i of starts) {
     context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
@@ -86,7 +86,7 @@ function strokeLines(context: Pen, lines: PackedMessageLines, starts: readonly n
   context.stroke()
 }
 
-function strokeCrosses(context: Pen, lines: PackedMessageLines, starts: readonly number[]): void {
+function strokeCrosses(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
   const lost = starts.filter((i) => lines[i + LOST] === 1)
   if (lost.length === 0) return
   context.beginPath()
@@ -102,7 +102,7 @@ function strokeCrosses(context: Pen, lines: PackedMessageLines, starts: readonly
 
 /** Draws over a hovered or selected message's line in the accent color. */
 export function drawHighlightedLine(
-  context: Pen,
+  context: Context2D,
   line: Segment,
   palette: TimelinePalette,
   width: number,

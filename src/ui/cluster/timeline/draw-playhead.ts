@@ -1,4 +1,4 @@
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import type { TimelineLayout } from './layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
@@ -8,7 +8,7 @@ const KNOB_SIZE_PX = 12
 
 /** Draws the playhead at `x` and dims the timeline from there to `width`, both in CSS pixels. */
 export function drawPlayhead(
-  context: Pen,
+  context: Context2D,
   x: number,
   width: number,
   layout: TimelineLayout,

@@ -1,4 +1,4 @@
-import { type Pen, pathFrom } from '../../canvas/painting.ts'
+import { type Context2D, createExportablePath } from '../../canvas/painting.ts'
 import type { LaneIcon, LaneIconKind } from './condition-index.ts'
 import { serverLaneY, type TimelineLayout } from './layout.ts'
 import type { TimelinePalette } from './palette.ts'
@@ -27,7 +27,7 @@ const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
 
 /** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
 export function drawLaneIcons(
-  context: Pen,
+  context: Context2D,
   icons: readonly LaneIcon[],
   layout: TimelineLayout,
   palette: TimelinePalette,
@@ -53,13 +53,13 @@ export function drawLaneIcons(
   }
 }
 
-function drawIcon(context: Pen, kind: ShapedIconKind, palette: TimelinePalette): void {
+function drawIcon(context: Context2D, kind: ShapedIconKind, palette: TimelinePalette): void {
   const [outline, inside] = SHAPES[kind]
-  const edge = pathFrom(outline)
+  const edge = createExportablePath(outline)
   context.lineWidth = 1.3
   context.fillStyle = palette.surface
   context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
   context.fill(edge)
   context.stroke(edge)
-  context.stroke(pathFrom(inside))
+  context.stroke(createExportablePath(inside))
 }

@@ -1,6 +1,6 @@
 import { formatInterventionLabel } from '../../../content/narration/interventions.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
-import type { Pen } from '../../canvas/painting.ts'
+import type { Context2D } from '../../canvas/painting.ts'
 import { assignLabelRows } from './labels.ts'
 import type { TimelineLayout } from './layout.ts'
 import { INTERVENTION_LABEL_INSET_PX, type InterventionMark, interventionLabelFont } from './mark.ts'
@@ -12,7 +12,7 @@ import type { TimelineViewport } from './view.ts'
  * share one mark.
  */
 export function layOutInterventionMarks(
-  context: Pen,
+  context: Context2D,
   script: readonly ScriptItem[],
   perPixel: number,
   layout: TimelineLayout,

@@ -1,4 +1,4 @@
-import { colorName, TERM_COLORS } from '../../components/term-colors.ts'
+import { TERM_COLOR_TOKENS, termColorToken } from '../../components/term-colors.ts'
 
 const CSS_VARIABLES = [
   'surface',
@@ -11,7 +11,7 @@ const CSS_VARIABLES = [
   'accent',
   'bad',
   'warn',
-  ...TERM_COLORS,
+  ...TERM_COLOR_TOKENS,
   'msg-vote',
   'msg-append',
   'msg-accept',
@@ -40,4 +40,4 @@ export function onThemeChange(listener: () => void): () => void {
 
 /** Returns the canvas color for a term. Term 0 is neutral. */
 export const timelineTermColor = (palette: TimelinePalette, term: number): string =>
-  term === 0 ? palette.edge : palette[colorName(term)]
+  term === 0 ? palette.edge : palette[termColorToken(term)]

@@ -1,6 +1,6 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { type Opened, openPainting } from '../../canvas/painter.ts'
+import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/painter.ts'
 import { timelineCamera } from './camera.ts'
 import { ServerStatusIndex } from './condition-index.ts'
 import { isSameTimelineLayout, type TimelineLayout } from './layout.ts'
@@ -39,7 +39,7 @@ export class TimelineCanvas {
   readonly statuses = new ServerStatusIndex()
   readonly icons = new LaneIconIndex()
   private readonly canvas = document.createElement('canvas')
-  private readonly renderer: Opened<TimelineRenderCommand>
+  private readonly renderer: CanvasRendererHandle<TimelineRenderCommand>
   private readonly messageTiles = new DirtyTileTracker()
   private readonly laneTiles = new DirtyTileTracker()
   private config: TimelineRenderConfig | null = null
@@ -49,7 +49,7 @@ export class TimelineCanvas {
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.append(this.canvas)
-    this.renderer = openPainting(TimelineRenderer, this.canvas)
+    this.renderer = attachCanvasRenderer(TimelineRenderer, this.canvas)
   }
 
   dispose(): void {
@@ -79,7 +79,7 @@ export class TimelineCanvas {
       ...this.highlight(hovered, HIGHLIGHT_WIDTH_PX.hovered),
       ...this.highlight(selected, HIGHLIGHT_WIDTH_PX.selected),
     ]
-    this.renderer.take({ kind: 'show', start, known: end, playhead, stressed })
+    this.renderer.send({ kind: 'show', start, known: end, playhead, stressed })
   }
 
   private configure(look: TimelineRenderConfig): boolean {
@@ -89,7 +89,7 @@ export class TimelineCanvas {
     this.canvas.style.height = `${look.height}px`
     this.messageTiles.clear(look.perPixel)
     this.laneTiles.clear(look.perPixel)
-    this.renderer.take({ kind: 'look', look })
+    this.renderer.send({ kind: 'look', look })
     return true
   }
 
@@ -101,7 +101,7 @@ export class TimelineCanvas {
     const messages = this.messageTiles.takeDue(start, width, time)
     for (const place of messages) {
       const lines = packMessageLines(this.messages, layout, viewOf(place))
-      this.renderer.take({ kind: 'messages', place, lines }, [lines.buffer])
+      this.renderer.send({ kind: 'messages', place, lines }, [lines.buffer])
     }
     const lanes = this.laneTiles.takeDue(start, width, time)
     for (const place of lanes) {
@@ -109,7 +109,7 @@ export class TimelineCanvas {
       const to = from + TILE_WIDTH_PX * perPixel
       const signs = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
       const part = { ...this.statuses.within(from, to, layout.servers), signs }
-      this.renderer.take({ kind: 'lanes', place, part })
+      this.renderer.send({ kind: 'lanes', place, part })
     }
     if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
     return messages.length + lanes.length > 0

@@ -33,18 +33,24 @@ const look: TimelineRenderConfig = {
 test('scrolling and zooming reuse the same tile canvases', () => {
   const sheets = countSheets()
   const painting = new TimelineRenderer({ getContext: () => null } as never)
-  painting.take({ kind: 'look', look })
+  painting.receive({ kind: 'look', look })
   const goTo = (place: number) => {
-    painting.take({ kind: 'show', start: place * TILE_WIDTH_PX * 100, known: 0, playhead: 0, stressed: [] })
+    painting.receive({
+      kind: 'show',
+      start: place * TILE_WIDTH_PX * 100,
+      known: 0,
+      playhead: 0,
+      stressed: [],
+    })
     for (const one of [place, place + 1, place + 2])
-      painting.take({ kind: 'messages', place: one, lines: new Float32Array() })
+      painting.receive({ kind: 'messages', place: one, lines: new Float32Array() })
   }
   goTo(0)
   goTo(1000)
   const { made } = sheets
   expect(made).toBeGreaterThan(0)
   for (let place = 2000; place < 50_000; place += 1000) goTo(place)
-  painting.take({ kind: 'look', look: { ...look, perPixel: 50 } })
+  painting.receive({ kind: 'look', look: { ...look, perPixel: 50 } })
   goTo(1)
   expect(sheets.made).toBe(made)
 })

@@ -1,5 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { type Painting, type Pen, penOf, type Surface, sheet } from '../../canvas/painting.ts'
+import {
+  type AnyCanvas,
+  type CanvasRenderer,
+  type Context2D,
+  createBufferCanvas,
+  getContext2D,
+} from '../../canvas/painting.ts'
 import type { TimelineLaneSlice } from './condition-index.ts'
 import { drawTimeAxis } from './draw-axis.ts'
 import { drawLaneGuides, drawServerLanes, drawTermBand } from './draw-lanes.ts'
@@ -48,20 +54,20 @@ export type TimelineRenderCommand =
     }
 
 interface Tile {
-  readonly messages: Surface
+  readonly messages: AnyCanvas
   /** The static layer: lane guides, intervention marks and the axis. */
-  readonly annotations: Surface
-  readonly lanes: Surface
+  readonly annotations: AnyCanvas
+  readonly lanes: AnyCanvas
 }
 
 /**
  * Draws the timeline into cached tiles and composites the visible ones. Runs in the render worker or on the
  * main thread.
  */
-export class TimelineRenderer implements Painting<TimelineRenderCommand> {
+export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   static readonly kind = 'timeline'
-  private readonly surface: Surface
-  private readonly context: Pen | null
+  private readonly surface: AnyCanvas
+  private readonly context: Context2D | null
   private readonly tiles = new Map<number, Tile>()
   /** Tiles available for reuse. Browsers take seconds to free a discarded canvas. */
   private pool: Tile[] = []
@@ -74,12 +80,12 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
     stressed: [],
   }
 
-  constructor(surface: Surface) {
+  constructor(surface: AnyCanvas) {
     this.surface = surface
-    this.context = penOf(surface)
+    this.context = getContext2D(surface)
   }
 
-  take(command: TimelineRenderCommand): void {
+  receive(command: TimelineRenderCommand): void {
     switch (command.kind) {
       case 'look':
         this.configure(command.look)
@@ -119,11 +125,11 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
   private draw(
     place: number,
     part: keyof Tile,
-    drawing: (pen: Pen, look: TimelineRenderConfig, view: TimelineViewport) => void,
+    drawing: (pen: Context2D, look: TimelineRenderConfig, view: TimelineViewport) => void,
   ): void {
     const { look } = this
     if (look === null) return
-    const pen = penOf(this.tile(place, look)[part])
+    const pen = getContext2D(this.tile(place, look)[part])
     if (pen === null) return
     pen.clearRect(0, 0, TILE_WIDTH_PX, look.height)
     drawing(pen, look, {
@@ -137,7 +143,8 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
     const found = this.tiles.get(place)
     if (found !== undefined) return found
     const tile = this.pool.pop() ?? blankTile(look)
-    for (const surface of Object.values(tile)) penOf(surface)?.clearRect(0, 0, TILE_WIDTH_PX, look.height)
+    for (const surface of Object.values(tile))
+      getContext2D(surface)?.clearRect(0, 0, TILE_WIDTH_PX, look.height)
     this.tiles.set(place, tile)
     this.draw(place, 'signs', (pen, { layout, palette, marks }, view) => {
       drawLaneGuides(pen, layout, palette, view)
@@ -184,7 +191,7 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
   }
 
   /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
-  private copyLayer(pen: Pen, part: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
+  private copyLayer(pen: Context2D, part: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
     for (const [place, tile] of this.tiles) {
       const x = Math.round((place * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
       if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) pen.drawImage(tile[part], x, 0)
@@ -194,8 +201,11 @@ export class TimelineRenderer implements Painting<TimelineRenderCommand> {
 
 function blankTile({ height, ratio }: TimelineRenderConfig): Tile {
   const blank = () => {
-    const surface = sheet(Math.ceil(TILE_WIDTH_PX * ratio), Math.max(1, Math.round(height * ratio)))
-    penOf(surface)?.setTransform(ratio, 0, 0, ratio, 0, 0)
+    const surface = createBufferCanvas(
+      Math.ceil(TILE_WIDTH_PX * ratio),
+      Math.max(1, Math.round(height * ratio)),
+    )
+    getContext2D(surface)?.setTransform(ratio, 0, 0, ratio, 0, 0)
     return surface
   }
   return { messages: blank(), annotations: blank(), lanes: blank() }

@@ -1,7 +1,7 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
-import { msText, serverName } from '../../components/format.ts'
+import { formatMillis, formatServerName } from '../../components/format.ts'
 import type { LaneIcon, LaneIconKind } from './condition-index.ts'
 import { serverLaneY, type TimelineLayout } from './layout.ts'
 import type { InterventionMark } from './mark.ts'
@@ -37,9 +37,9 @@ export function formatTimelineTooltip(
   icon: LaneIcon | null,
   record: MessageRecord | undefined,
 ): string {
-  const text = `${msText(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
+  const text = `${formatMillis(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
   if (mark !== null) return `${text}  ${mark.text}`
-  if (icon !== null) return `${text}  ${serverName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
+  if (icon !== null) return `${text}  ${formatServerName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
   if (record === undefined) return text
   const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
   const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''

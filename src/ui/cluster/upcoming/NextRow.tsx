@@ -73,7 +73,12 @@ function NowButton({ next }: { next: UpcomingEvent }) {
   if (intervention === null) return null
   return (
     <span className="next-actions">
-      <Button small look="quiet" title="Let it happen now" onClick={() => addIntervention(run, intervention)}>
+      <Button
+        small
+        variant="quiet"
+        title="Let it happen now"
+        onClick={() => addIntervention(run, intervention)}
+      >
         Now
       </Button>
     </span>

@@ -2,7 +2,7 @@ import { describeHaltReason } from '../../../content/narration/safety/status.ts'
 import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
-import { useCalm, useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { isMessageSelected } from '../selectors/is-selected.ts'
 import { upcomingEventKey } from './ahead.ts'
 import { UpcomingEventRow } from './NextRow.tsx'
@@ -10,9 +10,9 @@ import './next.css'
 
 /** Side panel that lists the scheduled deliveries, timers and interventions, with actions to change them. */
 export function UpcomingEventsPanel() {
-  const upcoming = useCalm((state) => state.frame?.upcoming ?? NO_EVENTS)
-  const script = useCalm((state) => state.scenario.script)
-  const selection = useCalm((state) => state.selection)
+  const upcoming = useThrottledRunState((state) => state.frame?.upcoming ?? NO_EVENTS)
+  const script = useThrottledRunState((state) => state.scenario.script)
+  const selection = useThrottledRunState((state) => state.selection)
   if (upcoming.length === 0) return <EmptyState />
   return (
     <>
@@ -31,8 +31,8 @@ export function UpcomingEventsPanel() {
 
 /** Shows the total number of in-flight messages if there are too many to draw. */
 function OverflowNote() {
-  const all = useCalm((state) => state.frame?.flightCount ?? 0)
-  const drawn = useCalm((state) => state.frame?.flights.length ?? 0)
+  const all = useThrottledRunState((state) => state.frame?.flightCount ?? 0)
+  const drawn = useThrottledRunState((state) => state.frame?.flights.length ?? 0)
   if (all === drawn) return null
   return (
     <p className="next-crowd">
@@ -45,7 +45,7 @@ const NO_EVENTS: readonly UpcomingEvent[] = []
 
 function EmptyState() {
   const run = useRun()
-  const end = useCalm((state) => state.frame?.end ?? null)
+  const end = useThrottledRunState((state) => state.frame?.end ?? null)
   return (
     <div className="panel">
       {end === null ? (
