@@ -11,7 +11,7 @@ import { describeFact } from '../narration/facts/describe-fact.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 
 /** The narration of one simulation event, with the event's position in the run. */
-export interface EventCaption {
+export interface NarratedEvent {
   readonly event: number
   readonly at: Micros
   /** How many events with timestamp `at` have run, including this one. */
@@ -30,8 +30,8 @@ export interface EventCaption {
 export function captionCausalChain<Verdict>(
   history: SimulationHistory<Verdict>,
   event: number,
-): EventCaption[] {
-  const chain: EventCaption[] = []
+): NarratedEvent[] {
+  const chain: NarratedEvent[] = []
   for (let at = event; at >= 0; ) {
     const happened = replayEvent(history, at)
     if (happened === null) break
@@ -50,11 +50,11 @@ export function captionCausalChain<Verdict>(
 export function captionCounterexample<Verdict>(
   history: SimulationHistory<Verdict>,
   finding: SearchFinding,
-): EventCaption[] {
+): NarratedEvent[] {
   history.seek(finding.event + 1)
   history.record(finding.event)
   const anchors = [finding.event, ...findConflictingEvents(history.recording.facts, finding)]
-  const captions = new Map<number, EventCaption>()
+  const captions = new Map<number, NarratedEvent>()
   for (const anchor of anchors) {
     for (const caption of captionCausalChain(history, anchor)) captions.set(caption.event, caption)
     const last = captions.get(anchor)
@@ -84,7 +84,7 @@ export function captionEvent(
   { event, at, facts }: Pick<ExecutedEvent, 'event' | 'at' | 'facts'>,
   skip: number,
   isIntervention: boolean,
-): EventCaption {
+): NarratedEvent {
   const sentences = facts.map((fact) =>
     isReadAnswer(fact) ? { ...describeFact(fact), weight: 'beat' as const } : describeFact(fact),
   )

@@ -11,13 +11,13 @@ import { SimulationHistory } from '../../core/simulation/history.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { EventSentence } from '../narration/sentence.ts'
-import { captionCounterexample, type EventCaption } from './captions.ts'
+import { captionCounterexample, type NarratedEvent } from './captions.ts'
 
 /** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
   readonly scenario: Scenario
   /** Captions for the full causal chain, including events that are not tour steps. */
-  readonly captions: readonly EventCaption[]
+  readonly captions: readonly NarratedEvent[]
 }
 
 /**
@@ -77,7 +77,7 @@ export function formatCounterexampleName(title: string, summary: string): string
 }
 
 /** Converts the captions marked `isStep` to tour steps. Captions with the same timestamp share one step. */
-export function captionsToTourSteps(captions: readonly EventCaption[]): TourStep[] {
+export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourStep[] {
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
     if (!isStep) continue

@@ -19,6 +19,8 @@ export const LIBRARY_CHAPTERS = [
   'Performance',
   'Faulty disks',
 ] as const
+
+/** The title of a chapter in the scenario library. */
 export type LibraryChapter = (typeof LIBRARY_CHAPTERS)[number]
 
 /** A built-in example scenario, with the metadata that the library lists. */
@@ -63,8 +65,8 @@ export function defineLibraryVariants(
   ...all: readonly [Variant, Variant, ...Variant[]]
 ): readonly LibraryEntry[] {
   const settings = [...new Set(all.flatMap((variant) => Object.keys(variant.settings ?? {}) as SettingKey[]))]
-  const pair = { of: all[0].id, settings }
-  return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), pair }))
+  const variantGroup: VariantGroup = { baselineId: all[0].id, settings }
+  return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), variantGroup }))
 }
 
 /** Creates a library entry by applying a variant's overrides and tour to a base scenario definition. */
@@ -108,7 +110,7 @@ export interface TourDefinition {
 }
 
 /** A step's time, text and extra highlight targets. Servers named in the text are highlighted automatically. */
-type StepDefinition = readonly [ms: number, text: string, ...points: readonly Targets[]]
+type StepDefinition = readonly [ms: number, text: string, ...targets: readonly Targets[]]
 type Targets = readonly HighlightTarget[]
 
 /** Returns the scenario with a tour: an introduction at its opening position, followed by `steps`. */

@@ -151,13 +151,13 @@ describe('variant groups', () => {
 
   it.each(paired)(
     '%s differs from its baseline only in its script and the listed settings',
-    (_, { scenario }, pair) => {
-      const first = SCENARIO_LIBRARY.find(({ id }) => id === pair.baselineId)
-      if (first === undefined) throw new Error(`no ${pair.baselineId}`)
-      expect(first.variantGroup).toEqual(pair)
+    (_, { scenario }, group) => {
+      const first = SCENARIO_LIBRARY.find(({ id }) => id === group.baselineId)
+      if (first === undefined) throw new Error(`no ${group.baselineId}`)
+      expect(first.variantGroup).toEqual(group)
       // Ignore the tour, which differs for every variant.
       const of = { ...first.scenario, stops: scenario.stops }
-      expect({ ...scenario.settings, ...pick(of.settings, pair.settings) }).toEqual(of.settings)
+      expect({ ...scenario.settings, ...pick(of.settings, group.settings) }).toEqual(of.settings)
       expect({ ...scenario, name: of.name }).not.toEqual(of)
       expect({ ...scenario, name: of.name, settings: of.settings, script: of.script }).toEqual(of)
     },

@@ -1,7 +1,7 @@
 import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
 import type { RunDifferences } from '../../analysis/compare/course.ts'
 import type { ElectionForecast } from '../../analysis/search/elections.ts'
-import type { EventCaption } from '../../content/counterexample/captions.ts'
+import type { NarratedEvent } from '../../content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type { CheckerNote, SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
@@ -34,7 +34,7 @@ export interface FrameSource {
   /** The event that gave a server the entry it has at `index` after `events` events; −1 if it had it from the start. */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /** The causal chain of the violation in an event, oldest first; empty if it is unknown. */
-  causes(request: { event: number }): { links: readonly EventCaption[]; stops: readonly TourStep[] }
+  causes(request: { event: number }): { links: readonly NarratedEvent[]; stops: readonly TourStep[] }
 }
 
 /** A history that is computed from a scenario, so it can be edited and forked. `load` must be the first request. */

@@ -1,4 +1,4 @@
-import { captionCounterexample, type EventCaption } from '../../content/counterexample/captions.ts'
+import { captionCounterexample, type NarratedEvent } from '../../content/counterexample/captions.ts'
 import { captionsToTourSteps } from '../../content/counterexample/counterexample-scenario.ts'
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
 import { type CheckedHistory, findViolationAtEvent } from './safety-frame.ts'
@@ -9,7 +9,7 @@ export function findViolationCauses(history: CheckedHistory, event: number): Wor
   return { links, stops: captionsToTourSteps(links) }
 }
 
-function buildCausalChain(history: CheckedHistory, event: number): readonly EventCaption[] {
+function buildCausalChain(history: CheckedHistory, event: number): readonly NarratedEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return captionCounterexample(history, { ...violation, violation })
   const { end } = history

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../analysis/trace/event.ts'
 import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
 import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { isReplyMessage } from '../../../analysis/trace/recorded.ts'
-import { captionEvent, type EventCaption } from '../../../content/counterexample/captions.ts'
+import { captionEvent, type NarratedEvent } from '../../../content/counterexample/captions.ts'
 
 /** How many crashes and restarts are told with what led to an event. */
 const MAX_CRASHES = 6
@@ -11,7 +11,7 @@ const MAX_CRASHES = 6
  * How an event of a trace came about, oldest first: what led to it, and what had led to the state in which its server was.
  * Between them are the crashes.
  */
-export function describeTraceEventCauses(replay: TraceReplay, event: number): EventCaption[] {
+export function describeTraceEventCauses(replay: TraceReplay, event: number): NarratedEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
     ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
