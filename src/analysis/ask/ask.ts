@@ -7,17 +7,19 @@ import { ForkPoint } from './future.ts'
 import { analyzeEntryLoss, type EntryLossAnswer } from './loss.ts'
 import { analyzeProgress, type ProgressAnswer } from './progress.ts'
 
-/** What can be asked about a moment. Each answer comes from futures that were tried. */
+/** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
   | { readonly kind: 'election'; readonly server: ServerId }
   | { readonly kind: 'loss'; readonly entry: LogEntryRef }
   | { readonly kind: 'commit'; readonly entry: LogEntryRef }
   | { readonly kind: 'progress' }
 
+/** The answer to a `ClusterQuestion`. It has the same `kind` as the question. */
 export type ClusterAnswer = ElectionAnswer | EntryLossAnswer | CommitAnswer | ProgressAnswer
 
 export { ForkPoint as Moment }
 
+/** Answers a question by simulating possible futures from `fork`. The original run is not affected. */
 export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion): ClusterAnswer {
   switch (question.kind) {
     case 'election':

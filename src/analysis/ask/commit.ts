@@ -13,22 +13,22 @@ import { findLeaderHost, summarizeCluster } from '../queries/world.ts'
 import { baseTimeoutMicros, type ForkPoint, type SimulatedFuture } from './future.ts'
 import { findSmallestRemedy, type Remedy, type RemedyStep } from './help.ts'
 
-/** What must happen before an entry is committed. */
+/** The answer to "What must happen before this entry is committed?" */
 export interface CommitAnswer {
   readonly kind: 'commit'
   readonly entry: LogEntryRef
   readonly fate: 'committed' | 'replaced' | 'open'
-  /** Whether all rules have been kept. */
+  /** True if no Raft rule has been broken so far in this run. */
   readonly rulesIntact: boolean
-  /** The running servers that know that its index is committed. */
+  /** The running servers whose commitIndex has reached the entry's index. */
   readonly knownBy: readonly ServerId[]
-  /** How many members have it on disk. */
+  /** How many members have the entry on disk. */
   readonly stored: QuorumCount
-  /** How many servers exist, members or not. */
+  /** The total number of servers, including non-members. */
   readonly servers: number
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasIt: boolean } | null
-  /** The smallest remedy found; `null` if no future was found in which it is committed. */
+  /** The smallest remedy that commits the entry, or `null` if none was found. */
   readonly found: Remedy | null
   readonly tried: number
 }

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import type { ForkPoint, FutureScript } from './future.ts'
 
-/** A future in which one server starts an election, to be watched. */
+/** Whether a server would win an election started now, with a script that plays the election. */
 export interface ElectionAnswer {
   readonly kind: 'election'
   readonly wins: boolean

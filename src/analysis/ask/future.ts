@@ -4,24 +4,27 @@ import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { isLeaderHost, listLinkOverrides } from '../queries/world.ts'
 
-/** A future that can be watched: what is done in it from the moment on, and when what was asked for has happened. */
+/** The interventions that reproduce a simulated future from its fork point, and the time at which it ends. */
 export interface FutureScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
 }
 
-/** All futures of one answer together: an answer comes in less than a second. */
+/** The event budget shared by all futures of one question. It keeps the response time under a second. */
 const MAX_EVENTS = 20_000
 
-/** A moment that something is asked about. Its futures have the same luck, and nothing of the script that came later. */
+/**
+ * A simulation state from which alternative futures are explored. They use the run's seed and ignore the rest
+ * of its script.
+ */
 export class ForkPoint {
   readonly setup: SimulationConfig
   readonly state: WorldState
-  /** The time on the screen, which may be later than the last event. */
+  /** The playback time, which may be later than the last event. */
   readonly at: Micros
-  /** How many futures have been tried. */
+  /** The number of futures created so far. */
   tried = 0
-  /** How many events they may still take. */
+  /** The remaining event budget, shared by all futures. */
   eventsLeft = MAX_EVENTS
 
   constructor(setup: SimulationConfig, state: WorldState, at: Micros = state.now) {
@@ -30,7 +33,6 @@ export class ForkPoint {
     this.at = at
   }
 
-  /** What is tried now would end before it has begun. */
   get isBudgetExhausted(): boolean {
     return this.eventsLeft <= 0
   }
@@ -41,7 +43,10 @@ export class ForkPoint {
   }
 }
 
-/** A future that is directed while it runs, so that each thing is done once the one before it has had its effect. */
+/**
+ * A copy of the simulation that continues from a `ForkPoint`. Its script is built while it runs, so each
+ * intervention can wait for the effect of the previous one.
+ */
 export class SimulatedFuture {
   readonly world: World
   private readonly fork: ForkPoint
@@ -53,7 +58,7 @@ export class SimulatedFuture {
     this.fork = fork
     this.prefixLength = state.scriptDone
     this.script = setup.script.slice(0, state.scriptDone)
-    // The world reads the script line by line, so lines can be added while it runs.
+    // The world reads its script lazily, so items can be appended while it runs.
     this.world = new World({ ...setup, script: this.script })
     this.world.restore(state)
   }
@@ -61,13 +66,13 @@ export class SimulatedFuture {
   intervene(act: Intervention): void {
     const { world, script } = this
     const isImmediate = script.length === this.prefixLength && world.events === this.fork.state.events
-    // What is done later is done at whole milliseconds, so that the script is easy to read.
+    // Round later interventions up to whole milliseconds to keep the script readable.
     const at = isImmediate ? this.fork.at : millis(Math.floor(world.now / 1000) + 1)
     script.push({ at, skip: at === world.now ? world.eventsNow : 0, act })
     while (world.scriptDone < script.length && world.advance());
   }
 
-  /** Goes on until something is so. False if it is not for that long, or if all futures together took too many events. */
+  /** Runs until `condition` holds. Returns false if `timeout` (µs) or the event budget runs out first. */
   runUntil(condition: (world: World) => boolean, timeout: number): boolean {
     const { world, fork } = this
     const deadline = Math.max(world.now, fork.at) + timeout
@@ -78,12 +83,15 @@ export class SimulatedFuture {
     return true
   }
 
-  /** Has a server time out until it wins: in the first term the others may have voted already. */
+  /**
+   * Forces election timeouts on a server and returns whether it wins. Several attempts may be needed, because
+   * the other servers may already have voted in the next term.
+   */
   elect(id: ServerId): boolean {
     const { world } = this
     const host = world.hostOf(id)
     if (host === undefined) return false
-    // Still acting as the leader of an old term is not winning an election.
+    // A stale leader of an old term does not count as having won.
     const oldTerm = isLeaderHost(host) ? host.server.currentTerm : -1
     const hasWon = () => isLeaderHost(host) && host.server.currentTerm > oldTerm
     for (let i = 0; i < MAX_ELECTION_ATTEMPTS && !hasWon(); i++) {
@@ -101,7 +109,7 @@ export class SimulatedFuture {
 
 const MAX_ELECTION_ATTEMPTS = 6
 
-/** How long an RPC and its reply take over the slowest link, with a write to the slowest disk at each end. */
+/** Returns the worst-case RPC round trip: the slowest link, plus a write to the slowest disk at each end. */
 export function maxRoundTripMicros(world: WorldState): number {
   const { settings, hosts } = world
   const links = [settings, ...listLinkOverrides(world).map((link) => link.settings)]
@@ -109,6 +117,6 @@ export function maxRoundTripMicros(world: WorldState): number {
   return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
 }
 
-/** The unit in which a search waits for something: an election timeout, or a round trip if that is longer. */
+/** Returns the longer of the maximum election timeout and a round trip. Futures wait for multiples of this. */
 export const baseTimeoutMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -4,36 +4,40 @@ import { type ClusterSummary, countQuorum, currentLeader, isQuorum } from '../qu
 import { summarizeCluster } from '../queries/world.ts'
 import type { ForkPoint, FutureScript, SimulatedFuture } from './future.ts'
 
-/** One step of a remedy. */
+/** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
 export type RemedyStep =
   | { readonly kind: 'Restart'; readonly server: ServerId }
   | { readonly kind: 'Resume'; readonly server: ServerId }
   | { readonly kind: 'Heal' }
   | { readonly kind: 'Crash'; readonly server: ServerId }
-  /** It crashes and restarts at once, which ends its leadership. */
+  /** The server crashes and restarts immediately, which ends its leadership. */
   | { readonly kind: 'Reboot'; readonly server: ServerId }
-  /** It wins an election. */
+  /** The server wins an election. */
   | { readonly kind: 'Elect'; readonly server: ServerId }
   /** A client sends a new command. */
   | { readonly kind: 'Command' }
 
-/** The smallest remedy that was found, and the future in which it works. It is an example, not a requirement. */
+/**
+ * The smallest set of actions found to make the cluster commit, and the future that demonstrates it. The
+ * actions are sufficient, but not proven to be necessary.
+ */
 export interface Remedy {
   readonly steps: readonly RemedyStep[]
-  /** Other remedies with as many steps that also worked. */
+  /** Other successful remedies with the same number of steps. */
   readonly alternatives: readonly (readonly RemedyStep[])[]
   readonly future: FutureScript
-  /** How long after the moment it happens, in µs. */
+  /** The time from the fork point until the commit. */
   readonly after: Micros
 }
 
-/** No answer tries more futures than this. */
+/** The maximum number of futures simulated for one question. */
 const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
 /**
- * Tries futures with ever more help until something happens in one; first the one in which the cluster just goes on.
- * `also` is help that only matters for this question.
+ * Tries sets of remedy steps in order of size, starting with no steps, until `succeeds` returns true. Returns
+ * `null` if none works within the budget. `extraSteps` are added to the standard candidates; `succeeds` must
+ * apply any `Elect` and `Command` steps itself.
  */
 export function findSmallestRemedy(
   fork: ForkPoint,
@@ -84,7 +88,7 @@ function recoverySteps(fork: ForkPoint, hosts: readonly Host[]): RemedyStep[] {
   ]
 }
 
-/** All subsets, the smallest first; of one size, those with what comes first. */
+/** Yields all subsets, ordered by size and then lexicographically. */
 function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
   for (let size = 0; size <= all.length; size++) yield* subsetsOfSize(all, size)
 }

@@ -14,24 +14,27 @@ import {
 import { findLeaderHost } from '../queries/world.ts'
 import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
 
-/** Whether an entry can still be lost: another entry is committed in its place. */
+/** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
 export interface EntryLossAnswer {
   readonly kind: 'loss'
   readonly entry: LogEntryRef
   readonly fate: 'committed' | 'replaced' | 'open'
-  /** Whether all rules have been kept: only then a committed entry is safe. */
+  /** True if no Raft rule has been broken so far. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
-  /** Those that have it on disk: a crash takes the rest. */
+  /** The servers that have the entry on disk. */
   readonly holders: readonly ServerId[]
   readonly servers: number
-  /** Every server stores it, and no pending message or disk write can take it from one. */
+  /** True if every server stores the entry and no pending message or disk write can overwrite it. */
   readonly isEverywhere: boolean
-  /** The future in which it is lost, and who leads there; `null` if none was found, which proves nothing. */
+  /**
+   * A future in which the entry is lost, and its leader. `null` if none was found, which does not prove
+   * safety.
+   */
   readonly found: { readonly future: FutureScript; readonly leader: ServerId; readonly term: Term } | null
   readonly tried: number
 }
 
-/** Looks for a future in which an entry is lost: a server without it becomes leader, and the others take its log. */
+/** Searches for a future in which a server without the entry becomes leader and overwrites it. */
 export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer {
   const { setup, state } = fork
   const { hosts } = state
@@ -85,7 +88,7 @@ function findLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer['found']
   return null
 }
 
-/** A future in which fewer servers must come back is easier to believe. */
+/** Sorts running servers first, because a future with fewer restarts is more plausible. */
 const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
 
 /** Returns the term in which `winner` leads, or `null` if the entry survives. */
@@ -99,7 +102,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
     if (findLeaderHost(hosts) !== winnerHost && !future.elect(winner)) return null
   }
   const term = winnerHost.server.currentTerm
-  // It commits an entry of its own term, which takes the place of the other or follows the one that does.
+  // The winner must commit an entry of its own term at or after the target index.
   const length = Math.max(winnerHost.server.log.length + 1, entry.index)
   while (winnerHost.server.role === 'leader' && winnerHost.server.log.length < length) {
     const before = winnerHost.server.log.length
@@ -108,7 +111,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
     if (!future.runUntil(() => winnerHost.server.log.length > before, timeout)) return null
   }
   if (!future.runUntil(() => getEntryOutcome(world, entry) === 'replaced', timeout)) return null
-  // For those who watch: the servers that were kept away come back, and erase it.
+  // Reconnect the other servers so that the user sees them erase the entry too.
   if (hasCutLink(future, hosts)) future.intervene(HEAL)
   future.runUntil(
     () => hosts.every(({ up, paused, server }) => !up || paused || !logHasEntry(server.log, entry)),
@@ -117,7 +120,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
   return term
 }
 
-/** Servers that would vote for the candidate hear each other; the present leader and newer logs are kept away. */
+/** Connects the candidate to the servers that would vote for it, and cuts off the leader and newer logs. */
 function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)

@@ -8,14 +8,14 @@ import { findLeaderHost, summarizeCluster } from '../queries/world.ts'
 import { baseTimeoutMicros, type ForkPoint, type SimulatedFuture } from './future.ts'
 import { findSmallestRemedy, type Remedy } from './help.ts'
 
-/** Whether a command that a client sends now is committed. */
+/** The answer to "Would a command sent now be committed?" */
 export interface ProgressAnswer {
   readonly kind: 'progress'
-  /** Whether it is proven that no new command is committed unless somebody intervenes. */
+  /** True if it is proven that no new command can be committed without an intervention. */
   readonly isRuledOut: boolean
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
-  /** With no help if it goes on by itself; `null` if no future was found in which it goes on. */
+  /** The smallest remedy, which has no steps if the cluster commits on its own. `null` if none was found. */
   readonly found: Remedy | null
   readonly tried: number
 }
@@ -24,7 +24,7 @@ export interface ProgressAnswer {
 export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
   const cluster = summarizeCluster(fork.state)
   const past = fork.setup.script.slice(0, fork.state.scriptDone)
-  // A membership change that is still under way could shrink the quorum.
+  // A membership change in progress could shrink the quorum.
   const hasFixedMembers = past.every(({ act }) => act.kind !== 'ChangeMembers')
   const isDisconnected = cluster.servers.every((server) => !reachesQuorum(cluster, server))
   const values = new Set(
@@ -49,7 +49,7 @@ export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
 
 const PROBE_KEY = 'new'
 
-/** A leader without a majority can be replaced: the command then goes to the next one. */
+/** A leader without a quorum may be replaced, so the command is sent to up to this many successive leaders. */
 const MAX_LEADERS = 4
 
 function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
@@ -68,7 +68,10 @@ function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
   return isCommitted()
 }
 
-/** Returns a check, to call after each event, for this very command: other entries can get ahead of it in the log. */
+/**
+ * Returns a function, to be called after each event, that reports whether `command` has been committed. It
+ * matches by payload because the command's index is not known in advance.
+ */
 function watchCommit({ hosts }: World, command: EntryPayload): () => boolean {
   const checked = hosts.map(({ server }) => server.commitIndex)
   let isCommitted = false

@@ -1,6 +1,8 @@
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
-/** What is done in one run and not in the other. */
+/**
+ * Returns the script items of the first run that have no equal in `other`. Duplicates are matched one to one.
+ */
 export function subtractScript(
   { script }: Pick<SimulationConfig, 'script'>,
   other: Pick<SimulationConfig, 'script'>,
@@ -13,10 +15,10 @@ export function subtractScript(
   })
 }
 
-/** How many events at its microsecond come first is another matter where one more is done then. */
+/** Ignores `skip`, which shifts when another intervention is added at the same microsecond. */
 const comparisonKey = ({ at, act }: ScriptItem): string => JSON.stringify([at, act])
 
-/** The script with one of its lines at another time; the others stay. */
+/** Returns a copy of `script` with `item` moved to time `at`, keeping the script sorted by time. */
 export function rescheduleScriptItem(
   script: readonly ScriptItem[],
   item: ScriptItem,

@@ -5,18 +5,21 @@ import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { findLags, Milestones, type TimingLag } from './lag.ts'
 
-/** Neither run is followed further than so many events. */
+/** The maximum number of events simulated per run. */
 const MAX_EVENTS = 100_000
 
-/** How two runs differ over time. */
+/** The times at which two runs diverge, and the intervals in which one merely lags behind the other. */
 export interface RunDifferences {
-  /** When they first differ, followed by each time at which only one of them has a notable event. */
+  /** The time of the first difference, followed by each time at which only one run has a notable event. */
   readonly times: readonly Micros[]
   /** The differences that are only a matter of timing. */
   readonly lags: readonly TimingLag[]
 }
 
-/** Plays two setups up to `until` and compares them. Randomness is keyed, so every difference comes from the setups. */
+/**
+ * Simulates two configurations up to `until` and compares them. Random draws are keyed by purpose, so a
+ * change in one run does not shift unrelated draws.
+ */
 export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
   const [first, second] = [recordRun(a, until), recordRun(b, until)]
   const [factsA, factsB] = [first.facts, second.facts]
@@ -31,7 +34,7 @@ export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until
   return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
-/** What happens in a run, by the time. */
+/** Simulates a run and returns its milestones and its facts, grouped by time. */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
@@ -59,7 +62,6 @@ function recordRun(
   return { facts, milestones }
 }
 
-/** The facts that are not among the others. */
 function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
   const known = new Set(others.map((fact) => JSON.stringify(fact)))
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))

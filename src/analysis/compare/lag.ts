@@ -6,7 +6,7 @@ import { isLeaderHost } from '../queries/world.ts'
 /** A longer delay is reported as a different outcome. This is the default heartbeat interval. */
 const MAX_LAG_MICROS = millis(50)
 
-/** A quantity by which the outcomes of two runs are compared. */
+/** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
 export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
 /** During `[from, to)`, one run shows a value of `measure` that the other reaches shortly afterward. */

@@ -1,14 +1,17 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { ServerStatusChange } from '../../core/simulation/columns.ts'
 
-/** A server was in one condition in one run, and in another in the other. */
+/** A time interval during which a server's role, term or process state differed between two runs. */
 export interface StatusDiffInterval {
   readonly server: ServerId
   readonly from: Micros
   readonly to: Micros
 }
 
-/** When each server's role, term or state differed between two runs, up to a time. */
+/**
+ * Returns the intervals, up to time `to`, in which a server's role, term or process state differed between
+ * two runs. `a` and `b` are the runs' status changes.
+ */
 export function findStatusDiffIntervals(
   a: readonly ServerStatusChange[],
   b: readonly ServerStatusChange[],

@@ -7,16 +7,15 @@ export interface LeaderAndTerm {
   readonly term: number
 }
 
-/** Who led a run over a stretch of time. */
+/** Who led a run at the start and end of a time interval, and how long it had no leader. */
 export interface LeadershipSummary {
-  /** Who led at its beginning and at its end: of several, the one of the latest term; `null` if there was none. */
+  /** The leader at the start of the interval (the one with the highest term), or `null` if there was none. */
   readonly first: LeaderAndTerm | null
   readonly last: LeaderAndTerm | null
-  /** How long there was no leader. */
   readonly leaderlessMicros: number
 }
 
-/** `conditions` has each change of a server's condition, in the order of time. */
+/** Summarizes a run's leadership between `from` and `to`. `statusChanges` must be sorted by time. */
 export function summarizeLeadership(
   statusChanges: readonly ServerStatusChange[],
   from: Micros,
@@ -34,7 +33,10 @@ export function summarizeLeadership(
   }
 }
 
-/** Until when two runs last had the same leader, or both had none; `null` if they never had. */
+/**
+ * Returns the last time, up to `to`, at which two runs had the same leader and term, or both had no leader.
+ * Returns `null` if they never did.
+ */
 export function findLeaderDivergenceTime(
   a: readonly ServerStatusChange[],
   b: readonly ServerStatusChange[],
@@ -58,7 +60,7 @@ interface LeaderChange {
   readonly leader: LeaderAndTerm | null
 }
 
-/** Who leads from when on. */
+/** Returns every change of leader up to time `to`, in chronological order. */
 function listLeaderChanges(
   statusChanges: readonly ServerStatusChange[],
   to: Micros,

@@ -3,7 +3,7 @@ import type { LogEntry } from '../../core/raft/log.ts'
 import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { MessageId } from '../../core/simulation/script.ts'
 
-/** As much of a server as is compared: the state of Figure 2, and what else is seen of it. */
+/** The parts of a server that are compared: its Figure 2 state, timers, clock and disk. */
 export interface ComparedServer {
   readonly id: ServerId
   readonly state: string
@@ -14,22 +14,22 @@ export interface ComparedServer {
   readonly lastApplied: LogIndex
   readonly electionDue: number
   readonly clockRate: number
-  /** `null` for what the cluster's disks take. */
+  /** `null` if the server uses the cluster-wide disk latency. */
   readonly diskLatency: number | null
   readonly members: { readonly voters: readonly ServerId[]; readonly next: readonly ServerId[] | null }
   readonly snapshot: { readonly lastIncludedIndex: LogIndex } | null
-  /** What a candidate or a leader knows of the others. */
+  /** The per-peer state of a candidate or leader. */
   readonly peers: readonly {
     readonly id: ServerId
     readonly nextIndex: LogIndex
     readonly matchIndex: LogIndex
     readonly vote: string
   }[]
-  /** Part of its log, from the same index on for all servers of a run. */
+  /** A window of the log, which starts at the same index for all servers of a run. */
   readonly entries: readonly LogEntry[]
 }
 
-/** In what one server can differ, and what is compared for it. */
+/** Extracts a comparable value for each field in which two servers can differ. */
 const SERVER_FIELDS = {
   state: ({ state }) => state,
   role: ({ role }) => role,
@@ -46,10 +46,10 @@ const SERVER_FIELDS = {
     peers.map(({ id, nextIndex, matchIndex, vote }) => `${id} ${nextIndex} ${matchIndex} ${vote}`).join(),
 } as const satisfies Readonly<Record<string, (server: ComparedServer) => unknown>>
 
-/** `presence`: only one run has the server. */
+/** A field in which a server differs between two runs. `presence` means that only one run has the server. */
 export type ServerDiffField = keyof typeof SERVER_FIELDS | 'presence'
 
-/** One moment of a run. */
+/** The state of one run at a point in time, as read by `diffClusterStates`. */
 export interface ComparedClusterState {
   readonly servers: readonly ComparedServer[]
   readonly firstLogIndex: LogIndex
@@ -58,18 +58,18 @@ export interface ComparedClusterState {
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
 }
 
-/** Where two runs differ at one moment. */
+/** The servers, log entries, messages and links that differ between two runs at one point in time. */
 export interface ClusterStateDiff {
   readonly servers: readonly { readonly server: ServerId; readonly in: readonly ServerDiffField[] }[]
-  /** Places in logs that hold something else, or nothing. */
+  /** Log positions at which the runs have different entries, or only one run has an entry. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]
-  /** Messages in flight on one side, without a like on the other. */
+  /** For each run, the in-flight messages that have no equal in the other run. */
   readonly messages: readonly [readonly MessageId[], readonly MessageId[]]
-  /** Links that are cut on one side alone, if only one way. The lower id comes first. */
+  /** Links that are cut, in either direction, in only one run. The lower server ID comes first. */
   readonly links: readonly (readonly [ServerId, ServerId])[]
 }
 
-/** Compares what two runs have at the same moment. */
+/** Compares the servers, logs, in-flight messages and links of two runs at the same point in time. */
 export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterState): ClusterStateDiff {
   const ids = [...new Set([...a.servers, ...b.servers].map(({ id }) => id))].sort((x, y) => x - y)
   const first = Math.max(a.firstLogIndex, b.firstLogIndex)
@@ -90,7 +90,7 @@ function diffServers(
   b: ComparedServer | undefined,
 ): readonly ServerDiffField[] {
   if (a === undefined || b === undefined) return ['presence']
-  // A server that is down has lost what else there is to compare.
+  // A crash resets the other fields, so reporting them too would be noise.
   if (a.state !== b.state) return ['state']
   return (Object.keys(SERVER_FIELDS) as (keyof typeof SERVER_FIELDS)[]).filter(
     (name) => SERVER_FIELDS[name](a) !== SERVER_FIELDS[name](b),
@@ -125,7 +125,7 @@ function diffEntries(
 const entryKeysByIndex = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, string> =>
   new Map(entries.map(({ index, term, command }) => [index, JSON.stringify([term, command])]))
 
-/** Which of these messages are not among the others: one that says the same at another time is another one. */
+/** Returns the IDs of the messages in `these` that no message in `others` equals in both content and timing. */
 function subtractMessages(
   these: readonly InFlightMessage[],
   others: readonly InFlightMessage[],
@@ -139,6 +139,6 @@ function subtractMessages(
   })
 }
 
-/** Numbers of messages say only how many went before them, so they are not compared. */
+/** Ignores sequence numbers, which only reflect how many messages were sent earlier. */
 const messageKey = ({ sentAt, at, lost, message }: InFlightMessage): string =>
   JSON.stringify([sentAt, at, lost !== null, { ...message, rpcId: 0 }])

@@ -11,7 +11,7 @@ import { simplifyBoardHistory } from './shorten.ts'
 /** All that the log board says about some logs. `src/content/narration/log-board.ts` puts it into words. */
 export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
 
-/** A correct cluster can come to these logs. */
+/** The analysis of logs that a correct cluster can reach, including a history that produces them. */
 export interface ReachableBoardAnalysis extends BoardDetails {
   readonly kind: 'possible'
   readonly history: BoardHistory
@@ -24,17 +24,21 @@ export interface UnreachableBoardAnalysis {
   readonly why: UnreachableBoardReason
 }
 
-/** No past was found, but there may be one: with more than five servers the search is not exact. */
+/** No history was found, but one may exist: the search is incomplete for more than five servers. */
 export interface UndecidedBoardAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }
 
 interface BoardDetails {
   readonly candidates: readonly BoardElectionResult[]
-  /** For each entry of each log whether it is committed; `null` if that is not decided. */
+  /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
   readonly fates: readonly (readonly (CommitStatus | null)[])[]
 }
 
+/**
+ * Determines whether a correct cluster can reach the board's logs. If so, also finds which servers can be
+ * elected and which entries are committed.
+ */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   const candidates = predictBoardElections(board)
   const found = findBoardHistory(board)

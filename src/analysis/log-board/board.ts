@@ -1,36 +1,41 @@
 import type { ServerId, Term } from '../../core/base/ids.ts'
 
-/** One server of a log board. What is `null` is left open. */
+/** One server on the log board. A `null` field is unspecified and may have any value. */
 export interface LogBoardServer {
-  /** The terms of its entries. */
+  /** The term of each log entry. */
   readonly log: readonly Term[]
   readonly currentTerm: Term | null
-  /** Its vote in that term. */
+  /** The server's vote in `currentTerm`. */
   readonly votedFor: ServerId | 'nobody' | null
   readonly up: boolean
 }
 
-/** Some logs, and a question: S1 first. */
+/**
+ * The input to the log board: the log, term and vote that the user entered for each server, starting with S1.
+ */
 export type LogBoardState = readonly LogBoardServer[]
 
-/** One entry on a board. */
+/** The position of one entry on the log board. */
 export interface LogBoardCell {
   readonly server: ServerId
-  /** Counts from 1. */
+  /** The 1-based log index. */
   readonly index: number
 }
 
-/** Whether a log is at least as up-to-date as another (§5.4.1): by its last term, then by its length. */
+/** Whether one log is at least as up-to-date as another, comparing last terms and then lengths (§5.4.1). */
 export function isLogEndUpToDate(mine: LogEndPosition, other: LogEndPosition): boolean {
   return mine.term > other.term || (mine.term === other.term && mine.index >= other.index)
 }
 
-/** Where a log ends: the term of its last entry, and its length. Both are 0 for an empty log. */
+/** The term and index of a log's last entry. Both are 0 for an empty log. */
 export interface LogEndPosition {
   readonly term: number
   readonly index: number
 }
 
+/**
+ * Returns the last term and index of the first `length` entries of a log, which is given as a list of terms.
+ */
 export const getLogEnd = (log: readonly Term[], length = log.length): LogEndPosition => ({
   term: length === 0 ? 0 : (log[length - 1] as Term),
   index: length,

@@ -1,15 +1,18 @@
 import type { LogBoardState } from './board.ts'
 import { commonPrefixLength, findBoardHistory, MAX_SERVERS_FOR_EXACT_SEARCH } from './past.ts'
 
-/** Whether an entry was committed in every correct history that ends in these logs, in some, or in none. */
+/**
+ * Whether an entry is committed in all (`yes`), some (`maybe`) or none (`no`) of the histories that lead to a
+ * board.
+ */
 export type CommitStatus = 'yes' | 'maybe' | 'no'
 
-/** A search that finds nothing proves nothing in a large cluster; its fate is `null` then. */
+/** `null` when the cluster is too large for a failed search to prove anything. */
 type StatusOrUnknown = CommitStatus | null
 
 /**
- * The fate of each entry of each log, for logs that a correct cluster can reach. A committed entry stays on a majority,
- * so only what is on one now can have been committed.
+ * Returns the commit status of every entry on a reachable board, by server and then by log position. A
+ * committed entry stays on a majority, so only the prefix that a majority shares needs to be searched.
  */
 export function computeCommitStatuses(board: LogBoardState): readonly (readonly StatusOrUnknown[])[] {
   const common = findMajorityPrefix(board)
@@ -20,7 +23,7 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
   })
 }
 
-/** The longest part of a log that a majority has. */
+/** The longest log prefix stored on a majority, and the 0-based index of a server that has it. */
 interface MajorityPrefix {
   readonly server: number
   readonly log: LogBoardState[number]['log']
@@ -39,7 +42,7 @@ function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const statuses: StatusOrUnknown[] = []
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_SEARCH
-  // An entry is committed with any later one.
+  // Committing an entry also commits all earlier ones.
   let mayBeCommitted = false
   for (let length = log.length; length > 0; length--) {
     const entry = { server, length }

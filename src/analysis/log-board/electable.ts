@@ -1,17 +1,20 @@
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 
-/** How a server would fare if it started an election now, in a term without votes so far. */
+/** The result that a server on the log board would get if it started an election in a new term. */
 export interface BoardElectionResult {
   readonly server: ServerId
   readonly up: boolean
   readonly wins: boolean
-  /** The other servers that are up: those that would vote for it, and those that refuse, as their logs are newer. */
+  /** The other running servers that would vote for it. Those in `newer` refuse because their logs are newer. */
   readonly voters: readonly ServerId[]
   readonly newer: readonly ServerId[]
 }
 
-/** §5.2, §5.4.1: a candidate needs a majority of all servers, and a server votes for no log older than its own. */
+/**
+ * Returns, for each server, whether it would win an election now. A candidate needs a majority of all servers
+ * (§5.2), and a voter rejects a log that is less up-to-date than its own (§5.4.1).
+ */
 export function predictBoardElections(board: LogBoardState): readonly BoardElectionResult[] {
   return board.map(({ log, up }, candidate) => {
     const others = board.flatMap((other, s) =>

@@ -7,15 +7,15 @@ import type { LogBoardState } from './board.ts'
 import type { BoardReplay } from './play.ts'
 import { captureDiskStates } from './stage.ts'
 
-/** A longer run is hard to follow anyway, and each try plays all of it. */
+/** Longer scripts are left as they are, because each attempt replays the whole run. */
 const MAX_MINIMIZED_SCRIPT_LENGTH = 30
 
-/** Until then all messages have arrived. */
+/** Long enough for all in-flight messages to arrive. */
 const SETTLE_MICROS = 1_000_000
 
 /**
- * The same story told by fewer steps. A play is written line by line, so it prepares for what may come. Here steps are
- * left out, and partitions are joined, as long as every leader does the same and the run ends in the board.
+ * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
+ * with the same logs and the run still ends in the board's state.
  */
 export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay): BoardReplay {
   if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
@@ -39,7 +39,9 @@ export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay):
   return { ...replay, setup, disks: captureDiskStates(world) }
 }
 
-/** The logs at the end of each leader's term, and what the board gives at the end. Nothing may follow from it later. */
+/**
+ * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
+ */
 function* checkpointStates(
   { setup, end, termEnds }: BoardReplay,
   script: readonly ScriptItem[],
@@ -64,7 +66,7 @@ function* checkpointStates(
   }
 }
 
-/** Without a step; and with a change of the network joined to the next one. */
+/** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
 function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
   const one = groupsAfter((script[i] as ScriptItem).act, servers)
@@ -79,7 +81,7 @@ function* shorterScripts(script: readonly ScriptItem[], i: number, servers: numb
   }
 }
 
-/** Who can hear whom after a change of the whole network. */
+/** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
 function groupsAfter(act: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
   const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
   if (act.kind === 'Heal') return [all]

@@ -4,30 +4,33 @@ import { findBoardHistory, findElectionObstacle, MAX_SERVERS_FOR_EXACT_SEARCH } 
 import type { ElectionObstacle } from './reign.ts'
 import { canBeCandidate } from './votes.ts'
 
-/** Why no correct cluster can come to a board, and the two cells that show it. */
+/** Why no correct cluster can reach the logs on a board, with the two cells that show the conflict. */
 export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
-  /** The entry is of a later term than its server. Index 0 is the server itself. */
+  /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
-  /** Log Matching: the cells have the same index and term, but another entry before them. */
+  /** Log Matching: the cells have the same index and term but different preceding entries. */
   | { readonly kind: 'EntriesBefore'; readonly term: Term }
-  /** Election Safety: the first entries of a term are at different places, so it had two leaders. */
+  /** Election Safety: a term starts at different indexes in two logs, so it must have had two leaders. */
   | { readonly kind: 'TwoLeaders'; readonly term: Term }
-  /** The first server voted for the second, which was no candidate: it voted for another, or never reached the term. */
+  /** The first server voted for the second, which voted for someone else or never reached the term. */
   | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
-  /** The server cannot have voted so, with the votes of the servers before it. */
+  /** The server's vote is inconsistent with the logs and the votes of the lower-numbered servers. */
   | {
       readonly kind: 'WrongVote'
       readonly term: Term
       readonly votedFor: ServerId | 'nobody'
-      /** Whether it had entries by which it can have refused. */
+      /** Whether the server has entries, which could have made it reject a candidate. */
       readonly hasEntries: boolean
     }
-  /** The leader that the first cell must have had could not be elected. The second shows one reason. */
+  /** The leader that wrote the first cell could not have been elected. The second cell shows one reason. */
   | ({ readonly kind: 'NoMajority' } & ElectionObstacle)
 )
 
-/** For a board without a past. `null` if there may be one all the same, as the cluster is too large. */
+/**
+ * Explains why `findBoardHistory` found no history for a board. Returns `null` if no reason can be proven
+ * because the cluster is too large for an exact search.
+ */
 export function findUnreachableReason(board: LogBoardState): UnreachableBoardReason | null {
   return (
     checkEachLog(board) ??
@@ -53,7 +56,7 @@ function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
   return null
 }
 
-/** A term had one leader, which added its entries one after the other. So they continue the same log everywhere. */
+/** A term has one leader, so the term's entries must extend the same prefix in every log. */
 function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
   for (const [s, { log }] of board.entries())
     for (const [t, { log: other }] of board.slice(0, s).entries())
@@ -103,7 +106,7 @@ function checkElections(board: LogBoardState): UnreachableBoardReason | null {
   return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
 }
 
-/** The logs can occur, so some vote is in the way. */
+/** Finds the first conflicting vote. Assumes that the logs alone are reachable. */
 function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
   if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
   const before = (end: number) => board.map((one, s) => (s < end ? one : { ...one, votedFor: null }))
@@ -116,7 +119,7 @@ function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
   return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
 }
 
-/** What shows on another server that there was a candidate in a term: its first entry of the term, or the server itself. */
+/** Returns a cell on another server that shows `term` had a candidate: an entry of that term, or the server. */
 function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board
     .map((one, s) => ({ ...one, server: serverId(s + 1) }))

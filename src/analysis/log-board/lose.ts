@@ -5,18 +5,18 @@ import { type BoardElectionResult, predictBoardElections } from './electable.ts'
 import { commonPrefixLength } from './past.ts'
 import { ScriptedCluster } from './stage.ts'
 
-/** How an entry can be lost: a server without it wins an election, and the others take its log. */
+/** An election that would overwrite an entry on the log board, because its winner lacks that entry. */
 export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
-  /** Whether the winner has to come back first; and whether others have to, or it has too few votes. */
+  /** Whether the winner must restart first. With `needsOthers`, other crashed servers must restart to vote. */
   readonly comesBack: boolean
   readonly needsOthers: boolean
 }
 
 /**
- * The nearest way to lose an entry; `null` if every server that can win now has it. That is no proof that it is safe
- * later, unless it is committed.
+ * Finds a server that lacks the entry at `cell` and can win an election, preferring fewer restarts. Returns
+ * `null` if there is none, although an uncommitted entry could still be lost later.
  */
 export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): EntryLossPlan | null {
   const lacks = ({ server, wins }: BoardElectionResult) => wins && !hasEntry(board, server, cell)
@@ -39,7 +39,10 @@ function hasEntry(board: LogBoardState, server: ServerId, { server: holder, inde
   return commonPrefixLength(board[server - 1]?.log ?? [], board[holder - 1]?.log ?? []) >= index
 }
 
-/** Shows it, from a cluster that begins with these logs. All servers come back, so that the entry is gone everywhere. */
+/**
+ * Builds a run that starts from the `initial` disks, restarts all crashed servers and lets the plan's winner
+ * overwrite the entry everywhere. Returns the run's configuration and end time.
+ */
 export function simulateEntryLoss(
   board: LogBoardState,
   initial: SimulationConfig['initial'],

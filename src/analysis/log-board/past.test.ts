@@ -5,8 +5,8 @@ import { boardFromLogs, compareWithTermModel } from './testing/test-kit.ts'
 const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
   findBoardHistory(boardFromLogs(logs, currentTerms)) !== null
 
-describe('the search agrees with one that tries everything, also on what is committed', () => {
-  // Two terms after the last entries are enough: more change nothing.
+describe('the history search matches an exhaustive search on reachability and commit status', () => {
+  // More than two terms after the last entry would not change the result.
   test.each([
     { until: [5, 5, 5], entries: 3, written: 3 },
     { until: [3, 3, 3], entries: 3, written: 3 },
@@ -18,12 +18,12 @@ describe('the search agrees with one that tries everything, also on what is comm
   })
 })
 
-test('the logs of Figure 7 can occur, all together', () => {
+test('the logs of Figure 7 are reachable', () => {
   const followers = ['111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333']
   expect(isReachable(['1114455666', ...followers])).toBe(true)
 })
 
-test('the stages of Figure 8 can occur', () => {
+test('every stage of Figure 8 is reachable', () => {
   expect(isReachable(['12', '12', '1', '1', '1'])).toBe(true)
   expect(isReachable(['12', '12', '1', '1', '13'])).toBe(true)
   expect(isReachable(['124', '12', '12', '1', '13'])).toBe(true)
@@ -31,15 +31,15 @@ test('the stages of Figure 8 can occur', () => {
   expect(isReachable(['124', '124', '124', '1', '13'])).toBe(true)
 })
 
-test('three servers cannot each have led with an empty log: the third had no votes', () => {
+test('electing three leaders with empty logs requires five servers', () => {
   expect(isReachable(['1', '2', '3'])).toBe(false)
   expect(isReachable(['1', '2', '3', ''])).toBe(false)
   expect(isReachable(['1', '2', '3', '', ''])).toBe(true)
 })
 
-test('the terms that servers are in can rule a past out', () => {
+test('current terms can make a board unreachable', () => {
   expect(isReachable(['1', '1', '2'])).toBe(true)
-  // S1 or S2 voted for S3 without an entry, so it has its entry from a later term.
+  // S1 or S2 voted for S3 with an empty log, so it must have received its entry in a later term.
   expect(isReachable(['1', '1', '2'], [2, 2, 2])).toBe(false)
   expect(isReachable(['1', '1', '2'], [3, 3, 2])).toBe(true)
 })

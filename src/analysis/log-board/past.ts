@@ -5,26 +5,27 @@ import { LogPrefix } from './start.ts'
 import { boardVotesInTerm, canBeCandidate, canHaveVoted, findServersNeedingReply } from './votes.ts'
 
 /**
- * Finds how a correct cluster came to a board, from the last term back to empty logs.
+ * Finds a history in which a correct cluster reaches the board, or returns `null`. The search runs backward
+ * from the last term to empty logs.
  *
- * Every event belongs to a term, and causes nothing in earlier ones. So a history can be told term by term: a leader
- * with a majority of votes, the entries it adds, and the followers that take some of its log. A step back undoes one
- * such term. The leader loses its entries of that term. A follower that can have its whole log from this leader can
- * have had any other log before it, and an empty one is the best to assume: an empty log votes for every candidate, and
- * no entry on it needs an explanation. So the only choice is who led, and a search through all choices is short.
+ * An event never affects an earlier term, so a history can be described term by term: a leader elected by a
+ * majority, the entries it appends, and the followers that receive part of its log. Each backward step undoes
+ * one term. The leader loses its entries of that term. A follower whose entire log could have come from this
+ * leader may have had any log before, and an empty one is the best assumption: it votes for every candidate
+ * and has no entries to explain. The only remaining choice is who led, so the search space is small.
  *
- * Without votes, that this is never wrong is proven for up to five servers, and compared with a search that assumes nothing
- * (`past.test.ts`). The claim: if a board can be reached by some term, so can the board D with any of its logs cut short,
- * if at least one server that can vote then has an empty log in D. By induction, look at the last leader, whose log was B
- * when it was elected, and at the followers that took entries from it.
- * - If one of these servers still has all of B, let it be the leader. Before its term, the others can have been empty.
- * - If at most one of them has any entries, the term before has a board like D, only with longer logs.
- * - Else the one with the most entries can lead that term and add nothing. It has its own vote, that of another of
- *   these, and that of the server with the empty log: three, which is a majority of five.
+ * For boards without votes, the search is proven complete for up to five servers, and `history.test.ts`
+ * compares it with an exhaustive search. Claim: if a board is reachable by some term, so is any board D
+ * obtained by truncating its logs, provided that a server able to vote in that term has an empty log in D. By
+ * induction, consider the last leader, elected with log B, and the followers that received entries from it.
+ * - If one of these servers still has all of B, make it the leader. The others may have been empty before.
+ * - If at most one of them has entries, the previous term has a board like D with longer logs.
+ * - Otherwise, the one with the most entries leads that term and appends nothing. It gets its own vote, that
+ * of another of these servers, and that of the server with the empty log: a majority of five.
  *
- * A vote that the board gives can need more than an empty log: its candidate had a log as new as the voter's, or led by
- * entries that others still have. So with votes, followers can also have had parts of the other logs (`choicesFor`).
- * Clusters that wander at random check that this is enough (`wander-kit.ts`).
+ * A vote specified on the board may require a nonempty log, because the candidate's log had to be as
+ * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
+ * (`choicesFor`). Random walks check that this suffices (`testing/random-walk.ts`).
  */
 export function findBoardHistory(
   board: LogBoardState,
@@ -40,10 +41,12 @@ export function findBoardHistory(
   return null
 }
 
-/** What followers can have had before they took a leader's log: the first that is enough is the quickest to search. */
+/**
+ * Which logs a follower may have had before receiving a leader's log, from the cheapest search to the widest.
+ */
 type PriorLogs = 'nothing' | 'logs' | 'lost entries'
 
-/** Where the search came furthest, if it finds nothing even without the votes. */
+/** Returns the election that makes the board's logs unreachable, ignoring votes, or `null` if there is none. */
 export function findElectionObstacle(board: LogBoardState): ElectionObstacle | null {
   const search = new HistorySearch(
     board.map((server) => ({ ...server, votedFor: null })),
@@ -53,12 +56,12 @@ export function findElectionObstacle(board: LogBoardState): ElectionObstacle | n
   return search.result() === null ? search.obstacle : null
 }
 
-/** The largest cluster for which finding no past means that there is none. */
+/** The largest cluster for which a failed `findBoardHistory` proves that the board is unreachable. */
 export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
-/** A search in a larger one is given up after so many ways back. */
+/** For larger clusters, the search gives up after this many backward steps. */
 const MAX_ATTEMPTS = 20_000
 
-/** The rest of a past, and roughly how much has to be done for it. */
+/** A history as a linked list, last term first. `cost` estimates how many interventions it takes to replay. */
 interface Path {
   readonly cost: number
   readonly leaderTerm: LeaderTerm | null
@@ -66,10 +69,10 @@ interface Path {
 }
 const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
 
-/** What is known of the end of a term. */
+/** The cluster at the end of a term. */
 interface State {
   readonly logs: readonly LogPrefix[]
-  /** Servers that must have been candidates by then, or leaders: a reply to them is on its way. */
+  /** Servers that must already have been candidate or leader, because they later receive a reply. */
   readonly asking: readonly ServerId[]
 }
 
@@ -79,9 +82,9 @@ class HistorySearch {
   private readonly committed: LogPrefix | null
   private readonly uncommitted: LogPrefix | null
   private readonly finalLogs: readonly LogPrefix[]
-  /** The last term each server can have been in. */
+  /** The highest term that each server may have reached. */
   private readonly maxTerms: readonly number[]
-  /** Terms that can have had a leader. */
+  /** The terms that may have had a leader. */
   private readonly terms: readonly number[]
   private readonly memo = new Map<string, Path | null>()
   private readonly before: PriorLogs
@@ -109,11 +112,11 @@ class HistorySearch {
     return history.reverse()
   }
 
-  /** An easy way from empty logs to this state, in the terms up to `this.terms[i]`. */
+  /** Returns the cheapest path from empty logs to `state` using terms up to `this.terms[i]`, or `null`. */
   private findPath(state: State, i: number): Path | null {
     const { logs, asking } = state
     const last = this.terms[i] ?? 0
-    // In a term without a leader, each server can have been a candidate.
+    // In a term without a leader, any server may have been a candidate.
     const isAsked = asking.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
     const rest = isAsked ? [] : asking
     const isEmpty = logs.every((log) => log.index === 0)
@@ -128,7 +131,7 @@ class HistorySearch {
     return found
   }
 
-  /** Whether votes are given for this term, or for earlier ones. */
+  /** Whether the board specifies a vote in `term` or earlier. */
   private hasVotes(term: number): boolean {
     return this.board.some(({ votedFor }, s) => votedFor !== null && (this.maxTerms[s] as number) <= term)
   }
@@ -148,7 +151,7 @@ class HistorySearch {
       for (const step of this.undo(state, term, leader)) {
         const before = this.findPath(step, i - 1)
         if (before === null) continue
-        // A leader must be deposed before it can lead again, and a term that is skipped needs an election without a winner.
+        // Reelecting a leader requires deposing it first, and skipping a term requires a failed election.
         const again = before.leaderTerm?.leader === step.leaderTerm.leader ? 2 : 0
         const cost = before.cost + 3 + again + (term - (before.leaderTerm?.term ?? 0) - 1)
         if (best === null || cost < best.cost) best = { cost, leaderTerm: step.leaderTerm, before }
@@ -157,7 +160,7 @@ class HistorySearch {
     return best
   }
 
-  /** What can have been before a term that this server led. */
+  /** Yields the states that could have preceded a term led by the server with 0-based index `leader`. */
   private *undo(
     { logs, asking }: State,
     term: Term,
@@ -217,7 +220,7 @@ class HistorySearch {
         ? []
         : [{ server: serverId(s + 1), length: (logs[s] as LogPrefix).index }],
     )
-    // Those whose votes are not needed can have voted for themselves.
+    // Servers whose votes were not needed may have voted for themselves.
     let spare = votes - needed
     const rest = asking.filter((one) => one !== id && voters.includes(one) && spare-- <= 0)
     return {
@@ -228,8 +231,8 @@ class HistorySearch {
   }
 
   /**
-   * What a follower can have had before it took this log from a leader. An empty log is the best to assume. But if votes
-   * are given for this term or earlier ones, or somebody must have been a candidate, it may have been one by what it had.
+   * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
+   * but the votes on the board may require the follower to have been a candidate with a nonempty log.
    */
   private choicesFor(
     server: number,
@@ -238,23 +241,23 @@ class HistorySearch {
     asking: readonly ServerId[],
   ): readonly LogPrefix[] {
     const { committed, uncommitted } = this
-    // Once an entry is committed, its holders keep it. With votes, some may have got it later.
+    // A server keeps a committed entry. With votes, it may instead have received the entry later.
     const keeps = committed !== null && committed.term < term && committed.isPrefixOf(log)
     const shortest = keeps ? committed : log.upTo(0)
     const isNamed =
       asking.length > 0 || boardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
     if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
-    // A leader never erases entries that agree with its own.
+    // A leader never erases entries that match its own.
     const isOther = (one: LogPrefix) => one === log || !log.isPrefixOf(one)
     const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(isOther)
-    // The longest part with which it did not help to commit the entry.
+    // The longest prefix with which the follower would not have helped commit the entry.
     if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
     if (this.before === 'lost entries')
       choices.push(...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(isOther))
     return [...new Set([shortest, log.upTo(0), ...choices])]
   }
 
-  /** Logs with one entry more, of a term that no log has entries of any more. */
+  /** Extends each of `bases` by one entry from a term that no longer appears in any log. */
   private lostEntries(bases: readonly LogPrefix[], before: Term): readonly LogPrefix[] {
     const lost = this.terms.filter(
       (term) => term < before && !this.finalLogs.some((final) => final.has(term)),
@@ -264,7 +267,7 @@ class HistorySearch {
     )
   }
 
-  /** Of several, the earliest is the best explanation, as all later terms could be explained; then the one with the fewest reasons. */
+  /** Keeps the best explanation: the obstacle with the earliest term, then with the fewest refusing servers. */
   private noteObstacle(found: ElectionObstacle): void {
     const { obstacle } = this
     const isBetter =
@@ -277,12 +280,12 @@ class HistorySearch {
   private readonly absentIn = (term: Term): ServerId[] =>
     this.maxTerms.flatMap((until, s) => (until < term ? [serverId(s + 1)] : []))
 
-  /** Whether the entries of this term, as far as a majority has them, commit what was never to be committed. */
+  /** Whether this term commits the entry that the constraints require to stay uncommitted. */
   private commitsForbiddenEntry(logs: readonly LogPrefix[], term: Term): boolean {
     return this.uncommitted !== null && this.isOnMajority(this.uncommitted, logs, term)
   }
 
-  /** Whether a majority stored a log, or one that continues it, in this term. */
+  /** Whether a majority of the logs start with `part` and end in an entry of `term`. */
   private isOnMajority(part: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
     return logs.filter((log) => log.term === term && part.isPrefixOf(log)).length * 2 > logs.length
   }
@@ -294,6 +297,7 @@ function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonl
   for (const others of combinations(rest)) for (const one of first) yield [one, ...others]
 }
 
+/** Returns the number of leading entries that two logs, given as lists of terms, have in common. */
 export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): number {
   let length = 0
   while (length < a.length && length < b.length && a[length] === b[length]) length++
@@ -301,8 +305,8 @@ export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): numb
 }
 
 /**
- * The terms of the entries; and between them, and after them, as many as could change anything. A leader that adds nothing
- * is only of use if some follower has its whole log from it, so no more than one a server is needed in a row.
+ * Returns the terms on the board and enough terms after each. A leader that appends nothing matters only if
+ * it supplies a follower's entire log, so at most one such term per server is needed in a row.
  */
 function relevantTerms(logs: readonly (readonly Term[])[], until: readonly number[]): number[] {
   const marks = [0, ...logs.flat(), ...until.filter((term) => term < Infinity)]

@@ -15,7 +15,7 @@ import {
   logCombinations,
 } from './testing/test-kit.ts'
 
-test('whatever the simulator comes to has a past', () => {
+test('finds a history for every state that the simulator reaches', () => {
   const seen = new Set<string>()
   for (let seed = 1; seed <= 30; seed++) {
     const world = createFaultyWorld(seed)
@@ -31,7 +31,7 @@ test('whatever the simulator comes to has a past', () => {
   expect(seen.size).toBeGreaterThan(2000)
 })
 
-test('a past, played by the engine, ends in just these logs', () => {
+test('replaying a history produces exactly the logs on the board', () => {
   const all = enumerateLogs(3, 3)
   let count = 0
   for (const logs of logCombinations([all, all, all])) {
@@ -42,7 +42,7 @@ test('a past, played by the engine, ends in just these logs', () => {
   }
 })
 
-test('and with the terms and votes that are given, and the same servers down', () => {
+test('replaying a history also reproduces terms, votes and crashed servers', () => {
   for (let seed = 101; seed <= 130; seed++) {
     const world = createFaultyWorld(seed)
     for (const time of [700, 1500]) {
@@ -57,7 +57,7 @@ test('and with the terms and votes that are given, and the same servers down', (
   }
 })
 
-/** What the run that was made for a board ends in. Nothing more happens then. */
+/** Replays a history of `board`, asserts that the final state is stable, and returns that state. */
 function replayedBoard(board: LogBoardState): LogBoardState {
   const history = findBoardHistory(board)
   if (history === null) throw new Error('it has no past')

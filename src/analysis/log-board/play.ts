@@ -5,24 +5,25 @@ import type { BoardHistory, LeaderTerm } from './reign.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './stage.ts'
 import { boardVotesInTerm, canBeCandidate, canHaveVoted, findRejectedCandidate } from './votes.ts'
 
-/** A leader's term is over in a script. */
+/** The simulated time at which a leader's term ends in a replay. */
 export interface TermEnd {
   readonly at: Micros
   readonly leaderTerm: LeaderTerm
 }
 
+/** A simulated run that starts with empty logs and ends in the state shown on a log board. */
 export interface BoardReplay {
   readonly setup: SimulationConfig
-  /** When the last thing has happened. */
+  /** The time of the last event. */
   readonly end: Micros
   readonly termEnds: readonly TermEnd[]
-  /** What is on the disks then. */
+  /** Each server's persistent state at `end`. */
   readonly disks: readonly InitialServerState[]
 }
 
 /**
- * Has the real engine go through a past, and writes down what has to be done for it. `null` if it does not come to the
- * votes that the board gives.
+ * Drives the simulator through `history` and records the interventions needed. Returns `null` if the run
+ * cannot reproduce the votes on the board.
  */
 export function replayBoardHistory(board: LogBoardState, history: BoardHistory): BoardReplay | null {
   const early: EarlyRequest[] = []
@@ -38,14 +39,14 @@ export function replayBoardHistory(board: LogBoardState, history: BoardHistory):
     }
 }
 
-/** A request of an earlier term whose reply tells a server of a term without a vote in it. */
+/** A request that is delayed so that its reply later tells the sender of a new term without making it vote. */
 interface EarlyRequest {
   readonly server: ServerId
   readonly to: ServerId
   readonly term: Term
 }
 
-/** A server can only hear of a term in reply to a request that it should have sent before. */
+/** Thrown when a server can only learn a term from the reply to a request that it has not sent in time. */
 class MissingRequestError extends ScriptDivergedError {
   readonly server: ServerId
   readonly to: ServerId
@@ -58,7 +59,7 @@ class MissingRequestError extends ScriptDivergedError {
   }
 }
 
-/** The last term in which the server led, or its vote was not needed, so that it can have been a candidate. */
+/** Schedules the missing request in the last term in which the server led or its vote was not needed. */
 function planEarlyRequest(
   board: LogBoardState,
   history: BoardHistory,
@@ -76,7 +77,7 @@ function planEarlyRequest(
   return null
 }
 
-/** Whether a follower is to get only a part of what the leader had at first. */
+/** Whether some follower must receive only part of the log that its leader was elected with. */
 const needsSmallSteps = (history: BoardHistory): boolean =>
   history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
 
@@ -131,7 +132,7 @@ class ReplayBuilder {
   private lead(leaderTerm: LeaderTerm): void {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
-    // They refuse the leader at first, and vote for it once they have its older log.
+    // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
     const late = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
@@ -150,7 +151,9 @@ class ReplayBuilder {
     this.replicate(leaderTerm, late)
   }
 
-  /** The leader adds its entries, and followers are cut off as soon as they have all that they are to have. */
+  /**
+   * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
+   */
   private replicate({ leader, to, recipients }: LeaderTerm, late: readonly ServerId[]): void {
     const { cluster } = this
     let rest = recipients
@@ -160,7 +163,7 @@ class ReplayBuilder {
       const now = cluster.server(leader).log.length
       const isDone = ({ server, length }: Recipient) =>
         cluster.isEqualUpTo(Math.min(length, now), server, leader)
-      // It would get more than it is to have.
+      // Such a follower would receive too many entries if it stayed connected.
       const isFull = (recipient: Recipient) => recipient.length < now && isDone(recipient)
       cluster.runUntil(() => rest.some(isFull) || rest.every(isDone))
       const ready = rest.filter((recipient) => voting.includes(recipient.server) && isDone(recipient))
@@ -174,8 +177,9 @@ class ReplayBuilder {
   }
 
   /**
-   * The servers that hear of an election. If possible, these are only the followers that take entries then, so that the
-   * network can stay as it is. Otherwise they are all, so that none has to catch up with the term later.
+   * Returns the servers that receive the vote requests. Prefers just the followers that will receive entries,
+   * so the partition need not change. Otherwise uses all eligible voters, so none has to learn the term
+   * later.
    */
   private electorate({ term, leader, voters, recipients }: LeaderTerm): readonly ServerId[] {
     const isAsking = (id: ServerId) => this.early.some((one) => one.server === id && one.term === term)
@@ -193,7 +197,7 @@ class ReplayBuilder {
     return isEnough ? taking : all
   }
 
-  /** The votes of a term that its leader did not get. */
+  /** Plays the failed candidacies of a term, to reproduce the votes that did not go to its leader. */
   private loseElections(term: Term, leader: ServerId | null): void {
     const { board, cluster } = this
     const votes = boardVotesInTerm(board, term)
@@ -208,7 +212,7 @@ class ReplayBuilder {
     }
   }
 
-  /** The server sends a request that arrives much later. */
+  /** Makes the server send a request, and holds that request in the network. */
   private sendEarlyRequest({ server, to, term }: EarlyRequest): void {
     const { cluster } = this
     const { currentTerm, role } = cluster.server(server)
@@ -227,7 +231,10 @@ class ReplayBuilder {
       if (votedFor === 'nobody') this.learnTerm(term, server)
   }
 
-  /** A server learns of a term without a vote in it: it refuses a candidate, or a server of that term refuses it. */
+  /**
+   * Moves a server to `term` without a vote: it rejects a candidate, or a server in that term rejects its
+   * request.
+   */
   private learnTerm(term: Term, server: ServerId): void {
     const { board, cluster } = this
     const lasts = cluster.ids.map((id) => cluster.logEnd(id))

@@ -3,12 +3,12 @@ import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 import type { BoardHistory, LeaderTerm } from './reign.ts'
 
 /**
- * Makes a past easier to play. A search back in time gives followers their entries as late as possible, and each one that
- * is left out has to be cut off. So here they take all of a leader's log as soon as they can. A follower that had the same
- * log as a leader can also lead in its place, so that no server has to be deposed to lead once more.
+ * Returns an equivalent history that takes fewer interventions to replay. The backward search replicates
+ * entries as late as possible, which requires many partitions, so this replicates them as early as possible.
+ * It also swaps a leader with an up-to-date follower where that avoids reelecting the same server.
  */
 export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory): BoardHistory {
-  // Given votes would have to fit as well.
+  // The rewrites below do not preserve votes.
   if (board.some(({ votedFor }) => votedFor !== null)) return history
   let best = history
   for (const { term } of history)
@@ -27,7 +27,7 @@ export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory
   return best
 }
 
-/** The follower takes all that the leader of this term has. Where it takes no more later, it takes nothing then. */
+/** Gives `server` the entire log of the leader of `term`, and drops a later transfer that becomes redundant. */
 function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
   const leaderTerm = history.find((one) => one.term === term)
   if (leaderTerm === undefined || leaderTerm.leader === server) return null
@@ -49,7 +49,7 @@ function withRecipient(history: BoardHistory, term: Term, server: ServerId): Boa
   })
 }
 
-/** A follower that takes all of a leader's log trades places with it. */
+/** Swaps the leader of `history[i]` with a follower that receives its entire log. */
 function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHistory | null {
   const leaderTerm = history[i] as LeaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
@@ -64,7 +64,9 @@ function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHi
   return history.map((one) => (one === leaderTerm ? { ...leaderTerm, leader: server, recipients } : one))
 }
 
-/** The same past with the voters that it has now; `null` if it breaks a rule, or does not end in the logs of the board. */
+/**
+ * Recomputes the voters of a history. Returns `null` if it breaks a rule or does not end in the board's logs.
+ */
 function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHistory | null {
   if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
@@ -83,7 +85,7 @@ function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHi
     next[leader - 1] = log
     for (const { server, length } of recipients) {
       const taken = log.slice(0, length)
-      // Entries that a follower has already would erase nothing.
+      // Entries that the follower already has would not truncate its log.
       if (!reachedTerm(server) || isPrefix(taken, logs[server - 1] as readonly Term[])) return null
       next[server - 1] = taken
     }

@@ -13,7 +13,7 @@ import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/set
 import { World } from '../../core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
 
-/** A run that the script directs alone: nothing happens by itself, and every message takes the same time. */
+/** Timers are too long to fire and latency is constant, so only the script drives the run. */
 const SCRIPTED_SETTINGS: Settings = {
   ...BASIC_CLUSTER_SETTINGS,
   electionTimeoutMin: millis(40_000),
@@ -25,24 +25,27 @@ const SCRIPTED_SETTINGS: Settings = {
   latencyMax: millis(10),
 }
 
-/** Longer than any answer takes. */
+/** Longer than any reply takes. */
 const WAIT_TIMEOUT_MICROS = millis(2000)
 
 /** Longer than any run takes. */
 const HOLD_DELAY_MICROS = millis(20_000)
 
-/** What was waited for does not happen. */
+/** Thrown when a `ScriptedCluster` does not reach the state that its caller is waiting for. */
 export class ScriptDivergedError extends Error {}
 
-/** A cluster that runs while its script is written, so that each line comes when the one before it has had its effect. */
+/**
+ * A simulation whose script is built while it runs, so each intervention can wait for the previous one's
+ * effect.
+ */
 export class ScriptedCluster {
   readonly setup: SimulationConfig
   readonly ids: readonly ServerId[]
   private readonly script: ScriptItem[] = []
   readonly world: World
-  /** The servers that hear each other and the present leader. */
+  /** The partition group that contains the current leader or candidate. */
   private connected: readonly ServerId[]
-  /** Messages that are on their way until they are released. */
+  /** Messages that stay in flight until `release` is called. */
   private readonly held: MessageId[] = []
 
   constructor(
@@ -56,7 +59,7 @@ export class ScriptedCluster {
       initial,
       script: this.script,
     }
-    // The world reads the script line by line, so lines can be added while it runs.
+    // The world reads its script lazily, so items can be appended while it runs.
     this.world = new World(this.setup)
     this.ids = this.world.ids()
     this.connected = this.ids
@@ -66,7 +69,7 @@ export class ScriptedCluster {
     return this.world.now
   }
 
-  /** Does something at the next whole millisecond, so that the script is easy to read. */
+  /** Applies an intervention at the next whole millisecond, which keeps the script readable. */
   intervene(act: Intervention): void {
     const at = millis(Math.floor(this.now / 1000) + 1)
     this.script.push({ at, skip: 0, act })
@@ -79,15 +82,15 @@ export class ScriptedCluster {
       if (this.world.nextAt() > deadline || !this.world.advance()) throw new ScriptDivergedError()
   }
 
-  /** Lets some servers hear each other. The others hear each other too, but without a leader they say nothing. */
+  /** Partitions the given servers from the rest, which stay silent because they have no leader. */
   connect(together: readonly ServerId[]): void {
-    // A message that is stopped on its way would go on if its link were mended now.
+    // Drain the network first, because restoring a link would let its blocked messages through.
     if (!together.every((id) => this.connected.includes(id)))
       this.runUntil(() => this.world.messages() === this.held.length)
     this.connectNow(together)
   }
 
-  /** So that they also hear what has just been said. */
+  /** Like `connect`, but does not drain the network, so messages that were just sent are delivered. */
   connectNow(together: readonly ServerId[]): void {
     const group = this.ids.filter((id) => together.includes(id))
     if (`${group}` === `${this.connected}`) return
@@ -96,7 +99,7 @@ export class ScriptedCluster {
     this.intervene(areAll ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
   }
 
-  /** A server starts an election that these servers hear of, in this term. */
+  /** Makes `candidate` start an election for `term` whose vote requests reach only `recipients`. */
   startElection(candidate: ServerId, term: Term, recipients: readonly ServerId[]): void {
     if (this.server(candidate).role === 'leader') this.restart(candidate)
     this.raiseTerm(candidate, (term - 1) as Term)
@@ -104,18 +107,18 @@ export class ScriptedCluster {
     this.intervene({ kind: 'TimeOut', server: candidate })
   }
 
-  /** A server that is alone starts elections that it cannot win. */
+  /** Isolates a server and makes it time out until it reaches `term`. */
   raiseTerm(server: ServerId, term: Term): void {
     if (this.server(server).currentTerm >= term) return
     this.connect([server])
     while (this.server(server).currentTerm < term) {
-      // A server that is alone in its cluster wins each time.
+      // In a single-server cluster, every election succeeds.
       if (this.server(server).role === 'leader') this.restart(server)
       this.intervene({ kind: 'TimeOut', server })
     }
   }
 
-  /** Delays the message that a server has just sent to another until it is released. */
+  /** Holds the most recent message between two servers until `release` is called. */
   delay(from: ServerId, to: ServerId): void {
     const flight = this.world.network.flights
       .all()
@@ -125,10 +128,10 @@ export class ScriptedCluster {
     this.held.push(flight.name)
   }
 
-  /** The same, and nobody else hears what it said. */
+  /** Like `delay`, but also waits until only held messages are in flight. */
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
-    // What it said to others would reach them if their links were mended now.
+    // Otherwise, restoring a link would deliver the sender's other messages.
     this.runUntil(() => this.world.messages() === this.held.length)
   }
 
@@ -144,7 +147,7 @@ export class ScriptedCluster {
     this.intervene({ kind: 'Restart', server })
   }
 
-  /** Clients send a leader commands until its log has this length. */
+  /** Sends client commands to the leader until its log has `length` entries. */
   write(leader: ServerId, length: number): void {
     for (let index = this.server(leader).log.length + 1; index <= length; index++) {
       const command = { kind: 'Put', key: 'x', value: `${index}` } as const
@@ -159,7 +162,7 @@ export class ScriptedCluster {
     return host.server
   }
 
-  /** Log Matching: if an entry has the same term in both logs, they are equal up to it. */
+  /** By Log Matching, two logs are equal up to an index if they have the same term there. */
   isEqualUpTo(length: number, one: ServerId, other: ServerId): boolean {
     const [a, b] = [this.server(one).log, this.server(other).log]
     if (Math.min(a.length, b.length) < length) return false
@@ -172,7 +175,9 @@ export class ScriptedCluster {
   }
 }
 
-/** What the servers have on their disks. */
+/**
+ * Returns each server's persistent state in a form that a new run can start from. Keeps only client commands.
+ */
 export const captureDiskStates = (world: World): InitialServerState[] =>
   world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,

@@ -1,14 +1,14 @@
 import type { Term } from '../../core/base/ids.ts'
 import type { LogEndPosition } from './board.ts'
 
-/** The start of some logs: equal ones are one object, so that they are quickly compared. */
+/** A log prefix, interned in a trie so that equal prefixes can be compared by identity. */
 export class LogPrefix implements LogEndPosition {
   readonly id: number
-  /** Of its last entry; 0 if there is none. */
+  /** The term of the last entry, or 0 if the prefix is empty. */
   readonly term: number
-  /** How many entries it has. */
+  /** The number of entries. */
   readonly index: number
-  /** It and all that is shorter, the empty one first. */
+  /** All prefixes of this one, including itself, indexed by length. */
   private readonly prefixes: readonly LogPrefix[]
   private readonly children = new Map<number, LogPrefix>()
   private readonly count: { value: number }
@@ -31,14 +31,14 @@ export class LogPrefix implements LogEndPosition {
     return this.prefixes[index] as LogPrefix
   }
 
-  /** Without the entries of a term that it ends in. */
+  /** Returns this prefix without its trailing entries of `term`. */
   before(term: Term): LogPrefix {
     let { index } = this
     while (this.upTo(index).term === term) index--
     return this.upTo(index)
   }
 
-  /** Only the entries of terms up to this one. */
+  /** Returns the longest prefix whose entries all have a term of at most `term`. */
   upToTerm(term: number): LogPrefix {
     return this.prefixes.findLast((part) => part.term <= term) as LogPrefix
   }
@@ -47,7 +47,10 @@ export class LogPrefix implements LogEndPosition {
     return this.prefixes.some((part) => part.term === term)
   }
 
-  /** What is left once a leader has replaced the first entry that differs from this log; this one if that is newer. */
+  /**
+   * Returns the result of overwriting the first entry that conflicts with `log`, if that is less up-to-date
+   * than this prefix. Otherwise returns this prefix.
+   */
   replacedBy(log: LogPrefix): LogPrefix {
     let shared = 0
     while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])

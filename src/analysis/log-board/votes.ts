@@ -6,14 +6,14 @@ interface Vote {
   readonly votedFor: ServerId | 'nobody'
 }
 
-/** The votes that a board gives for a term: those of the servers that are in it still. */
+/** Returns the votes that the board specifies for servers whose currentTerm is `term`. */
 export function boardVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
   return board.flatMap(({ currentTerm, votedFor }, s) =>
     currentTerm === term && votedFor !== null ? [{ server: serverId(s + 1), votedFor }] : [],
   )
 }
 
-/** Whether a server can have voted for a candidate in a term, as far as the board says. */
+/** Whether the board is consistent with `server` having voted for `candidate` in `term`. */
 export function canHaveVoted(
   board: LogBoardState,
   server: ServerId,
@@ -21,22 +21,24 @@ export function canHaveVoted(
   term: Term,
 ): boolean {
   const { currentTerm, votedFor } = board[server - 1] as LogBoardState[number]
-  // It was a candidate itself, if another has voted for it.
+  // A server that received a vote was a candidate, so it voted for itself.
   if (server !== candidate && boardVotesInTerm(board, term).some((vote) => vote.votedFor === server))
     return false
   if (currentTerm === null || currentTerm > term) return true
   return currentTerm === term && (votedFor === null || votedFor === candidate)
 }
 
-/** A candidate votes for itself. */
+/** Whether the board is consistent with `server` having been a candidate, and voted for itself, in `term`. */
 export const canBeCandidate = (board: LogBoardState, server: ServerId, term: Term): boolean =>
   canHaveVoted(board, server, server, term)
 
 /**
- * Checks the votes that a board gives for a term against the logs at its start, if this server led, or none did; `null` if
- * they cannot be. A server that is in the term without a vote heard of it from the leader, or from a candidate that it
- * refused. A server can also vote late, after a leader has replaced its log by an older one: `lowest` has the oldest that
- * each had in the term. Those that are returned had neither leader nor candidate: they heard of it in reply to a request from an earlier term.
+ * Checks the board's votes in `term` against the logs at the start of that term, and returns `null` if they
+ * conflict. Otherwise returns the non-voting servers that can only have learned the term from the reply to an
+ * older request, because there was no leader and no candidate for them to reject.
+ *
+ * A server can vote late, after the leader has replaced its log with an older one, so `lowest` gives the
+ * least up-to-date log that each server had during the term.
  */
 export function findServersNeedingReply(
   board: LogBoardState,
@@ -60,7 +62,7 @@ export function findServersNeedingReply(
   return asking
 }
 
-/** A candidate that a server refuses, from which it hears of a term without a vote in it. */
+/** Returns a possible candidate in `term` that `server` would reject for its outdated log, or `null`. */
 export function findRejectedCandidate(
   board: LogBoardState,
   term: Term,

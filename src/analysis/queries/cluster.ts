@@ -1,5 +1,5 @@
-// The one definition of who leads, who the members are, what is committed, and who can be elected.
-// A `Frame` satisfies these types as it is; `clusterOf` in world.ts builds them from a simulation's state.
+// Shared definitions of who leads, who the members are, what is committed, and who can be elected. A `Frame`
+// satisfies these types directly; `summarizeCluster` builds them from a simulation's state.
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import { type Configuration, hasQuorum, NO_CONFIGURATION, quorumSize } from '../../core/raft/configuration.ts'
 import type { Message } from '../../core/raft/messages.ts'
@@ -7,7 +7,7 @@ import type { Peer, Role } from '../../core/raft/server.ts'
 import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 
-/** A server's process and role. "Running" means `up`: neither crashed nor paused. */
+/** A server's process state, role and term. "Running" means `up`: neither crashed nor paused. */
 export interface ServerStatus {
   readonly id: ServerId
   readonly state: 'up' | 'down' | 'paused'
@@ -15,14 +15,17 @@ export interface ServerStatus {
   readonly currentTerm: Term
 }
 
-/** A server with the end of its log and the latest configuration in it (`index` is 0 for the initial one). */
+/**
+ * A server's status, last log entry and latest configuration. `members.index` is 0 for the initial
+ * configuration.
+ */
 export interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
   readonly members: Configuration & { readonly index: LogIndex }
 }
 
-/** Everything that the queries read about one server. */
+/** The state of one server that the cluster queries read. */
 export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
@@ -31,7 +34,10 @@ export interface ServerSummary extends ServerLogSummary {
   readonly writing: { readonly held: number } | null
 }
 
-/** A cluster at one moment. */
+/**
+ * A read-only view of the servers and the network at one point in time. It is the input to the cluster
+ * queries.
+ */
 export interface ClusterSummary {
   /** Ordered by id, starting at S1. Includes servers that are not members. */
   readonly servers: readonly ServerSummary[]
@@ -64,7 +70,7 @@ export const listLeaders = <T extends ServerStatus>(servers: readonly T[]): T[] 
 export const runningLeaders = <T extends ServerStatus>(servers: readonly T[]): T[] =>
   listLeaders(servers).filter(isRunningLeader)
 
-/** "The leader": the running leader with the highest term, or `null`. It need not reach a quorum. */
+/** Returns the running leader with the highest term, or `null`. That leader may be cut off from its quorum. */
 export const currentLeader = <T extends ServerStatus>(servers: readonly T[]): T | null =>
   runningLeaders(servers)[0] ?? null
 
@@ -90,7 +96,9 @@ export function findConfigurationSource<T extends ServerLogSummary>(servers: rea
   return isElectable ? best : (ranked[0] ?? null)
 }
 
-/** The cluster's members (§6): the configuration of `configurationSource`. */
+/**
+ * Returns the cluster's current membership (§6), as seen by the server that `findConfigurationSource` picks.
+ */
 export const clusterConfiguration = (servers: readonly ServerLogSummary[]): Configuration =>
   findConfigurationSource(servers)?.members ?? NO_CONFIGURATION
 
@@ -103,7 +111,7 @@ export function getCommitKnowledge(
   return { isCommitted: index <= committed, knownBy: knowing.map(({ id }) => id) }
 }
 
-/** A count within one set of voters. */
+/** How many of a set of `size` voters meet some condition, and how many are needed for a quorum. */
 export interface QuorumCount {
   /** In joint consensus, which of the two sets was counted (§6); otherwise `only`. */
   readonly set: 'only' | 'old' | 'new'
@@ -132,7 +140,7 @@ export function countQuorum(
 /** Whether the count is enough to win an election or to commit. */
 export const isQuorum = ({ count, needed }: QuorumCount): boolean => count >= needed
 
-/** A link's loss rate is in parts per million. */
+/** Loss rates are in parts per million. */
 const TOTAL_LOSS_PPM = 1_000_000
 
 const isRunning = ({ servers }: ClusterSummary, id: ServerId): boolean => servers[id - 1]?.state === 'up'
@@ -172,7 +180,7 @@ export const followersWithLostEntries = (
 export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, flights } = cluster
   if (candidate.state !== 'up') return true
-  // A leader can change logs and members, and old votes or unlisted messages can come from anywhere.
+  // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
   if (servers.some(isRunningLeader) || settings.keepOldVotes || flights.length < cluster.flightCount)
     return false
   const arriving = flights.flatMap(({ message, lost }) => (lost === null ? [message] : []))
@@ -187,7 +195,7 @@ export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSum
     if (areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogRecency(candidate, voter) >= 0))
       return true
     if (candidate.role !== 'candidate') return false
-    // A vote that is already under way counts, even if the voter has since crashed or been cut off.
+    // A vote already in flight counts, even if the voter has since crashed or been cut off.
     const between = (kind: Message['kind'], from: ServerId, to: ServerId) =>
       arriving.some((message) => message.kind === kind && message.from === from && message.to === to)
     return (

@@ -3,15 +3,16 @@ import { type Log, lastTerm, termAt } from '../../core/raft/log.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 
-/** One entry, wherever it is stored: index and term name it (§5.3, Log Matching). */
+/** Identifies a log entry across servers by its index and term (Log Matching, §5.3). */
 export interface LogEntryRef {
   readonly index: LogIndex
   readonly term: Term
 }
 
 /**
- * `committed` if a server has committed this entry, `replaced` if one has committed another entry at its index, and
- * otherwise `open`. If both have happened, which takes a broken rule, a server that still shows the other entry decides.
+ * Returns `committed` if a server has committed this entry, `replaced` if one has committed another entry at
+ * its index, and otherwise `open`. If a broken rule allowed both, the result is `replaced` as long as any
+ * server still has the other entry committed.
  */
 export function getEntryOutcome(world: WorldState, entry: LogEntryRef): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
@@ -30,19 +31,19 @@ export function lacksCommittedEntry({ committed, committedTerms }: WorldState, l
   return last !== undefined && !logHasEntry(log, { index: committed, term: last.term })
 }
 
-/** Whether a log has the entry. What a snapshot replaces was committed, so it is taken for the one asked about. */
+/** Whether a log contains the entry. A compacted index was committed, so it is assumed to match. */
 export function logHasEntry(log: Log, { index, term }: LogEntryRef): boolean {
   if (index > log.length) return false
   return index < log.base || termAt(log, logIndex(index)) === term
 }
 
-/** The servers that store an entry: it is in their logs and has reached their disks. */
+/** Returns the servers that have an entry both in their in-memory log and on disk. */
 export const findServersStoringEntry = (hosts: readonly Host[], entry: LogEntryRef): readonly ServerId[] =>
   hosts
     .filter(({ server, disk }) => logHasEntry(server.log, entry) && logHasEntry(disk.log, entry))
     .map(({ id }) => id)
 
-/** §5.4.1: whether a voter with the second log refuses a candidate with the first. */
+/** Whether the candidate's log is less up-to-date than the voter's, so that the vote is refused (§5.4.1). */
 export const isLogBehind = (candidate: Log, voter: Log): boolean =>
   lastTerm(candidate) < lastTerm(voter) ||
   (lastTerm(candidate) === lastTerm(voter) && candidate.length < voter.length)

@@ -10,20 +10,20 @@ import {
   reachesQuorum,
 } from './cluster.ts'
 
-/** A fact about the present that delays or prevents commits. It makes no prediction. */
+/** A current condition that delays or prevents commits. It may resolve on its own. */
 export type CommitObstacle =
   /** Too few members are running. `servers` includes those that are not members. */
   | { readonly kind: 'TooFewRunning'; readonly running: QuorumCount; readonly servers: number }
   /** Enough members are running, but no server can exchange messages with a quorum. */
   | { readonly kind: 'NoConnectedQuorum' }
-  /** The leader reaches no quorum. `followers` do, but they still follow it and receive its messages. */
+  /** The leader cannot reach a quorum. `followers` can, but they still receive its messages and follow it. */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
   /** The leader's matchIndex counts entries that the follower no longer has. */
   | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }
   /** These servers have messages that cannot leave before a disk write completes. */
   | { readonly kind: 'WaitingForDisk'; readonly servers: readonly ServerId[] }
 
-/** Lists what stands in the way of commits, most serious first. Timing problems are not detected. */
+/** Lists the conditions that currently block commits, most serious first. Timing problems are not detected. */
 export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObstacle[] {
   const { servers } = cluster
   const leader = currentLeader(servers)

@@ -1,4 +1,4 @@
-// Adapts a simulation's state to the queries in cluster.ts.
+// Queries on a simulation's state, and its adapter to the queries in cluster.ts.
 import type { ServerId } from '../../core/base/ids.ts'
 import type { IndexedConfiguration } from '../../core/raft/configuration.ts'
 import { lastIndex, lastTerm } from '../../core/raft/log.ts'
@@ -12,7 +12,7 @@ import {
   type ServerSummary,
 } from './cluster.ts'
 
-/** The cluster of a `World` or of its snapshot. It shares state with a `World`, so use it before the next event. */
+/** Summarizes a `World` or its snapshot. The result shares mutable state, so use it before the next event. */
 export function summarizeCluster(world: WorldState): ClusterSummary {
   const { hosts, committed, settings, network } = world
   const flights = network.flights.all()
@@ -28,7 +28,7 @@ export function summarizeCluster(world: WorldState): ClusterSummary {
   }
 }
 
-/** The directed links that are cut. */
+/** Returns the directed links that are cut, as `[from, to]` pairs. */
 export function listCutLinks({ hosts, network }: WorldState): ClusterSummary['cuts'] {
   const cuts: (readonly [ServerId, ServerId])[] = []
   for (const { id: from } of hosts)
@@ -36,7 +36,7 @@ export function listCutLinks({ hosts, network }: WorldState): ClusterSummary['cu
   return cuts
 }
 
-/** The directed links that have settings of their own. */
+/** Returns the directed links that override the cluster-wide network settings. */
 export function listLinkOverrides({ hosts, network }: WorldState): ClusterSummary['links'] {
   const links: ClusterSummary['links'][number][] = []
   for (const { id: from } of hosts)
@@ -47,10 +47,10 @@ export function listLinkOverrides({ hosts, network }: WorldState): ClusterSummar
   return links
 }
 
-/** `isRunningLeader` for a host. */
+/** Whether a host is running and its server is in the leader role. */
 export const isLeaderHost = (host: Host): boolean => isRunningLeader(statusOf(host))
 
-/** The host of `currentLeader`, or `null`. */
+/** Returns the host of the running leader with the highest term, or `null`. */
 export function findLeaderHost(hosts: readonly Host[]): Host | null {
   const leader = currentLeader(hosts.map(statusOf))
   return leader && (hosts[leader.id - 1] ?? null)

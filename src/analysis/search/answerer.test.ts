@@ -7,7 +7,7 @@ import { CounterexampleSearch } from './search.ts'
 const settings = { ...DEFAULT_SETTINGS, sessions: true, reads: 'local' } as const
 
 test.each([156, 214, 285])(
-  'a wrong answer is held against the server that gave it, not the one asked last: seed %i',
+  'blames a stale read on the server that answered, not the one contacted last: seed %i',
   (seed) => {
     const search = new CounterexampleSearch({ settings, wanted: ['Linearizability'], seed })
     const { found } = search.step(2000)

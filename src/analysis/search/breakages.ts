@@ -8,26 +8,29 @@ import type { SearchFindingKind } from './finding.ts'
 import { FAST_NETWORK_SETTINGS, type SearchFocus } from './guidance.ts'
 import type { SearchMoveKind } from './moves.ts'
 
-/** How a way to break Raft is hunted for what comes of it. */
+/** Steers the counterexample search toward the consequences of one bug. */
 interface SearchHints {
   readonly focus: SearchFocus
-  /** What comes of it, where the first thing that can be seen to be wrong is only the breaking itself. */
+  /**
+   * The violations that demonstrate real harm, rather than just the broken rule. `null` accepts any
+   * violation.
+   */
   readonly symptoms: readonly SearchFindingKind[] | null
-  /** Settings without which it seldom matters. They break nothing, and a run takes them mostly. */
+  /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]
-  /** Settings without which something else can be to blame for what it shows. */
+  /** Settings that rule out other causes of the same symptoms. */
   readonly requiredSettings: Partial<Settings>
-  /** Moves outside Raft's assumptions, without which nothing goes wrong. */
+  /** Faults outside Raft's failure model that are needed to trigger the bug. */
   readonly extraFaults: readonly SearchMoveKind[]
 }
 
-/** A way to break Raft, and how a search goes after it. */
+/** A deliberate way to break Raft, with hints on how to search for a counterexample. */
 export interface SearchableBug extends SearchHints {
-  /** As commands name it. */
+  /** The identifier used on the command line. */
   readonly name: string
-  /** What is done, in a few words. */
+  /** A short label for display. */
   readonly title: string
-  /** The settings that it means. */
+  /** The settings that enable the bug. */
   readonly settings: Partial<Settings>
 }
 
@@ -48,13 +51,16 @@ const TWO_LEADERS: readonly SearchFindingKind[] = ['ElectionSafety']
 const LOST_ENTRY: readonly SearchFindingKind[] = ['LeaderCompleteness', 'StateMachineSafety']
 const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchFindingKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
 const WRONG_RESPONSE: readonly SearchFindingKind[] = ['Linearizability']
-/** Without them a put that is applied twice spoils what is read, whatever rule is kept (§8). */
+/** Without sessions, a duplicated write can break linearizability even if every rule is followed (§8). */
 const SESSIONS: Partial<Settings> = { sessions: true }
 
-/** To have no sessions is no broken rule: they are an addition to the paper's, and off in all its figures (D 6.3). */
+/**
+ * The ID of the "no client sessions" variant. It is not a broken rule, since sessions are optional (Thesis
+ * §6.3).
+ */
 export const NO_SESSIONS_VARIANT_ID = 'no-sessions'
 
-/** By the names of the ways. One that is missing is hunted for like most. */
+/** Search hints by `UnsafeRaftVariant.id`. A variant that is not listed gets the `commitment` focus. */
 export const SEARCH_HINTS_BY_VARIANT: Readonly<Record<string, SearchHints>> = {
   'vote-without-comparing': hints('commitment'),
   'vote-twice': hints('votes', TWO_LEADERS),
@@ -94,6 +100,7 @@ const FAULTY_DISKS: SearchableBug = {
   ...hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
 }
 
+/** Every bug that the counterexample search can target: the unsafe Raft variants, plus disks that lose data. */
 export const SEARCHABLE_BUGS: readonly SearchableBug[] = [
   ...UNSAFE_RAFT_VARIANTS.map(
     ({ id, label, unsafeSettings }): SearchableBug => ({
@@ -114,13 +121,14 @@ const FIGURE_3: readonly SearchFindingKind[] = [
   'StateMachineSafety',
 ]
 
+/** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
 export const findBugByName = (name: string): SearchableBug | undefined =>
   SEARCHABLE_BUGS.find((bug) => bug.name === name)
 
 const bugsNamed = (names: readonly string[]): SearchableBug[] =>
   SEARCHABLE_BUGS.filter(({ name }) => names.includes(name))
 
-/** Those that these settings bring about by themselves. */
+/** Returns the bugs that these settings enable without clock drift, including "no client sessions". */
 export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
   bugsNamed(
     UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
@@ -128,11 +136,14 @@ export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
     ),
   )
 
-/** The broken rules of a cluster whose clocks run at these rates, in thousandths. */
+/**
+ * Returns the active bugs, except "no client sessions". `clocks` are the servers' clock rates (1000 is
+ * normal).
+ */
 export const listActiveBugs = (settings: Settings, clocks: readonly number[]): SearchableBug[] =>
   bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))
 
-/** A new cluster in which just these are broken. */
+/** Returns the default settings with exactly these bugs, and the settings they require, enabled. */
 export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
   Object.assign(
     { ...DEFAULT_SETTINGS },
@@ -140,10 +151,10 @@ export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
     ...bugs.map(({ settings }) => settings),
   ) as Settings
 
-/** What shows best that these are broken; `null` if anything does. */
+/** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */
 export function expectedViolationKinds(bugs: readonly SearchableBug[]): readonly SearchFindingKind[] | null {
   const [only, ...others] = bugs
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
-  // With several broken, anything would mostly be that a rule was broken, not what comes of it.
+  // With several bugs, accepting any violation would usually find a broken rule instead of its consequence.
   return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3))]
 }

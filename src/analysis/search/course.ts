@@ -6,32 +6,37 @@ import { World } from '../../core/simulation/world.ts'
 import { LastEventRecorder } from './last-event.ts'
 import { createOutcomeDetector, type SampledOutcome } from './outcome.ts'
 
-/** A moment of a history: behind so many events. */
+/**
+ * A position in a run from which futures are sampled: the number of events executed, and the time of the
+ * last.
+ */
 export interface SamplePosition {
   readonly events: number
   readonly at: Micros
 }
 
-/** A scenario's own history, as far as it is asked what else could have become of it. */
+/** The positions in a run from which to sample futures, and how far to simulate them. */
 export interface SamplingPlan {
-  /** Those to begin with, in order: the start, the end, and some where something was decided. */
+  /** The initial positions, in order: the start, the end, and decisive events in between. */
   readonly positions: readonly SamplePosition[]
-  /** Where the outcome came about in this very history; from there on it is certain. */
+  /** Where the outcome occurred in the original run, or `null` if it did not. From there on it is certain. */
   readonly happened: (SamplePosition & { readonly facts: readonly Fact[] }) | null
-  /** Up to when futures are followed. */
+  /** The time up to which each future is simulated. */
   readonly horizon: Micros
 }
 
-/** How many moments there are to begin with. */
 const INITIAL_POSITIONS = 12
-/** For how long, in µs, futures are followed beyond the end of the history. */
+/** How far past the end of the original run each future is simulated. */
 const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
   violation: 1_000_000,
   'two leaders': 1_000_000,
   'no leader': 2_000_000,
 }
 
-/** Follows a scenario up to a time, or to the end of its script if that comes later. */
+/**
+ * Simulates a scenario up to `until`, or the end of its script if that is later, and chooses the positions at
+ * which to estimate the probability of `outcome`.
+ */
 export function createSamplingPlan(
   setup: SimulationConfig,
   outcome: SampledOutcome,
@@ -63,7 +68,7 @@ export function createSamplingPlan(
   }
 }
 
-/** When each event was, and behind which of them something was decided. */
+/** Records the time of every event, and the positions of interventions, election wins and commits. */
 class DecisionRecorder extends LastEventRecorder {
   readonly times: Micros[] = []
   readonly decisions: SamplePosition[] = []
@@ -86,7 +91,7 @@ class DecisionRecorder extends LastEventRecorder {
   }
 }
 
-/** Even over the history, each where something was decided if anything was near. */
+/** Spreads positions evenly over the run, snapping each to a nearby decisive event if there is one. */
 function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePosition): SamplePosition[] {
   const chosen = new Map<number, SamplePosition>([[0, { events: 0, at: 0 as Micros }]])
   const spacing = last.at / (INITIAL_POSITIONS - 1)
@@ -108,7 +113,7 @@ function nearest(positions: readonly SamplePosition[], at: number): SamplePositi
   return best
 }
 
-/** Behind the last event up to a time. */
+/** Returns the position after the last event at or before `at`, or `null` if there is none. */
 function positionAt(times: readonly Micros[], at: number): SamplePosition | null {
   const events = times.findLastIndex((time) => time <= at) + 1
   const time = times[events - 1]

@@ -3,37 +3,37 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { SamplePosition, SamplingPlan } from './course.ts'
 import type { SampleBatch, SampleBatchResult } from './futures.ts'
 
-/** How likely the outcome was at one moment: of so many futures from there, so many came to it. */
+/** The estimated probability of an outcome at one position in a run: `hits` out of `tried` sampled futures. */
 export interface LikelihoodPoint {
   readonly events: number
   readonly at: Micros
-  /** What the event before it told. */
+  /** The facts of the event just before this position. */
   readonly facts: readonly Fact[]
   readonly tried: number
   readonly hits: number
-  /** Of the futures those that came to it. */
+  /** The fraction of futures that reached the outcome, from 0 to 1. */
   readonly share: number
-  /** It has come about already: nothing is left to be tried. */
+  /** True if the outcome has already occurred, so no sampling is needed. */
   readonly certain: boolean
 }
 
-/** How many futures each moment has by the end of each round. */
+/** The total number of samples per point at the end of each round. */
 const SAMPLES_BY_ROUND = [40, 120, 300] as const
-/** How many it is worth to have of any moment. */
+/** The number of futures sampled for each point of a finished likelihood curve. */
 export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
-/** So many futures are handed out at a time. */
 const BATCH_SIZE = 10
 const MAX_POINTS = 48
-/** So many gaps are halved at a time. */
+/** The maximum number of gaps bisected in one pass. */
 const MAX_BISECTIONS = 4
-/** A step between two shares that is worth a look at where it is. */
+/** The smallest probability difference between adjacent points that is worth locating. */
 const MIN_SIGNIFICANT_STEP = 0.05
-/** How many standard deviations make a step more than chance. */
+/** The number of standard deviations at which a difference counts as significant. */
 const MIN_Z_SCORE = 2.5
 
 /**
- * Plans which futures are to be tried so that the curve is soon there as a whole, then finer where it jumps, and then
- * surer. It does not matter who tries them, nor in which order they come back.
+ * A Monte Carlo estimate of an outcome's probability over the course of a run. It schedules sample batches to
+ * get a coarse curve first, then adds points where the curve jumps, then adds samples for precision. Batches
+ * may run on any worker and finish in any order.
  */
 export class LikelihoodCurve {
   private readonly byEvents = new Map<number, LikelihoodPoint>()
@@ -53,18 +53,18 @@ export class LikelihoodCurve {
     if (this.queue.length === 0) this.round = SAMPLES_BY_ROUND.length
   }
 
-  /** In the order of events; those of which nothing is known yet are left out. */
+  /** Returns the points that have data, in event order. */
   points(): readonly LikelihoodPoint[] {
     const known = [...this.byEvents.values()].filter(({ tried, certain }) => tried > 0 || certain)
     return known.sort((a, b) => a.events - b.events)
   }
 
-  /** How many futures have been tried. */
+  /** The total number of futures sampled. */
   get tried(): number {
     return this.futures
   }
 
-  /** Whether something is known of the whole course of it. */
+  /** Whether every initial point has an estimate. */
   get isFirstPassDone(): boolean {
     return this.firstPassDone
   }
@@ -73,7 +73,7 @@ export class LikelihoodCurve {
     return this.round === SAMPLES_BY_ROUND.length
   }
 
-  /** What is to be tried next; `null` where that depends on what is being tried just now, or if all is done. */
+  /** Returns the next batch to run, or `null` if the curve is finished or is waiting for results. */
   next(): SampleBatch | null {
     const batch = this.queue.shift() ?? null
     if (batch !== null) this.inProgress++
@@ -92,13 +92,13 @@ export class LikelihoodCurve {
     if (this.inProgress === 0 && this.queue.length === 0) this.scheduleNextPass()
   }
 
-  /** The worker that was to try it has failed: another one has to. */
+  /** Returns a batch to the front of the queue after its worker has failed. */
   requeue(batch: SampleBatch): void {
     this.inProgress--
     this.queue.unshift(batch)
   }
 
-  /** Has one more moment tried, in full and before the others. */
+  /** Adds a point and queues all of its samples ahead of other work. */
   sampleAt(position: SamplePosition): void {
     if (this.byEvents.has(position.events) || !this.isOpen(position)) return
     this.add(position)
@@ -128,14 +128,14 @@ export class LikelihoodCurve {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
-  /** Brings every moment up to so many futures, all of them evenly. */
+  /** Queues batches, interleaved across points, to bring every point up to `goal` samples. */
   private enqueueUpTo(goal: number): void {
     for (const { events, tried, certain } of this.byEvents.values())
       if (!certain) this.queue.push(...batchesOf(events, tried, goal))
     this.queue.sort((a, b) => a.first - b.first)
   }
 
-  /** Looks between the moments where the share makes its greatest steps. */
+  /** Adds a point in the middle of each of the largest significant jumps. */
   private bisectGaps(): void {
     const points = this.points()
     const gaps = points.slice(1).flatMap((b, i) => {
@@ -158,7 +158,7 @@ function batchesOf(events: number, from: number, to: number): SampleBatch[] {
   return batches
 }
 
-/** Whether two shares differ by more than chance makes them. */
+/** Whether two estimates differ by more than sampling noise. */
 export function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
   const step = Math.abs(a.share - b.share)
   return (
@@ -166,7 +166,7 @@ export function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boole
   )
 }
 
-/** Of the share; one more of each kind, so that few futures that agree are not taken for certainty. */
+/** The variance of an estimate, with Laplace smoothing so that a few identical samples do not look certain. */
 function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
   if (certain) return 0
   const share = (hits + 1) / (tried + 2)

@@ -1,6 +1,6 @@
 import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
 
-/** The draws of one scenario of a search, keyed by the search's seed and the scenario's number. */
+/** Deterministic random numbers for one run of a search, keyed by the search's seed and the run's number. */
 export class SearchRandom {
   private readonly seed: number
   private readonly run: number
@@ -11,17 +11,16 @@ export class SearchRandom {
     this.run = run
   }
 
-  /** A whole number from 0 to 2³² − 1. */
   uint32(): number {
     return randomUint32(this.seed, RandomPurpose.Search, this.run, this.n++)
   }
 
-  /** A whole number from 0 to `most` − 1. */
+  /** Returns an integer from 0 to `limit` − 1. */
   below(limit: number): number {
     return this.uint32() % limit
   }
 
-  /** True so many times in a hundred. */
+  /** Returns true with the given probability, from 0 to 100. */
   chance(percent: number): boolean {
     return this.uint32() % 100 < percent
   }

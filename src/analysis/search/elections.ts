@@ -19,16 +19,19 @@ import {
 import { lacksCommittedEntry } from '../queries/entry.ts'
 import { summarizeCluster } from '../queries/world.ts'
 
-/** How a server fares that starts an election at some moment, while no other server does. */
+/** The simulated result of one server starting an election while no other server times out. */
 export interface ElectionForecast extends ElectionTrial {
-  /** Whether it can exchange messages with a quorum now. */
+  /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
   readonly lacksCommitted: boolean
-  /** Whether it is proven that it is not the next to win. Losing the trial is no proof. */
+  /**
+   * True if it is proven that this server cannot be the next winner. Losing the simulated election is no
+   * proof.
+   */
   readonly isRuledOut: boolean
 }
 
-/** What happened when one server's election was played. */
+/** The result of simulating one server's election. */
 interface ElectionTrial {
   readonly server: ServerId
   readonly wins: boolean
@@ -39,18 +42,20 @@ interface ElectionTrial {
   readonly instead: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
   /** Whether its vote requests were still waiting for its disk when an election timed out. */
   readonly waitedForDisk: boolean
-  /** The other servers that voted for it in the election that decided. */
+  /** The other servers that voted for it in the deciding election. */
   readonly voters: readonly ServerId[]
   readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusal }[]
-  /** The term that it won, or that it was last heard in. */
+  /** The term of the deciding election, or `null` if there was none. */
   readonly term: Term | null
 }
 
-/** A first try can fail because the others have voted in that term: the next term is another chance. */
+/** The first attempt can fail because the others have already voted in that term, so allow several. */
 const MAX_TIMEOUTS = 6
 const MAX_EVENTS = 5_000
 
-/** Makes each server start an election, in a future of its own, and tells how each comes out (§5.2, §5.4.1). */
+/**
+ * Simulates a separate election for each server from state `from`, and returns the results by server (§5.2).
+ */
 export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
   const cluster = summarizeCluster(from)
   return cluster.servers.map((server) => ({
@@ -122,7 +127,7 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
   }
 }
 
-/** Follows what becomes of one server's vote requests. */
+/** Collects the votes and refusals that one candidate receives. */
 class VoteObserver implements SimulationObserver {
   private readonly id: ServerId
   private readonly host: Host
@@ -132,7 +137,7 @@ class VoteObserver implements SimulationObserver {
   private refusals: ElectionForecast['refusals'][number][] = []
   private wins = false
   private waits = false
-  /** What the last whole election came to, in case the next is not over in time. */
+  /** The result of the previous election, in case the current one does not finish in time. */
   private before: ElectionTrial | null = null
 
   constructor(host: Host) {
@@ -186,14 +191,14 @@ class VoteObserver implements SimulationObserver {
     this.refusals = []
   }
 
-  /** It has won, or so many logs are newer than its own that no later term can help it. */
+  /** Whether the candidate has won, declines to run, or has a log too outdated to win in any term. */
   isDecided({ settings, network }: World): boolean {
     if (this.wins || this.waits) return true
     if (this.refusals.length === 0) return false
     const mayVote = (id: ServerId) =>
       !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
     if (isQuorum(countQuorum(currentConfiguration(this.host.server), settings, mayVote))) return false
-    // A student who compares the logs must find the same servers, so all that are being asked have their say.
+    // Wait for all requests to arrive, so that the result matches what a student gets by comparing the logs.
     return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
   }
 

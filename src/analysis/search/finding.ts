@@ -3,10 +3,12 @@ import type { SafetyPropertyId, SafetyViolation } from '../../core/check/propert
 import type { InvariantViolation } from '../../core/raft/facts.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 
-/** What can go wrong: a promise that is broken, or what a server would have to do and never may. */
+/**
+ * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.
+ */
 export type SearchFindingKind = SafetyPropertyId | InvariantViolation['kind']
 
-/** Every `FoundKind`. Written as a record so that a missing kind does not compile. */
+/** Every `SearchFindingKind`. Written as a record so that a missing kind does not compile. */
 export const SEARCH_FINDING_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
@@ -30,36 +32,36 @@ export const SEARCH_FINDING_KINDS = Object.keys({
   Linearizability: true,
 } satisfies Record<SearchFindingKind, true>) as SearchFindingKind[]
 
-/** What runs are searched for. */
+/** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
-  /** `null` for anything that is wrong and was promised. */
+  /** `null` accepts a violation of any property that the settings guarantee. */
   readonly kinds: ReadonlySet<SearchFindingKind> | null
   /**
-   * Whether what is wrong counts also once a command was applied twice that no session guards (§8). Where rules are
-   * broken it does not: what clients see after that is no proof against them.
+   * Whether to keep checking after a command without a session has been applied twice (§8). False when
+   * testing a broken rule, because later client errors could not be attributed to that rule.
    */
   readonly continueAfterDuplicate: boolean
 }
 
-/** How a run went wrong. */
+/** The violation that a search found: its kind, when it occurred, and the servers involved. */
 export interface SearchFinding {
   readonly kind: SearchFindingKind
   readonly at: Micros
   readonly event: number
   readonly servers: readonly ServerId[]
-  /** The broken promise; `null` where a server stopped the run before it could break one. */
+  /** The checker's report, or `null` if a server's own invariant check halted the run first. */
   readonly violation: SafetyViolation | null
 }
 
-/** A run that went wrong, and how. */
+/** A simulation configuration that leads to a violation, together with that violation. */
 export interface Counterexample {
   readonly setup: SimulationConfig
   readonly finding: SearchFinding
-  /** Just what was found, on the terms on which it was looked for. */
+  /** Matches this kind of violation when the run is repeated or shrunk. */
   readonly filter: ViolationFilter
 }
 
-/** Anything of one kind. */
+/** Returns a filter that accepts only violations of the given kind. */
 export const violationFilterFor = (
   kind: SearchFindingKind,
   continueAfterDuplicate = true,

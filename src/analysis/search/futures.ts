@@ -7,25 +7,24 @@ import type { WorldState } from '../../core/simulation/world-state.ts'
 import { LastEventRecorder } from './last-event.ts'
 import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
 
-/** Some of the futures of one moment: the moment is behind so many events, and the futures have numbers. */
+/** A unit of sampling work: `count` futures, numbered from `first`, that branch off after `events` events. */
 export interface SampleBatch {
   readonly events: number
   readonly first: number
   readonly count: number
 }
 
-/** How a batch came out. */
+/** How many futures in a `SampleBatch` reached the outcome. */
 export interface SampleBatchResult {
   readonly batch: SampleBatch
-  /** When the moment is. */
+  /** The time at which the futures branch off. */
   readonly at: Micros
-  /** What the event before it told. */
+  /** The facts of the last event before they branch off. */
   readonly facts: readonly Fact[]
-  /** How many of the futures come to the outcome. */
   readonly hits: number
 }
 
-/** A moment of the history, with all that is needed to set out from it time and again. */
+/** A saved state from which many futures can be started. */
 interface StartState {
   readonly world: World
   readonly detector: OutcomeDetector
@@ -34,17 +33,17 @@ interface StartState {
   readonly facts: readonly Fact[]
 }
 
-/** So many moments are kept to set out from; the one not used for longest goes first. */
+/** The capacity of the LRU cache of start states. */
 const MAX_CACHED_STARTS = 48
 
 /**
- * The futures that a scenario could have from a moment of its history on: the same script, with other luck. What has
- * been drawn until then stays, timers that run and messages on their way; all that is drawn later is drawn anew.
+ * Samples futures of a scenario by running the rest of its script with different seeds. Running timers and
+ * in-flight messages are preserved; only later random draws change.
  */
 export class OutcomeSampler {
   private readonly setup: SimulationConfig
   private readonly outcome: SampledOutcome
-  /** Up to when each future is followed. */
+  /** The time up to which each future is simulated. */
   private readonly horizon: Micros
   private readonly starts = new Map<number, StartState>()
 
@@ -62,7 +61,7 @@ export class OutcomeSampler {
     return { batch, at: start.snapshot.now, facts: start.facts, hits }
   }
 
-  /** Whether the nth future of a moment comes to the outcome. */
+  /** Simulates future number `n` from a start state and returns whether it reaches the outcome. */
   private reachesOutcome({ world, detector, snapshot, checkpoint }: StartState, n: number): boolean {
     const { horizon } = this
     world.restore(snapshot)

@@ -3,19 +3,20 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import type { SearchFindingKind } from './finding.ts'
 import type { SearchMoveKind } from './moves.ts'
 
-/** What is worth trying to get at one part of the protocol. */
+/** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 export interface SearchStrategy {
-  /** How often each move is made, in proportion. Every run leaves some of them out. */
+  /** The relative weight of each move. Each run uses a random subset. */
   readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
-  /** Moves that no run leaves out. */
+  /** Moves that every run uses. */
   readonly always: readonly SearchMoveKind[]
   readonly servers: readonly number[]
-  /** Settings that may help, and that a correct cluster bears as well. Each run draws which of them it takes. */
+  /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
-  /** The most events that a run has. */
+  /** The maximum number of events per run. */
   readonly events: number
 }
 
+/** The part of the protocol that a search run concentrates on. */
 export type SearchFocus =
   'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
 
@@ -26,10 +27,10 @@ const NOISE: readonly Partial<Settings>[] = [
   { latencyMin: millis(1), latencyMax: millis(60) },
 ]
 
-/** Clients that soon try elsewhere. */
+/** Makes clients retry with another server quickly. */
 const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), clientBackoff: millis(10) }
 
-/** A network beside which timers are slow. */
+/** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
 export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
@@ -69,7 +70,7 @@ export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = 
     always: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
     optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
-    // Figure 8 takes three leaders, one after the other: a long run finds it much sooner than many short ones.
+    // Figure 8 needs three successive leaders, so one long run finds it much sooner than many short ones.
     events: 220,
   },
   replication: {
@@ -173,7 +174,7 @@ export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = 
   },
 }
 
-/** Where each thing that can go wrong is looked for in a cluster whose rules are all kept; elsewhere, everywhere. */
+/** Where to search for each kind of violation when no rule is broken. Unlisted kinds use every focus. */
 export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
   Partial<Record<SearchFindingKind, readonly SearchFocus[]>>
 > = {

@@ -2,7 +2,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { EventTrigger, SimulationObserver } from '../../core/simulation/trace.ts'
 
-/** Keeps what the last event of a run told. */
+/** Records the facts of the most recent event. */
 export class LastEventRecorder implements SimulationObserver {
   facts: Fact[] = []
 

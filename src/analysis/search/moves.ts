@@ -9,8 +9,8 @@ import { isLeaderHost } from '../queries/world.ts'
 import type { SearchRandom } from './draws.ts'
 
 /**
- * What a search does to a cluster. A `Get` is a command that only reads; a `Bounce`, a crash with a restart at once; a
- * `Wait` does nothing, until timers run out.
+ * An action that the counterexample search can apply to a cluster. Most match an intervention. `Get` sends a
+ * read, `Bounce` crashes and immediately restarts a server, and `Wait` lets timers expire.
  */
 export type SearchMoveKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
@@ -20,7 +20,10 @@ type LinksKind = 'Partition' | 'Cut' | 'Mend' | 'Heal'
 type ClientsKind = 'Command' | 'Get' | 'ChangeMembers' | 'ClientTimeOut' | 'Transfer'
 type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 
-/** The interventions that a move comes to as things are, aimed at where they hurt; none if it makes no sense now. */
+/**
+ * Turns a move into interventions on random targets, favoring leaders. Returns none if the move does not
+ * apply.
+ */
 export function interventionsForMove(
   kind: SearchMoveKind,
   world: World,
@@ -68,7 +71,7 @@ export function interventionsForMove(
     case 'Deliver':
       return onMessage(kind, world, random)
     case 'SetClock': {
-      // A lease lasts too long where its leader's clock is slow, or the others' fast.
+      // A lease lasts too long if the leader's clock is slow or the followers' clocks are fast.
       const server = leaderOrOther(world, random)
       const slow = server !== null && world.hostOf(server)?.server.role === 'leader'
       return server === null
@@ -98,7 +101,7 @@ const canStartElection = (host: Host): boolean => isRunning(host) && host.server
 const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
-/** Any one of those that fit; `null` if there are none. */
+/** Returns a random server that satisfies `fits`, or `null` if there is none. */
 function pick({ hosts }: World, random: SearchRandom, fits: (host: Host) => boolean): ServerId | null {
   const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
@@ -108,7 +111,7 @@ function pick({ hosts }: World, random: SearchRandom, fits: (host: Host) => bool
   return null
 }
 
-/** Mostly a leader, who has most to lose. There can be several, of whom all but one do not know yet. */
+/** Picks a running server, favoring leaders (including stale ones) because faults there matter most. */
 function leaderOrOther(world: World, random: SearchRandom): ServerId | null {
   const leader = random.chance(60) ? pick(world, random, isLeaderHost) : null
   return leader ?? pick(world, random, isRunning)
@@ -137,7 +140,9 @@ function onLinks(kind: LinksKind, world: World, random: SearchRandom): readonly 
   }
 }
 
-/** Who is in the second of two groups. Where it can be, neither is of one server alone, as that would be an `Isolate`. */
+/**
+ * Returns one side of a partition as a bit mask. Avoids single-server groups, which `Isolate` already covers.
+ */
 function randomPartitionMask(servers: number, random: SearchRandom): number {
   const minSize = servers > 3 ? 2 : 1
   for (;;) {
@@ -160,7 +165,7 @@ function onClients(kind: ClientsKind, world: World, random: SearchRandom): reado
       const server = pick(world, random, isLeaderHost)
       if (server === null) return NOTHING
       const key = random.pick(KEYS)
-      // Each value is written once, so that what is read tells where it comes from.
+      // Values are unique, so a read identifies the write that it saw.
       const value = `${world.client(MANUAL_CLIENT_ID).lastSerial + 1}`
       const command = kind === 'Get' ? ({ kind, key } as const) : ({ kind: 'Put', key, value } as const)
       return [{ kind: 'Command', server, command }]
@@ -184,7 +189,7 @@ function onClients(kind: ClientsKind, world: World, random: SearchRandom): reado
   }
 }
 
-/** One server comes or goes; where more are allowed at once, sometimes several of both. */
+/** Adds or removes one server, or sometimes several if the membership mode allows it. */
 function randomMembershipChange({ hosts, settings }: World, random: SearchRandom): readonly Intervention[] {
   const several = settings.membership !== 'single' && random.chance(50) ? 2 : 1
   const add: ServerId[] = []
@@ -205,14 +210,14 @@ function onMessage(kind: MessageKind, { network }: World, random: SearchRandom):
   if (kind === 'Delay') return [{ kind, message, by: random.pick(DELAYS) }]
   if (kind === 'Duplicate' && copies > 0) return NOTHING
   if (kind !== 'Duplicate' || random.chance(50)) return [{ kind, message }]
-  // A copy that comes late is worth more than one that comes at once.
+  // A delayed duplicate is more likely to expose a bug than an immediate one.
   return [
     { kind, message },
     { kind: 'Delay', message: { ...message, copy: 1 }, by: random.pick(DELAYS) },
   ]
 }
 
-/** Any; sometimes rather a client's, of which there are few. */
+/** Picks a random in-flight message, favoring client requests because they are rare. */
 function pickMessage(flights: readonly InFlightMessage[], random: SearchRandom): InFlightMessage {
   const first = random.below(flights.length)
   const requests = random.chance(35)

@@ -1,11 +1,10 @@
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 
-/** How many other seeds are tried. */
 const SEED_ATTEMPTS = 16
 
 /**
- * Leaves out single interventions while chance is drawn anew: an intervention often only makes up for an unlucky latency
- * or timeout.
+ * A shrinking pass that removes one intervention at a time while trying other seeds. An intervention often
+ * only compensates for a particular random latency or timeout.
  */
 export function* shrinkWithOtherSeeds(
   setup: SimulationConfig,

@@ -10,10 +10,9 @@ import type { SearchFinding } from './finding.ts'
 import { SEARCH_FINDING_KINDS } from './finding.ts'
 import { findConflictingEvents } from './other-side.ts'
 
-/** As much of a fact as matters here. */
 type PartialFact = { readonly kind: Fact['kind'] } & Readonly<Record<string, unknown>>
 
-/** Facts by their events. The last, which is found to be wrong, comes after them. */
+/** Assigns each fact to its own event, in order. */
 const recordsOf = (facts: readonly PartialFact[]): FactRecord[] =>
   facts.map((fact, event) => ({ event, at: micros(event), cause: -1, fact: fact as unknown as Fact }))
 
@@ -265,22 +264,25 @@ const IMPOSSIBLE: readonly (readonly [
   [[{ kind: 'RuleBroken', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
 ]
 
-test.each(VIOLATIONS)('%s', (_, facts, servers, details, events) => {
+test.each(VIOLATIONS)('for a violation, finds %s', (_, facts, servers, details, events) => {
   expect(relatedEvents(facts, servers, details)).toEqual(events)
 })
 
-test.each(IMPOSSIBLE)('of %j: %j', (facts, what, events) => {
-  expect(relatedEventsOfHalt(facts, what)).toEqual(events)
-})
+test.each(IMPOSSIBLE)(
+  'finds the conflicting events in %j for the failed invariant %j',
+  (facts, what, events) => {
+    expect(relatedEventsOfHalt(facts, what)).toEqual(events)
+  },
+)
 
-test('who answered is shown to have been elected, as is who took a write', () => {
+test('includes the elections of the leaders that answered the read and accepted the write', () => {
   const answered: PartialFact = { kind: 'ReadAnswered', server: 3, client: 101 }
   const facts = [led(2, 1), put(2, 1, 'a'), led(3, 2), answered, { kind: 'ClientSent' } as PartialFact]
   const evidence = { operations: [read(2, 4), write('a', 0, null)], source: null }
   expect(relatedEvents(facts, [3], { kind: 'Linearizability', evidence })).toEqual([0, 1, 2, 4])
 })
 
-test('where a snapshot’s end was not compared, how that server came to its snapshot is told', () => {
+test('includes the snapshot whose last entry was ignored', () => {
   const facts: PartialFact[] = [
     { kind: 'SnapshotTaken', server: 2 },
     { kind: 'SnapshotTaken', server: 1 },
@@ -290,13 +292,13 @@ test('where a snapshot’s end was not compared, how that server came to its sna
   expect(relatedEvents(facts, [1], { kind: 'CommittedStays', index: 9 })).toEqual([1, 2])
 })
 
-test('every kind is above', () => {
+test('the cases above cover every kind of finding', () => {
   const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
   const names = kinds.map((one) => (one as { kind: string }).kind)
   expect([...new Set(names)].sort()).toEqual([...SEARCH_FINDING_KINDS].sort())
 })
 
-test('where the rule was broken last is told as well, and nothing from after the finding', () => {
+test('includes the last broken rule, and no events after the finding', () => {
   const broken = { kind: 'RuleBroken', server: 1 } as const
   const facts = [broken, broken, committed(2, 2)]
   expect(relatedEvents(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])

@@ -13,8 +13,9 @@ type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
 
 /**
- * The events by which the other side of a contradiction came to be, which no chain of causes leads to: who led already,
- * what was committed, what was written. `all` is what a history has on record, with the finding.
+ * Returns the numbers of the earlier events that a violation conflicts with, such as the first leader's
+ * election or the commit of a lost entry. These are usually not among the violation's causes, but are needed
+ * to explain it. `all` must contain the run's facts up to and including the violation.
  */
 export function findConflictingEvents(all: Records, finding: SearchFinding): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
@@ -65,7 +66,7 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
       return latest(appends(server, violation.index - 1))
     case 'StateMachineSafety': {
       const settled = latest(commits(other, violation.index))
-      // One that applies what is not committed has only stored it.
+      // A server that applies uncommitted entries has no commit event, so use its append.
       return settled.length > 0 ? settled : latest(appends(other, violation.index))
     }
     case 'LeaderCompleteness': {
@@ -107,13 +108,16 @@ function eventsForHalt(records: Records, server: ServerId, what: InvariantViolat
   }
 }
 
-/** The latest such event; none if there is none. */
+/** Returns the last matching event, as an array of zero or one event numbers. */
 function findLastEvent(records: Records, matches: FactPredicate): number[] {
   const record = records.findLast(({ fact }) => matches(fact))
   return record === undefined ? [] : [record.event]
 }
 
-/** The latest time that a rule was broken; where it was for a snapshot’s end, how that server came to its snapshot. */
+/**
+ * Returns the last event that broke a rule. For an ignored snapshot boundary, also returns the snapshot's
+ * event.
+ */
 function brokenRuleEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
   if (record?.fact.kind !== 'RuleBroken') return []
@@ -123,7 +127,9 @@ function brokenRuleEvents(records: Records): number[] {
   return [...findLastEvent(before, takesSnapshot(server)), record.event]
 }
 
-/** How a server came to its present members, if it did: who led and put them into its log. */
+/**
+ * Returns the election, append and adoption behind a server's current configuration, if it has ever changed.
+ */
 function membershipEvents(records: Records, server: ServerId): number[] {
   const record = records.findLast(({ fact }) => changesMembers(server)(fact))
   if (record === undefined) return []
@@ -134,7 +140,7 @@ function membershipEvents(records: Records, server: ServerId): number[] {
   return [...electionOf(records, own.fact.server, own.event), own.event, record.event]
 }
 
-/** How an entry came to be and was committed: by whom, and that this server led. */
+/** Returns the events that appended and committed an entry, and the elections of the leaders involved. */
 function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'Committed' && covers(fact, index))
   if (record?.fact.kind !== 'Committed') return appendEvents(records, index, term)
@@ -145,7 +151,7 @@ function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
   ]
 }
 
-/** How a leader came to append an entry of its term: its election, and that. */
+/** Returns the event that created an entry, and the election of the leader that created it. */
 function appendEvents(records: Records, index: LogIndex, term: Term): number[] {
   for (const { event, fact } of records) {
     if (!isLeaderAppend(fact) || fact.index !== index) continue
@@ -159,7 +165,7 @@ const LEADER_APPENDS = ['CommandAppended', 'NoOpAppended', 'ConfigurationAppende
 const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADER_APPENDS)[number] }> =>
   LEADER_APPENDS.some((kind) => kind === fact.kind)
 
-/** The latest election of a server before an event. */
+/** Returns the server's last election win at or before event `before`. */
 const electionOf = (records: Records, server: ServerId, before: number): number[] =>
   findLastEvent(
     records.filter(({ event }) => event <= before),
@@ -181,7 +187,7 @@ const enters =
     fact.server === server &&
     fact.term === term
 
-/** A candidate votes for itself as it becomes one. */
+/** A candidate's vote for itself is implied by its `BecameCandidate` fact. */
 const votes =
   (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
   (fact) =>
@@ -245,7 +251,7 @@ function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term)
     for (const { event, fact } of records) {
       if (fact.kind === 'BecameCandidate' && fact.server === candidate && fact.term === term)
         found.set(candidate, event)
-      // One of an earlier term can have been kept.
+      // With `keepOldVotes`, a vote from an earlier term may have been counted.
       if (fact.kind === 'VoteGranted' && fact.candidate === candidate && fact.term <= term)
         found.set(fact.server, event)
     }
@@ -258,10 +264,10 @@ function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term)
   })
 }
 
-/** So many answers, and so many writes, are enough to see what an answer contradicts. */
+/** The maximum number of responses, and of writes, used to explain a linearizability violation. */
 const MAX_OPERATIONS = 4
 
-/** What an answer that cannot be contradicts: other answers, and how what they should have seen was written. */
+/** Returns the responses and writes that a non-linearizable response conflicts with. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
   const answers = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
   const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)
@@ -271,7 +277,7 @@ function operationEvents(records: Records, { operations, source }: Linearizabili
   ]
 }
 
-/** The client got the answer; and how the server that gave it became leader. */
+/** Returns the event in which the client received its response, and the election of the server that sent it. */
 function responseEvents(records: Records, { client, answered }: ClientOperation): number[] {
   if (answered === null) return []
   const given = records.findLast(
@@ -287,7 +293,7 @@ const isAnswer = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' |
 
 const isWrite = ({ command }: ClientOperation): boolean => command.kind !== 'Get'
 
-/** A leader took it into its log. */
+/** Returns the event in which a leader appended the write, and that leader's election. */
 function writeEvents(records: Records, { client, command, invoked }: ClientOperation): number[] {
   const record = records.find(
     ({ event, fact }) =>

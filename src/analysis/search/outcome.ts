@@ -4,23 +4,25 @@ import { type CheckerNote, violatesGuarantee } from '../../core/check/properties
 import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
-/** How a run can go, to be asked how likely it is. */
+/** An outcome of a run whose probability can be estimated by sampling futures. */
 export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
 
-/** How long there must be no leader before it counts, in µs. */
+/** How long the cluster must lack a leader for the `no leader` outcome. */
 const MIN_LEADERLESS_MICROS = 1_000_000
 
-/** Looks whether a run has come to an outcome. `mark` and `backTo` go with the world's own snapshots. */
+/**
+ * Detects whether a run has reached an outcome. Use `checkpoint` and `restore` together with world snapshots.
+ */
 export interface OutcomeDetector {
-  /** To be called after every event. */
+  /** Call after every event. Returns true if the outcome has occurred. */
   afterEvent(world: World): boolean
-  /** Whether it comes about up to a time, if nothing happens until then. */
+  /** Whether the outcome occurs by time `at` (µs) if there are no events until then. */
   occursBy(at: number): boolean
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void
 }
 
-/** For a world in which nothing has happened yet. */
+/** Creates the detector for an outcome. `world` must not have executed any events yet. */
 export function createOutcomeDetector(outcome: SampledOutcome, world: World): OutcomeDetector {
   switch (outcome) {
     case 'violation':
@@ -34,7 +36,7 @@ export function createOutcomeDetector(outcome: SampledOutcome, world: World): Ou
   }
 }
 
-/** A promise that is broken so that harm is done, and whatever no server may ever have to do. */
+/** Detects a harmful safety violation or a failed server invariant. */
 class ViolationDetector implements OutcomeDetector {
   private readonly checker: RunChecker
 
@@ -62,7 +64,7 @@ class ViolationDetector implements OutcomeDetector {
   }
 }
 
-/** Two servers lead at the same time, in whatever terms: Raft promises only that the terms differ. */
+/** Detects two simultaneous leaders. This is not a violation as long as their terms differ. */
 class TwoLeadersDetector implements OutcomeDetector {
   afterEvent(world: World): boolean {
     return countLeaders(world) > 1
@@ -80,7 +82,7 @@ class TwoLeadersDetector implements OutcomeDetector {
 }
 
 class NoLeaderDetector implements OutcomeDetector {
-  /** Since when there is no leader; Infinity while there is one. */
+  /** The time since which there has been no leader, or Infinity while there is one. */
   private since: number
 
   constructor({ now }: World) {
@@ -107,16 +109,15 @@ class NoLeaderDetector implements OutcomeDetector {
   }
 }
 
-/** A server that is down or paused does not lead. */
+/** Counts running leaders only. */
 function countLeaders({ hosts }: World): number {
   let count = 0
   for (const host of hosts) if (isLeaderHost(host)) count++
   return count
 }
 
-/** A broken rule alone does not count, such as a vote given twice. What counts is its consequence. */
+/** These violations, such as a double vote, count only once they lead to a harmful one. */
 const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
 
-/** What was never promised cannot be broken. */
 const isHarmful = (note: CheckerNote): boolean =>
   note.kind !== 'Untold' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)

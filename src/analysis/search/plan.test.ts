@@ -4,7 +4,7 @@ import { SearchRandom } from './draws.ts'
 import { FAST_NETWORK_SETTINGS } from './guidance.ts'
 import { planSearchRun, type SearchTarget } from './plan.ts'
 
-/** What the settings come to be in a hundred plans that may be helped so. */
+/** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(
   key: Key,
   chosen: Partial<Settings>,
@@ -20,18 +20,18 @@ function valuesOf<Key extends keyof Settings>(
 
 const PREFERRED = [{ snapshotAt: 2 }, { reads: 'readIndex' }] as const
 
-test('what helps is there mostly', () => {
+test('applies preferred settings to some runs but not all', () => {
   expect(valuesOf('snapshotAt', {}, PREFERRED)).toEqual(new Set([0, 2]))
   expect(valuesOf('reads', {}, PREFERRED)).toEqual(new Set(['log', 'readIndex']))
 })
 
-test('what somebody has chosen stays, and the rest is helped all the same', () => {
+test('keeps a setting that the user changed and still applies the other preferred settings', () => {
   const chosen = { snapshotAt: 5 }
   expect(valuesOf('snapshotAt', chosen, PREFERRED)).toEqual(new Set([5]))
   expect(valuesOf('reads', chosen, PREFERRED)).toEqual(new Set(['log', 'readIndex']))
 })
 
-test('what helps only together is left out together', () => {
+test('skips a whole group of preferred settings if the user changed one of them', () => {
   const { latencyMin, latencyMax } = DEFAULT_SETTINGS
   const chosen = { latencyMin: latencyMax }
   expect(valuesOf('latencyMax', chosen, [FAST_NETWORK_SETTINGS])).toEqual(new Set([latencyMax]))

@@ -3,28 +3,28 @@ import type { SearchRandom } from './draws.ts'
 import { SEARCH_STRATEGIES, type SearchFocus, type SearchStrategy } from './guidance.ts'
 import type { SearchMoveKind } from './moves.ts'
 
-/** What a search is after. */
+/** The part of the protocol that a search run stresses, and the settings and faults that it adds. */
 export interface SearchTarget {
   readonly focus: SearchFocus
-  /** Settings that a run takes mostly, where they are not chosen already. */
+  /** Settings that most runs use, unless the user has changed them. */
   readonly preferredSettings: readonly Partial<Settings>[]
-  /** Moves outside Raft's assumptions that it may make. */
+  /** Faults outside Raft's failure model that the run may inject. */
   readonly extraFaults: readonly SearchMoveKind[]
 }
 
-/** What one run of a search does, drawn before it begins. */
+/** The randomly chosen parameters of one run of the counterexample search. */
 export interface SearchRunPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
-  /** What to draw the moves from, each as often as it is to come. */
+  /** The pool from which moves are picked. Each move is repeated according to its weight. */
   readonly moves: readonly SearchMoveKind[]
-  /** The most events between two moves. */
+  /** The maximum number of events between two moves. */
   readonly maxGap: number
   readonly events: number
 }
 
-/** What makes up for a fault has to be there with it. */
+/** A run that uses a fault also gets the move that recovers from it. */
 const RECOVERY_BY_FAULT: Readonly<Partial<Record<SearchMoveKind, SearchMoveKind>>> = {
   Crash: 'Restart',
   Pause: 'Resume',
@@ -33,12 +33,14 @@ const RECOVERY_BY_FAULT: Readonly<Partial<Record<SearchMoveKind, SearchMoveKind>
   Cut: 'Mend',
 }
 const RECOVERY_MOVES = new Set(Object.values(RECOVERY_BY_FAULT))
-/** How often moves are made without which nothing can be found. */
 const EXTRA_FAULT_WEIGHT = 7
 const NO_SETTINGS: readonly Partial<Settings>[] = []
 const MAX_GAPS = [3, 6, 10, 10, 16]
 
-/** By swarm: which faults a run uses is drawn anew each time, and how hard, so that no fault drowns another for good. */
+/**
+ * Chooses random parameters for one search run. Each run enables a different subset of faults, so that no
+ * fault always masks another (Groce et al. 2012, "Swarm Testing").
+ */
 export function planSearchRun(
   random: SearchRandom,
   settings: Settings,
@@ -76,7 +78,7 @@ function randomizeSettings(
   return taken
 }
 
-/** The viewer's own choices stay, even if they make a find less likely. */
+/** The user's settings take precedence, even if they make a counterexample less likely. */
 const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 

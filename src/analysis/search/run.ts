@@ -5,7 +5,7 @@ import type { RunHalt } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { Counterexample, SearchFinding, ViolationFilter } from './finding.ts'
 
-/** One run under the eyes of all judges, up to the first thing wrong that is wanted. */
+/** A simulation that is checked after every event and stops at the first violation that matches a filter. */
 export class CheckedSearchRun {
   readonly world: World
   finding: SearchFinding | null = null
@@ -20,7 +20,7 @@ export class CheckedSearchRun {
     this.check()
   }
 
-  /** Executes up to so many events. False once the run is over. */
+  /** Executes up to `events` events. Returns false once the run has ended. */
   advance(events: number): boolean {
     const { world } = this
     const end = world.events + events
@@ -31,7 +31,7 @@ export class CheckedSearchRun {
     return this.finding === null && !this.isOver
   }
 
-  /** Executes what comes up to a time, but no more than so many events. False once the run is over. */
+  /** Executes up to `events` events, stopping at time `at` (µs). Returns false once the run has ended. */
   advanceTo(at: number, events: number): boolean {
     const end = this.world.events + events
     while (this.world.events < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
@@ -42,7 +42,7 @@ export class CheckedSearchRun {
     const { world, checker } = this
     const violation = checker.afterEvent(world)
     if (violation !== null) this.record({ ...violation, violation })
-    // Where a scenario is opened its history ends here, so nothing later could be shown.
+    // The app stops a run at a fatal violation, so it could not show anything found later.
     this.isOver ||= violation !== null
     if (world.halted !== null) this.recordHalt(world.halted)
     if (checker.notes.length > 0) this.recordNotes(checker.notes)
@@ -62,7 +62,7 @@ export class CheckedSearchRun {
     }
   }
 
-  /** Too many messages can end any run: that is no violation. */
+  /** Only a failed invariant is a finding. Hitting the message limit is not. */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what } = fact
@@ -70,7 +70,10 @@ export class CheckedSearchRun {
   }
 }
 
-/** Runs a setup again, for at most so many events, to the first thing that is wanted; `null` if none comes. */
+/**
+ * Runs `setup` for up to `maxEvents` events. Returns a counterexample if a violation matches `filter`, else
+ * `null`.
+ */
 export function reproduceViolation(
   setup: SimulationConfig,
   filter: ViolationFilter,
@@ -80,7 +83,7 @@ export function reproduceViolation(
   run.advance(maxEvents)
   const { finding, world } = run
   if (finding === null) return null
-  // What would have come later in the script has nothing to do with it.
+  // Drop the interventions that come after the violation.
   const script = setup.script.slice(0, world.scriptDone)
   return { setup: { ...setup, script }, finding, filter }
 }

@@ -8,27 +8,29 @@ import type { SearchMoveKind } from './moves.ts'
 import { planSearchRun, type SearchTarget } from './plan.ts'
 import { executePlan } from './trial.ts'
 
+/** What a `CounterexampleSearch` looks for, and in which cluster. */
 export interface CounterexampleSearchOptions {
-  /** The cluster's, broken rules among them. A run may take other settings beside, all of them safe. */
+  /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
   readonly settings: Settings
-  /** What to look for; `null` for anything that the cluster promises. */
+  /** The violations to look for, or `null` for any property that the settings guarantee. */
   readonly wanted: readonly SearchFindingKind[] | null
-  /** The same seed tries the same scenarios. */
+  /** The same seed generates the same scenarios. */
   readonly seed: number
-  /** Which of them to begin with, and how many to go on by, so that several searches can share the work. */
+  /** Tries scenarios `first`, `first + stride` and so on, so that several workers can share a search. */
   readonly first?: number
   readonly stride?: number
-  /** Moves outside of what Raft promises to survive. */
+  /** Faults outside Raft's failure model that runs may inject. */
   readonly beyond?: readonly SearchMoveKind[]
 }
 
+/** The number of scenarios and events simulated so far, and the counterexample if one was found. */
 export interface CounterexampleSearchProgress {
   readonly scenarios: number
   readonly events: number
   readonly found: Counterexample | null
 }
 
-/** Tries scenarios one after the other until one breaks a promise. */
+/** Generates and runs random scenarios until one violates a safety property. Drive it by calling `step`. */
 export class CounterexampleSearch {
   private readonly options: CounterexampleSearchOptions
   private readonly filter: ViolationFilter
@@ -43,7 +45,7 @@ export class CounterexampleSearch {
     this.targets = targetsOf(options)
   }
 
-  /** Tries so many more, fewer if one of them breaks a promise. What was tried is all that there is to it: it can stop any time. */
+  /** Tries up to `maxScenarios` more scenarios, stopping at the first counterexample. */
   step(maxScenarios: number): CounterexampleSearchProgress {
     const { seed, settings, first = 0, stride = 1 } = this.options
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
@@ -63,7 +65,7 @@ export class CounterexampleSearch {
   }
 }
 
-/** What Raft does not promise without sessions: then a command that is sent again looks like a new one (§8). */
+/** Not guaranteed without sessions, because a retried command looks like a new one (§8). */
 const REQUIRES_SESSIONS: readonly SearchFindingKind[] = ['ExactlyOnce', 'Linearizability']
 
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
@@ -74,14 +76,14 @@ function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
 }
 
-/** Whether a command that is applied twice would be taken for what broken rules bring about. */
+/** Whether a command applied twice could be mistaken for a symptom of the bugs under test. */
 const duplicatesWouldMislead = (
   options: CounterexampleSearchOptions,
   wanted: readonly SearchFindingKind[],
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
-/** Where rules are broken, there; else where what is looked for would come from. */
+/** Targets the enabled bugs, or if there are none, the likely sources of the wanted violations. */
 function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
   const { wanted, beyond = [] } = options
   const bugs = suspectedBugs(options)
@@ -94,7 +96,7 @@ function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
   return [...new Set(focuses)].map((aim) => ({ aim, helps: [], beyond }))
 }
 
-/** What can be to blame for what is looked for. */
+/** Returns the enabled bugs that could cause the wanted violations. */
 function suspectedBugs({ settings, wanted, beyond = [] }: CounterexampleSearchOptions): SearchableBug[] {
   const counts = ({ name }: SearchableBug) =>
     name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true

@@ -13,7 +13,7 @@ import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
 const at = (time: number, act: Intervention) => ({ at: millis(time), skip: 0, act })
 const timeOut = (server: number): Intervention => ({ kind: 'TimeOut', server: serverId(server) })
 const settings = { ...DEFAULT_SETTINGS, countMinority: true }
-/** Two servers of three that each take one vote for enough. */
+/** Two of three servers each win an election with only their own vote. */
 const setup: SimulationConfig = {
   seed: 5,
   servers: 3,
@@ -33,7 +33,7 @@ function counterexample(): Counterexample {
   return found
 }
 
-/** Whether a pass offers nothing better than what `keeps` agrees to; returns what it comes to. */
+/** Runs a shrinking pass with `accepts` as the oracle, and returns the last accepted candidate. */
 function run(
   pass: Generator<SimulationConfig, void, SimulationConfig | null>,
   accepts: (setup: SimulationConfig) => boolean,
@@ -50,7 +50,7 @@ function run(
 }
 
 describe('shrinking', () => {
-  it('ends with less, the same kind of violation, and the settings meant', () => {
+  it('produces a shorter script with the same violation and the baseline settings', () => {
     const small = shrinkCounterexample(counterexample(), { settings })
     expect(small.finding.kind).toBe('ElectionSafety')
     expect(small.setup.script.map(({ act }) => act.kind)).toEqual(['TimeOut', 'TimeOut'])
@@ -61,27 +61,27 @@ describe('shrinking', () => {
     )
   })
 
-  it('takes no more runs than it may', () => {
+  it('respects the limit on runs', () => {
     const steps = shrinkIncrementally(counterexample(), { settings, maxRuns: 7 })
     expect([...steps]).toHaveLength(7)
   })
 })
 
-describe('a pass', () => {
+describe('a shrinking pass', () => {
   const kinds = (one: SimulationConfig) => one.script.map(({ act }) => act.kind)
 
-  it('leaves out all interventions that are not needed', () => {
+  it('removes all unnecessary interventions', () => {
     const needed = run(shrinkByRemovingChunks(setup), (one) => kinds(one).includes('Pause'), setup)
     expect(kinds(needed)).toEqual(['Pause'])
   })
 
-  it('leaves out two that need each other', () => {
+  it('removes two interventions that depend on each other', () => {
     const together = (one: SimulationConfig) => kinds(one).includes('Pause') === kinds(one).includes('Heal')
     const pairs = run(shrinkByRemovingPairs(setup), together, setup)
     expect(kinds(pairs)).not.toContain('Pause')
   })
 
-  it('leaves out what only makes up for an unlucky draw', () => {
+  it('removes interventions that another seed makes unnecessary', () => {
     const lucky = run(
       shrinkWithOtherSeeds(setup),
       (one) => one.seed === 4 && kinds(one).includes('Pause'),
@@ -90,12 +90,12 @@ describe('a pass', () => {
     expect([lucky.seed, kinds(lucky)]).toEqual([4, ['Pause']])
   })
 
-  it('puts back the settings that do not matter', () => {
+  it('resets irrelevant settings', () => {
     const one = run(shrinkSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
     expect(one.settings).toEqual({ ...settings, maxEntries: 1 })
   })
 
-  it('leaves a server out, and those behind it move up', () => {
+  it('removes a server and renumbers the rest', () => {
     const script = [at(1, timeOut(1)), at(2, timeOut(2)), at(3, timeOut(3))]
     const fewer = run(shrinkClusterSize({ ...setup, script }), ({ servers }) => servers === 2, {
       ...setup,

@@ -8,24 +8,27 @@ import { shrinkClusterSize, shrinkSettings } from './simpler-cluster.ts'
 import { roundScriptTimes, shortenGaps } from './simpler-times.ts'
 import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
 
-/** Offers simpler setups, one at a time, and is told of each whether it breaks the same promise. */
+/**
+ * Yields simpler candidates. Each `yield` evaluates to the accepted candidate, or `null` if the violation is
+ * gone.
+ */
 type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
 
 interface ShrinkOptions {
-  /** What settings are to become again where it does not matter. */
+  /** The baseline to which irrelevant settings are reset. */
   readonly settings: Settings
-  /** How many runs it may take. */
+  /** The maximum number of candidates to simulate. */
   readonly maxRuns?: number
 }
 
 const MAX_RUNS = 3000
 const MAX_ROUNDS = 5
-/** A candidate may take so many events more than what there is, as where servers are left to do it by themselves. */
+/** How many more events a candidate may take, for example to wait for a timeout that is no longer forced. */
 const EXTRA_EVENTS = 100
 
 /**
- * Makes what breaks a promise simpler, for as long as it breaks the same promise: each candidate is run from scratch.
- * Yields after each run, so that the caller can stop; the last value is the simplest.
+ * Simplifies a counterexample while preserving its kind of violation. Yields the best result so far after
+ * each simulated candidate, so the caller can stop early, and returns the simplest.
  */
 export function* shrinkIncrementally(
   counterexample: Counterexample,
@@ -65,7 +68,7 @@ export function* shrinkIncrementally(
   return best
 }
 
-/** All at once. */
+/** Returns the simplest counterexample with the same kind of violation that `shrinkIncrementally` can find. */
 export function shrinkCounterexample(counterexample: Counterexample, options: ShrinkOptions): Counterexample {
   const steps = shrinkIncrementally(counterexample, options)
   for (;;) {

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
 
-/** Puts something in the place of an intervention that is easier to follow. */
+/** A shrinking pass that replaces interventions with simpler ones, such as a long delay with a drop. */
 export function* simplifyInterventions(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {

@@ -2,7 +2,7 @@ import { isServer, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 
-/** Puts settings back to what they are meant to be: all of them, then one by one. */
+/** A shrinking pass that resets settings to `baseline`, first all at once and then one at a time. */
 export function* shrinkSettings(
   setup: SimulationConfig,
   baseline: Settings,
@@ -20,7 +20,7 @@ export function* shrinkSettings(
   }
 }
 
-/** Leaves servers out, and with each all that is done to it; those behind it move up. */
+/** A shrinking pass that removes a server and its interventions, and renumbers the remaining servers. */
 export function* shrinkClusterSize(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
@@ -37,7 +37,7 @@ function withoutServer(item: ScriptItem, removed: number): ScriptItem[] {
   return act === null ? [] : [{ ...item, act }]
 }
 
-/** The same, where servers behind the one that is gone have moved up; `null` if it is about that one. */
+/** Renumbers the servers in an intervention. Returns `null` if it depends on the removed server. */
 function renumberIntervention(act: Intervention, removed: number): Intervention | null {
   const isRemoved = (server: number) => server === removed
   const remaining = (servers: readonly ServerId[]) =>

@@ -1,12 +1,12 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
-/** Times are wished to be so round, the roundest first. */
+/** The granularities to which times are rounded, coarsest first. */
 const ROUNDING_MICROS = [10_000, 5_000, 1_000]
-/** Waits longer than this are tried to be made shorter. */
+/** Gaps up to this length are not shortened. */
 const SHORT_GAP_MICROS = 20_000
 
-/** Takes out time between two interventions, so that the end comes earlier. */
+/** A shrinking pass that reduces the idle time between interventions. */
 export function* shortenGaps(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
@@ -22,7 +22,7 @@ export function* shortenGaps(
   }
 }
 
-/** Puts interventions at round times: all of them, then one by one. */
+/** A shrinking pass that rounds intervention times, first all at once and then one at a time. */
 export function* roundScriptTimes(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
@@ -46,7 +46,7 @@ export function* roundScriptTimes(
   }
 }
 
-/** Round times near that of an intervention, rounder than it is, that leave it where it is among the others. */
+/** Yields nearby, rounder times for item `i` that preserve the order of the script. */
 function* rounderThan(script: readonly ScriptItem[], i: number): Generator<number> {
   const item = script[i]
   if (item === undefined) return

@@ -5,7 +5,7 @@ import { interventionsForMove, type SearchMoveKind } from './moves.ts'
 import type { SearchRunPlan } from './plan.ts'
 import { CheckedSearchRun } from './run.ts'
 
-/** By and by the election timers run out. */
+/** Durations of the `Wait` move, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
 
 export interface PlanResult {
@@ -13,7 +13,7 @@ export interface PlanResult {
   readonly counterexample: Counterexample | null
 }
 
-/** Carries out a plan. What is done is settled as the run goes, and goes into the script of an ordinary scenario. */
+/** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
 export function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
   const { seed, servers, settings, moves, maxGap, events } = plan
   const script: ScriptItem[] = []
@@ -25,7 +25,7 @@ export function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: V
     return run.advance(1)
   }
   let isRunning = true
-  // Nothing happens without a leader.
+  // Start with an election, since little can happen without a leader.
   let move: SearchMoveKind = 'TimeOut'
   while (isRunning && world.events < events) {
     for (const intervention of interventionsForMove(move, world, random)) isRunning &&= act(intervention)

@@ -1,18 +1,21 @@
 import { isSignificantStep, type LikelihoodPoint } from './curve.ts'
 
-/** Where a curve turns: the two moments next to each other between which it was decided. */
+/** The two adjacent points of a likelihood curve between which the outcome's probability rose decisively. */
 export interface LikelihoodTurningPoint {
   readonly before: LikelihoodPoint
   readonly after: LikelihoodPoint
-  /** From `after` on, all futures that were tried come to the outcome, or all but a few in a thousand. */
+  /** True if at least 99% of the sampled futures reach the outcome from `after` onward. */
   readonly unavoidable: boolean
 }
 
-/** A step up that is worth telling of. */
+/** The smallest rise in probability that is reported as a turning point. */
 const MIN_TURNING_STEP = 0.1
 const UNAVOIDABLE_SHARE = 0.99
 
-/** Where the outcome became unavoidable; else where it became likelier by most; `null` if nothing stands out. */
+/**
+ * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
+ * there is no notable rise. `points` must be in event order.
+ */
 export function findTurningPoint(points: readonly LikelihoodPoint[]): LikelihoodTurningPoint | null {
   const last = points.findLastIndex(({ share }) => share < UNAVOIDABLE_SHARE)
   const [before, after] = [points[last], points[last + 1]]

@@ -1,6 +1,6 @@
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
-/** Leaves interventions out: first halves of them, then ever fewer, in the end single ones (Zeller's delta debugging). */
+/** A shrinking pass that removes ever smaller chunks of the script, as in Zeller's delta debugging. */
 export function* shrinkByRemovingChunks(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
@@ -19,10 +19,10 @@ export function* shrinkByRemovingChunks(
   }
 }
 
-/** Pairs mostly need each other: a crash and its restart, a partition and its end. */
+/** Trying all pairs is quadratic, so longer scripts are skipped. */
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
-/** Leaves out two interventions at once. */
+/** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
 export function* shrinkByRemovingPairs(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {

@@ -1,12 +1,12 @@
 import type { ClientId, LogIndex } from '../base/ids.ts'
 import type { LogEntry } from '../raft/log.ts'
 
-/** Which clients' commands have been applied, and where first (§8). A get changes nothing, so it is not counted. */
+/** Tracks the log index at which each client write was first applied, to detect duplicates (§8). */
 export class AppliedCommands {
-  /** By client, then by the serial number of the command: no client gives it to two. */
+  /** Keyed by client, then by the command's serial number. */
   private readonly first = new Map<ClientId, Map<number, LogIndex>>()
 
-  /** An entry's command takes effect. Where the same one did so before; `null` if it did not. */
+  /** Records an applied entry. Returns the index at which its command was applied before, or `null`. */
   add(entry: LogEntry): LogIndex | null {
     const { request, index } = entry
     if (request === null || !isWrite(entry)) return null

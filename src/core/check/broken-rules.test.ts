@@ -11,7 +11,7 @@ import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
 import { SafetyChecker } from './watch.ts'
 
-/** All that is found broken, in its order, with what ends the run as the last. */
+/** Returns all violations within `until` ms, in order, up to and including the first fatal one. */
 function allViolations(
   settings: Partial<Unbranded<Settings>>,
   script: readonly ReturnType<typeof atMillis>[],
@@ -28,7 +28,7 @@ function allViolations(
   return found
 }
 
-/** The first promise that is broken within so many milliseconds, too few copies aside; `null` if all hold. */
+/** Returns the first violation other than `CommittedStays` within `until` ms, or `null`. */
 function firstViolation(
   settings: Partial<Unbranded<Settings>>,
   script: readonly ReturnType<typeof atMillis>[],
@@ -49,8 +49,8 @@ const restart = (server: number) => [
   atMillis(110, { kind: 'Restart', server }),
 ]
 
-describe('what a server forgets on a restart is the server’s doing, not a fault of its disk', () => {
-  it('its vote (Figure 2)', () => {
+describe('state that a server forgets on restart', () => {
+  it('reports a forgotten vote (Figure 2)', () => {
     const script = [...ELECT_S1_SCRIPT, ...restart(2)]
     expect(firstViolation({ forgetVote: true }, script)).toMatchObject({
       kind: 'OneVote',
@@ -60,13 +60,13 @@ describe('what a server forgets on a restart is the server’s doing, not a faul
     expect(firstViolation({ forgetVote: false }, script)).toBeNull()
   })
 
-  it('its term (§5.1)', () => {
+  it('reports a forgotten term (§5.1)', () => {
     const script = [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('a')), ...restart(3)]
     expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
     expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
 
-  it('but nothing at its first start, whatever its disk holds', () => {
+  it('is not forgotten on the first start', () => {
     const settings = { forgetTerm: true, forgetVote: true }
     const world = new World(createTestConfig({ settings, logs: ['11', '11', '1'] }))
     expect(new SafetyChecker(world).initialViolation).toBeNull()
@@ -74,7 +74,7 @@ describe('what a server forgets on a restart is the server’s doing, not a faul
   })
 })
 
-describe('a rule that is broken in mid-run counts from then on', () => {
+describe('a rule broken mid-run causes violations only from then on', () => {
   it.each([
     [{ applyUncommitted: true }, 'IndexOrder'],
     [{ countMinority: true }, 'LeaderCompleteness'],
@@ -109,17 +109,17 @@ const loseDisk = (ms: number, server: number) => [
   atMillis(ms + 5, { kind: 'RestartWithout', server, loses: 'disk' }),
 ]
 
-describe('what is applied before it is committed', () => {
+describe('an entry applied before it is committed', () => {
   const deposed = [timeOut(10, 1), isolate(60, 1), atMillis(62, putIntervention('a')), timeOut(150, 2)]
 
-  it('binds no later leader, as nobody took it for committed (§5.4)', () => {
+  it('is not subject to Leader Completeness (§5.4)', () => {
     const script = [...deposed, atMillis(210, putIntervention('b', 2))]
     const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
     expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
   })
 
-  it('need not be on a majority of disks, until it is committed', () => {
+  it('need not be on a majority of disks until it is committed', () => {
     expect(allViolations({ applyUncommitted: true }, deposed, 600).map(({ kind }) => kind)).toEqual([
       'IndexOrder',
     ])
@@ -137,8 +137,8 @@ describe('what is applied before it is committed', () => {
   })
 })
 
-describe('a term that is entered again', () => {
-  it('finds the vote that was given in it (§5.2)', () => {
+describe('a server that reenters a term', () => {
+  it('is checked against its earlier vote in that term (§5.2)', () => {
     const script = [
       atMillis(1, { kind: 'Cut', from: 1, to: 3 }),
       timeOut(10, 1),
@@ -152,14 +152,14 @@ describe('a term that is entered again', () => {
       { kind: 'OneVote', servers: [2], term: 1, was: 1, votedFor: 3 },
       { kind: 'ElectionSafety', servers: [3, 1], term: 1 },
     ])
-    // That it has no vote there any more is the disk's doing, not the server's.
+    // A vote lost to a disk failure is not reported against the server.
     const faulty = script.map((item) =>
       item.act.kind === 'Restart' ? atMillis(65, { kind: 'RestartWithout', server: 2, loses: 'vote' }) : item,
     )
     expect(allViolations({}, faulty, 150).map(({ kind }) => kind)).toEqual(['ElectionSafety'])
   })
 
-  it('finds its leader elected again, with another log (§5.4)', () => {
+  it('is checked for Leader Completeness when it is reelected with a different log (§5.4)', () => {
     const script = [
       isolate(1, 3),
       timeOut(10, 2),
@@ -189,14 +189,14 @@ describe('a committed entry on too few disks', () => {
   const few = (script: readonly ReturnType<typeof atMillis>[]) =>
     allViolations({}, script, 700).filter(({ kind }) => kind === 'CommittedStays')
 
-  it('is not excused by a disk that had lost something else before', () => {
+  it('is not blamed on an unrelated earlier disk failure', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]
     expect(few([...script, minority, atMillis(410, putIntervention('a'))])).toMatchObject([
       { index: 1, outside: false },
     ])
   })
 
-  it('is reported although another was lost by disks before', () => {
+  it('is reported even after disk failures lost another entry', () => {
     const script = [timeOut(10, 1), atMillis(60, putIntervention('a')), isolate(190, 2), isolate(190, 3)]
     script.push(...loseDisk(200, 2), ...loseDisk(210, 3))
     script.push(atMillis(220, { kind: 'Crash', server: 2 }), atMillis(220, { kind: 'Crash', server: 3 }))

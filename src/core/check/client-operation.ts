@@ -2,19 +2,24 @@ import { unreachable } from '../base/assert.ts'
 import type { ClientId, Micros } from '../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../raft/commands.ts'
 
-/** What a key can hold; `null` where it is not there. */
+/** The value of one key in the store, or `null` if the key is absent. */
 export type RegisterValue = string | null
 
-/** When a client did or saw something. No two have the same `place` in the order of them all. */
+/**
+ * When an operation was invoked or answered. `place` is its unique position in the order of all such events.
+ */
 export interface OperationTimestamp {
   readonly place: number
   readonly event: number
   readonly at: Micros
 }
 
-/** One command as its client saw it. Without an answer, it may take effect at any later time, once, or never. */
+/**
+ * A command and its response, as seen by the client. If unanswered, it may take effect once at any later
+ * time, or never.
+ */
 export interface ClientOperation {
-  /** `null` for entries that were in the logs at the start: no client waits for them. */
+  /** `null` for commands in the initial logs, which have no client. */
   readonly client: ClientId | null
   readonly serial: number
   readonly command: KeyValueCommand
@@ -22,16 +27,19 @@ export interface ClientOperation {
   readonly answered: (OperationTimestamp & { readonly result: CommandResult }) | null
 }
 
-/** Stands for a value that a key never holds: for answers that no state can explain. */
+/** A sentinel that no key ever holds. It is the precondition of a response that no state can explain. */
 export const IMPOSSIBLE_REGISTER_VALUE = Symbol('impossible')
 
-/** What an operation asks of its key's state and makes of it; `undefined` for anything, and for no change. */
+/**
+ * The value that an operation requires its key to hold (`undefined` for any), and the value it writes, if
+ * any.
+ */
 export interface RegisterEffect {
   readonly needs: RegisterValue | undefined | typeof IMPOSSIBLE_REGISTER_VALUE
   readonly sets: RegisterValue | undefined
 }
 
-/** With its answer if there is one; otherwise what it does should it take effect. */
+/** Returns the precondition and effect implied by a command and its result. With no result, assumes success. */
 export function getRegisterEffect(command: KeyValueCommand, result: CommandResult | null): RegisterEffect {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
@@ -43,7 +51,7 @@ export function getRegisterEffect(command: KeyValueCommand, result: CommandResul
       if (result === null) return { needs: undefined, sets: undefined }
       return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE_REGISTER_VALUE, sets: undefined }
     case 'CompareAndSet': {
-      // One that sets the value it expects changes nothing: it only reads.
+      // A compare-and-set that writes the expected value is just a read.
       if (changes) {
         const same = command.value === command.expected
         return { needs: command.expected, sets: same ? undefined : command.value }

@@ -5,16 +5,16 @@ import type { World } from '../simulation/world.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability-judge.ts'
 import type { CheckerNote } from './properties.ts'
 
-/** What was seen of one client. */
+/** A client's state as of the previous event. */
 interface ObservedClient {
   lastSerial: number
-  /** The serial of the latest of its operations that is over; 0 if none is. */
+  /** The serial number of the last completed operation, or 0 if there is none. */
   lastDone: number
 }
 
-/** Judges, by what clients send and are answered and by nothing else, whether that could come from one store. */
+/** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
 export class ClientChecker {
-  /** Keys that stay undecided. */
+  /** Keys already reported as undecided. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()
   private seen: readonly ObservedClient[]
@@ -24,7 +24,7 @@ export class ClientChecker {
     this.recordInitialLogs(world)
   }
 
-  /** To be called after every event. What there is to say of it. */
+  /** Call after every event. Returns any new violations and newly undecided keys. */
   afterEvent(world: World): readonly CheckerNote[] {
     let notes = NONE
     for (let i = 0; i < world.clients.length; i++) {
@@ -41,7 +41,7 @@ export class ClientChecker {
     return this.checker.checkpoint()
   }
 
-  /** Forgets all that was seen since the mark; `world` is back at that moment already. */
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore(checkpoint: LinearizabilityCheckpoint, world: World): void {
     this.checker.restore(checkpoint)
     this.undecidedKeys = this.stillUndecided()
@@ -51,7 +51,7 @@ export class ClientChecker {
     }))
   }
 
-  /** What is on the disks at the start may take effect later, or never: no client waits for it. */
+  /** Treats commands in the initial logs as abandoned operations, which may or may not take effect. */
   private recordInitialLogs({ setup: { initial }, now }: World): void {
     const known = new Set<string>()
     let serial = 0
@@ -95,7 +95,7 @@ export class ClientChecker {
   ): CheckerNote[] {
     const { serial, result } = operation
     if (result === null) return []
-    // The client takes the server that answered for the leader (§8). It may have asked another one since.
+    // The client records the responding server as leader (§8), while `operation.server` may be a later retry.
     const server = client.leader ?? operation.server
     const evidence = this.checker.answer(client.id, serial, result, event, at)
     if (evidence !== null) return [{ kind: 'Linearizability', at, event, servers: [server], evidence }]
@@ -111,6 +111,6 @@ export class ClientChecker {
 
 const NONE: readonly CheckerNote[] = []
 
-/** Asked after every event, of clients that mostly have none: an index of −1 would be slow. */
+/** This is a hot path and `done` is usually empty, so it avoids a slow out-of-bounds read. */
 const lastDoneOf = ({ done }: Client): number =>
   done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

@@ -13,10 +13,10 @@ import { SafetyChecker } from './watch.ts'
 
 const corpus = Object.entries(DETERMINISM_CORPUS)
 const END = HASH_CHECKPOINTS.at(-1) as number
-/** How often the runs here are hashed, and keyframes taken. */
+/** The number of events between state hashes, and between keyframes. */
 const HASH_INTERVAL = 500
 
-/** The state's hash after each EVERY events. */
+/** Returns the state hash after every `HASH_INTERVAL` events, keyed by event count. */
 function hashesAlong(world: World, end = END): Map<number, number> {
   const hashes = new Map<number, number>()
   while (world.events < end && world.advance())
@@ -26,27 +26,27 @@ function hashesAlong(world: World, end = END): Map<number, number> {
 
 const straightRuns = new Map<SimulationConfig, Map<number, number>>()
 
-/** The hashes of a run from its start to its end, which all other ways through it are compared with. */
+/** Returns the cached hashes of an uninterrupted run, which the other runs are compared with. */
 function straightHashes(setup: SimulationConfig): Map<number, number> {
   const hashes = straightRuns.get(setup) ?? hashesAlong(new World(setup))
   straightRuns.set(setup, hashes)
   return hashes
 }
 
-describe('a setup', () => {
-  it('has the history that it always had', () => {
-    // Where this fails on purpose, ENGINE in scenario.ts rises and the table is written anew.
+describe('a simulation', () => {
+  it('matches the recorded state hashes', () => {
+    // If the change is intentional, increment ENGINE_VERSION and regenerate EXPECTED_HASHES.
     expect(computeCorpusHashes()).toEqual(EXPECTED_HASHES)
   })
 
-  it.each(corpus)('has one history: %s', (name, setup) => {
+  it.each(corpus)('is deterministic: %s', (name, setup) => {
     const first = straightHashes(setup)
     expect(first.size).toBe(END / HASH_INTERVAL)
     expect(hashesAlong(new World(setup))).toEqual(first)
     expect(first.get(END)).toBe(EXPECTED_HASHES[name]?.at(-1))
   })
 
-  it.each(corpus)('gives the same history through JSON: %s', (name, setup) => {
+  it.each(corpus)('has the same history after a JSON round trip: %s', (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as SimulationConfig
     expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_HASHES[name])
   })
@@ -60,13 +60,13 @@ describe('a setup', () => {
     for (const keyframe of keyframes.reverse()) {
       world.restore(keyframe)
       if (keyframe.events > 0) expect(hashWorldState(world)).toBe(straight.get(keyframe.events))
-      // Whatever a keyframe lacked would show long before the end.
+      // Any state missing from a keyframe would show within two intervals.
       const again = hashesAlong(world, Math.min(END, keyframe.events + 2 * HASH_INTERVAL))
       expect(again).toEqual(new Map([...again.keys()].map((events) => [events, straight.get(events)])))
     }
   })
 
-  it.each(corpus)('keeps all that Raft promises: %s', (_, setup) => {
+  it.each(corpus)('satisfies all safety properties: %s', (_, setup) => {
     const world = new World(setup)
     const checker = new SafetyChecker(world)
     expect(checker.initialViolation).toBeNull()
@@ -77,7 +77,7 @@ describe('a setup', () => {
   })
 })
 
-it('histories of different seeds differ', () => {
+it('different seeds produce different histories', () => {
   const hashes = [1, 2, 3, 4].map((seed) =>
     computeCheckpointHashes({ ...(DETERMINISM_CORPUS['quiet'] as SimulationConfig), seed }).at(-1),
   )

@@ -7,37 +7,36 @@ import {
 import { KeyLinearizations } from './key-states.ts'
 import { findLinearization, type InitialRegisterValue, type RegisterOperation } from './wing-gong.ts'
 
-/** Why what clients saw of a key cannot be, in as few operations as were found to do. */
+/** A small set of client operations on one key that shows that the history is not linearizable. */
 export interface LinearizabilityEvidence {
   readonly key: string
-  /** Its answer is the first that nothing can explain: a get, or a compare-and-set. */
+  /** The first get or compare-and-set whose response no valid order explains. */
   readonly operation: ClientOperation
-  /** What that answer says the key held. */
+  /** The value that the response reported. */
   readonly found: RegisterValue
-  /** All that the key can have held while it waited; empty if that was not worked out. */
+  /** The values that the key could have held during the operation. Empty if they were not computed. */
   readonly possible: readonly RegisterValue[]
-  /** The latest write of what was found that was asked for before the answer; `null` if there was none. */
+  /** The last write of `found` invoked before the response, or `null` if there was none. */
   readonly source: ClientOperation | null
   /**
-   * What contradicts itself, `operation` included, in order of invocation. Other operations may have taken effect or
-   * not: what they saw and when they were answered is not held against anybody.
+   * The conflicting operations, including `operation`, in invocation order. They conflict whether or not any
+   * other operations took effect.
    */
   readonly operations: readonly ClientOperation[]
-  /** What may be assumed of the key at the place where `operations` begin. */
+  /** The values that the key may have held when `operations` began. */
   readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
 }
 
-/** What one search may cost, and all of them together. */
+/** The step budgets for one linearization search and for the whole shrinking process. */
 const MAX_STEPS = 20_000
 const MAX_TOTAL_STEPS = 100_000
 
 /**
- * Makes evidence of one key's operations, the last of whose answers, that of `last`, cannot be explained.
- * `possible` are the values that can be.
+ * Reduces one key's non-linearizable history to a small conflicting set. `last` is the first operation whose
+ * response cannot be explained, and `possible` lists the values it could have returned.
  *
- * An operation is never simply left out: without a write, a get that it explains would look wrong. What is not
- * needed becomes one that may have taken effect at any time or never, so whatever contradicts itself among the rest
- * contradicts itself in the whole.
+ * Operations are never simply removed, because dropping a write would make a valid read look wrong. Unneeded
+ * operations become optional instead, so a conflict among the rest is also a conflict in the full history.
  */
 export function buildLinearizabilityEvidence(
   operations: readonly ClientOperation[],
@@ -57,7 +56,9 @@ export function buildLinearizabilityEvidence(
   return { key, operation: last, found, possible, source: source ?? null, operations: core, before }
 }
 
-/** What was asked and known when `last` was answered, in order of invocation. */
+/**
+ * Returns the history as it stood when `last` was answered, in invocation order. Later responses are removed.
+ */
 export function truncateOperationHistory(
   operations: readonly ClientOperation[],
   last: ClientOperation,
@@ -76,8 +77,8 @@ interface Contradiction {
 }
 
 /**
- * Whether some operations contradict themselves, if the key may hold `values` at `place`, and all others of the
- * history that may have taken effect after it may have done so or not.
+ * Tests whether a subset of a history (`core`) is non-linearizable, given that the key holds one of `values`
+ * at `place` and that every other write after that point is optional.
  */
 export class ContradictionTester {
   private readonly required: ReadonlyMap<ClientOperation, RegisterOperation>
@@ -129,7 +130,7 @@ function stepOf({ command, invoked, answered }: ClientOperation): RegisterOperat
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
-/** What may as well not happen is of use only if it writes what another needs. */
+/** An optional write matters only if another operation needs its value, directly or transitively. */
 function relevantWrites(
   required: readonly RegisterOperation[],
   writes: readonly RegisterOperation[],
@@ -156,7 +157,10 @@ class EvidenceShrinker {
     this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ClientOperation
   }
 
-  /** The latest beginning that will do, without gets if it can be; then nothing in between that is not needed. */
+  /**
+   * Finds a short conflicting suffix, preferably without other reads, then removes unneeded operations from
+   * it.
+   */
   run(): Contradiction {
     const from = this.unwritten() ??
       this.findSuffix('any', 'writes') ??
@@ -173,11 +177,11 @@ class EvidenceShrinker {
       }
     }
     if (values !== 'any') return { core, place, values }
-    // Whatever came before the first that is left may have made the key anything.
+    // Operations before the first remaining one could have left any value.
     return { core, place: Math.min(...core.map(({ invoked }) => invoked.place)), values }
   }
 
-  /** A value that was never written is wrong for that reason alone. */
+  /** A read of a value that was never written is a contradiction on its own. */
   private unwritten(): Contradiction | null {
     const from = { core: [this.last], place: 0, values: [null] }
     return this.holds(from) ? from : null
@@ -207,7 +211,7 @@ class EvidenceShrinker {
   private holds(contradiction: Contradiction): boolean {
     if (this.stepsLeft <= 0) return false
     const { is, steps } = this.contradictions.has(contradiction, Math.min(this.stepsLeft, MAX_STEPS))
-    // To look at all there is costs something, too, however soon the search is over.
+    // Also charge for scanning the history, which takes time even if the search ends immediately.
     this.stepsLeft -= steps + this.known.length / 10
     return is
   }
@@ -218,8 +222,9 @@ class EvidenceShrinker {
 }
 
 /**
- * What can be said after all that happened before a place; and the answer after which it was first wrong. With
- * foresight, answers that are still to come help to leave out what will turn out not to have been.
+ * Replays one key's operations up to position `place`. Returns the remaining linearizations and the first
+ * operation that has none, if any. With `lookahead`, results are supplied at invocation, which prunes the
+ * search.
  */
 export function replayKeyOperations(
   operations: readonly ClientOperation[],
@@ -238,7 +243,7 @@ export function replayKeyOperations(
     if (point.place === invoked.place) {
       const result = lookahead && answered !== null ? answered.result : null
       states = states.invoke(point.id, command, invoked.place, result)
-      // That no answer comes can as well be known from the start.
+      // An operation that is never answered can be abandoned immediately.
       if (answered === null) states = states.abandon(point.id)
     } else if (answered !== null) states = states.answer(point.id, answered.result, answered.place)
     if (states.verdict.kind === 'no') return { states, wrong: operation }

@@ -32,7 +32,7 @@ const setupOf = (
   script,
 })
 
-/** All that is said of a run, with whether it has ended. */
+/** Runs a simulation and returns its notes and the fatal violation that ended it, if any. */
 function checkRun(
   setup: SimulationConfig,
   until = millis(2000),
@@ -48,7 +48,7 @@ function checkRun(
   return { notes, end, world }
 }
 
-/** S1 leads, and its answer to C1's first put is lost, so C1 sends it again, after another put. */
+/** Leader S1's response to the first put is dropped, so C1 retries it after a second put. */
 const lostAnswer = (nth: number, ms = 150) => [
   at(10, timeOut(1)),
   at(100, tell(1, put('1'))),
@@ -60,7 +60,7 @@ const lostAnswer = (nth: number, ms = 150) => [
 ]
 
 describe('exactly-once application (§8)', () => {
-  test('without sessions a command that is sent again is applied again', () => {
+  test('without sessions, a retried command is applied twice', () => {
     const { notes, end } = checkRun(setupOf(lostAnswer(1)))
     expect(end).toBeNull()
     expect(notes).toMatchObject([
@@ -76,7 +76,7 @@ describe('exactly-once application (§8)', () => {
     ])
   })
 
-  test('sessions that are switched on later promise nothing to what was sent before', () => {
+  test('enabling sessions does not protect commands sent earlier', () => {
     const later = { sessions: true }
     const script = [...lostAnswer(1), at(200, { kind: 'Change', settings: later })].sort(
       (a, b) => a.at - b.at,
@@ -86,7 +86,7 @@ describe('exactly-once application (§8)', () => {
     ])
   })
 
-  test('a server that does again what its session says was done breaks a promise', () => {
+  test('reports a server that reapplies a command despite its session', () => {
     const world = new World(setupOf(lostAnswer(2, 205), { sessions: true }))
     const checker = new RunChecker(world)
     const notes: CheckerNote[] = []
@@ -94,7 +94,7 @@ describe('exactly-once application (§8)', () => {
     while (end === null && world.nextAt() <= millis(2000) && world.advance()) {
       const { server } = world.hosts[0] as Host
       const last = server.log.buffer[server.lastApplied - 1]
-      // S1 takes the second put 1, which comes after put 2, for a new one.
+      // Make S1 treat the retried first put as a new command.
       if (server.lastApplied === 4 && last?.request?.serial === 1) server.store.set('x', '1')
       end = checker.afterEvent(world)
       notes.push(...checker.notes)
@@ -103,24 +103,24 @@ describe('exactly-once application (§8)', () => {
     expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: true, first: 2, index: 4 }])
   })
 
-  test('with sessions it is applied once', () => {
+  test('with sessions, a retried command is applied once', () => {
     const { notes, world } = checkRun(setupOf(lostAnswer(2, 205), { sessions: true }))
     expect(notes).toEqual([])
     const log = world.hosts[0]?.server.log
     expect(log?.buffer.slice(0, log.length).map(({ request }) => request?.serial)).toEqual([2, 1, 3, 1])
   })
 
-  test('without sessions nothing is wrong while nothing is sent twice', () => {
+  test('without sessions, reports nothing if no command is retried', () => {
     expect(checkRun(setupOf([at(10, timeOut(1))], { clientRate: 20 })).notes).toEqual([])
   })
 
-  test('a get that is sent twice changes nothing', () => {
+  test('ignores a retried get', () => {
     const [first, , drop] = lostAnswer(1)
     expect(checkRun(setupOf([first!, at(100, tell(1, get)), drop!])).notes).toEqual([])
   })
 })
 
-/** S1 is cut off while S2 takes over; a client asks S1. */
+/** S1 is isolated and S2 takes over. A client then reads from S1. */
 const deposed = [
   at(10, timeOut(1)),
   at(100, tell(1, put('1'))),
@@ -130,8 +130,8 @@ const deposed = [
   at(600, tell(1, get)),
 ]
 
-describe('linearizability of what clients see', () => {
-  test('a stale read is reported when it is answered, with what contradicts it', () => {
+describe('linearizability', () => {
+  test('reports a stale read when it is answered, with the conflicting operations', () => {
     const { notes } = checkRun(setupOf(deposed, { reads: 'local', noOp: true }))
     expect(notes).toHaveLength(1)
     const [note] = notes
@@ -144,11 +144,11 @@ describe('linearizability of what clients see', () => {
     expect(operations.map(({ command }) => command)).toContainEqual(put('2'))
   })
 
-  test('a read by ReadIndex is not stale', () => {
+  test('a ReadIndex read is not stale', () => {
     expect(checkRun(setupOf(deposed, { reads: 'readIndex', noOp: true })).notes).toEqual([])
   })
 
-  test('what is in the logs at the start can be read, or not', () => {
+  test('accepts a read of a value from the initial logs', () => {
     const disk = (value: string): InitialServerState => ({
       currentTerm: term(1),
       votedFor: null,
@@ -161,14 +161,14 @@ describe('linearizability of what clients see', () => {
   })
 })
 
-describe('what is committed is on a majority of disks (§5.3)', () => {
+describe('committed entries are on a majority of disks (§5.3)', () => {
   const settled = [at(10, timeOut(1)), at(100, tell(1, put('1')))]
   const lose = (server: number, ms: number) => [
     at(ms, { kind: 'Crash', server: serverId(server) }),
     at(ms + 5, { kind: 'RestartWithout', server: serverId(server), loses: 'disk' }),
   ]
 
-  test('a disk that loses it is outside the assumptions, and reported', () => {
+  test('reports a loss by disk failure as outside the failure model', () => {
     const { notes } = checkRun(
       setupOf([...settled, at(290, isolate(2)), ...lose(3, 300)], {}, 3),
       millis(320),
@@ -181,7 +181,7 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
     ])
   })
 
-  test('two of five count as enough, and the entry is on two disks', () => {
+  test('reports an entry committed on two of five disks', () => {
     const away = [3, 4, 5].map((id) => at(90, isolate(id)))
     const script = [at(10, timeOut(1)), ...away, at(100, tell(1, put('1')))]
     const { notes } = checkRun(setupOf(script, { countMinority: true }, 5))
@@ -190,7 +190,7 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
     if (note?.kind === 'CommittedStays') expect(note.holders).toHaveLength(2)
   })
 
-  test.each(['single', 'joint'] as const)('members change (%s), and it stays so', (membership) => {
+  test.each(['single', 'joint'] as const)('holds across membership changes (%s)', (membership) => {
     const script = [
       ...settled,
       at(300, { kind: 'ChangeMembers', add: [serverId(4)], remove: [] }),
@@ -206,17 +206,17 @@ describe('what is committed is on a majority of disks (§5.3)', () => {
     expect(latest?.configuration).toEqual({ voters: [2, 3, 4, 5], next: null })
   })
 
-  test('disks that take their time are asked what they have, not what is to be written', () => {
+  test('holds with slow disks and parallel writes', () => {
     const settings = { diskLatency: 5000 as Micros, parallelWrite: true, clientRate: 20 }
     expect(checkRun(setupOf(settled, settings)).notes).toEqual([])
   })
 })
 
-describe('the judges', () => {
+describe('RunChecker', () => {
   const script = [...lostAnswer(1), at(600, tell(2, get)), at(700, tell(1, put('3'))), at(800, tell(1, get))]
   const settings = { clientRate: 15, loss: 60_000, reads: 'local' as const }
 
-  test('can be taken back, and then say the same again', () => {
+  test('repeats the same notes after restoring a checkpoint', () => {
     const world = new World(setupOf(script, settings, 5))
     const checker = new RunChecker(world)
     const checkpoints = [{ mark: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
@@ -241,7 +241,7 @@ describe('the judges', () => {
     }
   })
 
-  test('can be taken back amid broken rules and failing disks, too', () => {
+  test('restores checkpoints in runs with broken rules and failing disks', () => {
     const found = new Set<string>()
     for (let seed = 1; seed <= 6; seed++) for (const kind of checkWithRestores(seed)) found.add(kind)
     for (const kind of ['OneVote', 'CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'])
@@ -249,7 +249,7 @@ describe('the judges', () => {
   })
 })
 
-/** What is found in such a run, the same again from each moment that it is taken back to. */
+/** Asserts that a faulty run reports the same violations from every checkpoint, and returns their kinds. */
 function checkWithRestores(seed: number): Set<string> {
   const script: ScriptItem[] = []
   for (let i = 0; i < 60; i++) {

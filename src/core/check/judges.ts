@@ -4,17 +4,20 @@ import type { LinearizabilityCheckpoint } from './linearizability-judge.ts'
 import type { CheckerNote, SafetyViolation } from './properties.ts'
 import { SafetyChecker, type SafetyCheckpoint } from './watch.ts'
 
-/** A moment of a judged run, to come back to. */
+/** A saved position of a `RunChecker`, to be passed to its `restore` method. */
 export interface RunCheckerCheckpoint {
   readonly servers: SafetyCheckpoint
   readonly clients: LinearizabilityCheckpoint
 }
 
-/** All that is promised, judged after every event: by the servers' states, and by what clients see. */
+/**
+ * Checks a simulated run after every event: the safety properties on the servers, and linearizability on the
+ * clients.
+ */
 export class RunChecker {
-  /** What was wrong before anything happened. */
+  /** A violation in the initial state, or `null`. */
   readonly initialViolation: SafetyViolation | null
-  /** What else there is to say of the last event: the run goes on after it. */
+  /** The non-fatal findings of the last event. */
   notes: readonly CheckerNote[] = []
   private readonly servers: SafetyChecker
   private readonly clients: ClientChecker
@@ -25,7 +28,7 @@ export class RunChecker {
     this.initialViolation = this.servers.initialViolation
   }
 
-  /** The first property found broken by the event of those without which nothing after it would mean anything. */
+  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
@@ -34,12 +37,12 @@ export class RunChecker {
     return violation
   }
 
-  /** To be taken together with a snapshot of the world. */
+  /** Take a checkpoint together with each snapshot of the world. */
   checkpoint(): RunCheckerCheckpoint {
     return { servers: this.servers.checkpoint(), clients: this.clients.checkpoint() }
   }
 
-  /** Forgets all that was seen since the mark; `world` is back at that moment already. */
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore({ servers, clients }: RunCheckerCheckpoint, world: World): void {
     this.notes = []
     this.servers.restore(servers, world)

@@ -10,25 +10,27 @@ import {
 } from './ways.ts'
 
 const START: Possibility = { state: null, taken: [], held: [], overwrittenAt: -1 }
-/** With more ways than this, the check gives up: undecided. */
+/** With more possibilities than this, the verdict becomes `unknown`. */
 const MAX_POSSIBILITIES = 200
-/** What can be said of a key once its latest answer is in. */
+/** Whether a key's history is linearizable so far. */
 type KeyVerdict =
   | { readonly kind: 'yes' }
-  /** The latest answer is the first that nothing can explain; the key can only have held these then. */
+  /** The latest response is the first invalid one. `possible` lists the values that would have been valid. */
   | { readonly kind: 'no'; readonly possible: readonly RegisterValue[] }
   | { readonly kind: 'unknown' }
 
 /**
- * All ways in which one key's operations can have taken effect, kept up with as clients see them. After Lowe (2017),
- * "Testing for linearizability", just-in-time linearization: nothing takes effect before an answer needs it to. Beyond
- * that, gets and puts that are overwritten at once are not enumerated, but allowed for after the fact. Never changed:
- * each step makes another.
+ * An immutable set of the possible linearizations of one key's history, advanced by each invocation and
+ * response.
+ *
+ * Uses just-in-time linearization (Lowe 2017, "Testing for linearizability"): an operation takes effect only
+ * when a response requires it. In addition, reads and immediately overwritten writes are placed retroactively
+ * instead of being enumerated.
  */
 export class KeyLinearizations {
   readonly verdict: KeyVerdict
   private readonly pending: readonly PendingOperation[]
-  /** Writes whose clients no longer wait. The latest come first: they are the least useful later. */
+  /** Writes that will never be answered. Newest first, so that the more flexible older ones are used last. */
   private readonly abandoned: readonly PendingOperation[]
   private readonly possibilities: readonly Possibility[]
 
@@ -46,13 +48,16 @@ export class KeyLinearizations {
 
   static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
 
-  /** The values it can hold if nothing that waits has taken effect but what had to; `null` if that is not known. */
+  /**
+   * Returns the key's possible values if pending operations took effect only where required, or `null` if
+   * unknown.
+   */
   values(): readonly RegisterValue[] | null {
     if (this.verdict.kind !== 'yes') return null
     return [...new Set(this.possibilities.map(({ state }) => state))]
   }
 
-  /** Where the answer is known beforehand, there is less to keep in mind. */
+  /** Adds a pending operation. Passing its future `result` reduces the number of possibilities to track. */
   invoke(
     id: number,
     command: KeyValueCommand,
@@ -70,7 +75,7 @@ export class KeyLinearizations {
     return new KeyLinearizations(this.verdict, [...this.pending, fresh], this.abandoned, this.possibilities)
   }
 
-  /** Its client will never see an answer. */
+  /** Records that an operation will never be answered. */
   abandon(id: number): KeyLinearizations {
     if (this.verdict.kind !== 'yes') return this
     const gone = this.pending.find((other) => other.id === id)
@@ -111,7 +116,7 @@ export class KeyLinearizations {
     return new KeyLinearizations(this.verdict, left, abandoned, kept)
   }
 
-  /** What is left where nothing else went on meanwhile, as is so most of the time; `null` if it is not that plain. */
+  /** A fast path for the common case of no concurrent operations. Returns `null` if it does not apply. */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
     { needs, sets }: RegisterEffect,
@@ -129,7 +134,7 @@ export class KeyLinearizations {
   }
 }
 
-/** Forgets what can make no difference any more, and the ways that allow for nothing that another does not. */
+/** Normalizes the possibilities and removes those that another one subsumes. */
 function prune(
   candidates: readonly Possibility[],
   pending: readonly PendingOperation[],
@@ -153,7 +158,7 @@ function prune(
   return [...groups.values()].flat()
 }
 
-/** What is left of a possibility once all is forgotten that those who wait, or were lost, cannot tell apart. */
+/** Returns a function that strips the details that no pending or abandoned operation can observe. */
 function createNormalizer(
   pending: readonly PendingOperation[],
   abandoned: readonly PendingOperation[],
@@ -175,7 +180,7 @@ function createNormalizer(
   }
 }
 
-/** All that matters of a time is what had been invoked by then: right after the latest of that. −1 if there is none. */
+/** Rounds `place` down to just after the preceding invocation, or to −1 if there is none. */
 function latestBefore(place: number, operations: readonly PendingOperation[]): number {
   let latest = -1
   for (const { invoked } of operations) if (invoked < place && invoked + 0.5 > latest) latest = invoked + 0.5

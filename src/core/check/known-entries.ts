@@ -1,12 +1,12 @@
 import type { ServerId, Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/log.ts'
 
-/** An entry that some log has, or had. */
+/** An entry that has appeared in some server's log. */
 export interface KnownEntry {
   readonly entry: LogEntry
-  /** The term of the entry before it. */
+  /** The term of the preceding entry. */
   readonly before: Term
-  /** Whose log it was first seen in. */
+  /** The first server on which the entry was seen. */
   readonly server: ServerId
 }
 
@@ -15,13 +15,13 @@ interface EntryNode extends KnownEntry {
 }
 
 /**
- * Every entry ever seen, by index and term. If each (index, term) always has the same command after an entry of the
- * same term, then by induction two logs that share one entry share all before it: that is Log Matching.
+ * Every entry ever seen, by index and term. If each (index, term) always has the same command and the same
+ * preceding term, Log Matching follows by induction (§5.3).
  */
 export class LogEntryHistory {
-  /** At place i the latest of index i, which leads on to the others. */
+  /** For each log index, a linked list of the entries seen there, newest first. */
   private readonly byIndex: (EntryNode | null)[] = [null]
-  /** The indexes in the order in which entries were added. */
+  /** The log indexes in insertion order, for rollback. */
   private readonly added: number[] = []
 
   find(entry: LogEntry): KnownEntry | null {

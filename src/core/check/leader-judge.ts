@@ -13,7 +13,7 @@ import { type ElectedLeader, LeaderHistory } from './reigns.ts'
 import { areEntriesEqual, logSliceHasEntry } from './same-entry.ts'
 import type { ObservedServerState } from './seen.ts'
 
-/** Judges who leads, and whether each leader has what was committed before its term (Fig. 3). */
+/** Checks Election Safety, Leader Append-Only and Leader Completeness (Figure 3). */
 export class LeaderChecker {
   readonly history = new LeaderHistory()
   private readonly committedLog: CommittedLog
@@ -24,7 +24,10 @@ export class LeaderChecker {
     this.report = report
   }
 
-  /** Election Safety and Leader Append-Only; Leader Completeness for a leader that is new. */
+  /**
+   * Checks a server if it is a leader. `unchanged` is the length of the log prefix that the event left
+   * intact.
+   */
   check(server: Server, seen: ObservedServerState, unchanged: number): void {
     if (server.role !== 'leader') return
     const { id, currentTerm: term, log } = server
@@ -43,7 +46,7 @@ export class LeaderChecker {
     this.checkNewLeader(leader)
   }
 
-  /** The last entry that has to be there vouches, by Log Matching, for those before it. */
+  /** By Log Matching, a leader that has the last committed entry also has all earlier ones. */
   private checkNewLeader(leader: ElectedLeader): void {
     const last = this.committedLog.lastCommittedBefore(leader.term)
     const slot = this.committedLog.at(last)
@@ -74,12 +77,15 @@ export class LeaderChecker {
     })
   }
 
-  /** Leader Completeness for the leaders there are already; what is committed now was `counted` among those. */
+  /**
+   * Records commits after index `known` by a quorum of `counted`, and checks that leaders of later terms have
+   * them.
+   */
   checkCommitted({ id, currentTerm, commitIndex, log }: Server, known: number, counted: VoterSets): void {
     const last = Math.min(log.length, commitIndex)
     for (let index = known + 1; index <= last; index++) {
       const slot = this.committedLog.at(index)
-      // What a snapshot stands for is judged where it is loaded.
+      // Compacted entries are checked when the snapshot is loaded.
       const entry = index <= log.base ? slot?.entry : log.buffer[index - 1 - log.base]
       if (slot === undefined || entry === undefined || !areEntriesEqual(slot.entry, entry)) continue
       if (slot.committed === null || currentTerm < slot.committed.term) {
@@ -96,7 +102,7 @@ export class LeaderChecker {
   }
 }
 
-/** Whether it was committed in an earlier term than the leader's, which has it not. */
+/** Whether the leader lacks an entry that was committed in an earlier term. */
 const isMissing = (
   leader: ElectedLeader,
   slot: CommittedLogSlot,

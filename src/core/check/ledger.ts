@@ -4,19 +4,19 @@ import { AppliedCommands } from './applications.ts'
 import type { VoterSets } from './members.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
 
-/** Who took an entry for committed, in the earliest term in which anybody did. */
+/** The earliest term in which an entry was considered committed, and the server that considered it so. */
 export interface CommitRecord {
   readonly server: ServerId
   readonly term: Term
-  /** The members that it was counted among. */
+  /** The configuration whose majority committed the entry. */
   readonly members: VoterSets
 }
 
-/** What was settled at one index, committed or applied, and by whom first. */
+/** The entry that was first committed or applied at a log index, and the server that did so. */
 export interface CommittedLogSlot {
   readonly entry: LogEntry
   readonly server: ServerId
-  /** `null` while it is merely applied. */
+  /** `null` if the entry has been applied but not committed. */
   committed: CommitRecord | null
 }
 
@@ -26,29 +26,35 @@ export interface CommittedLogCheckpoint {
   readonly changes: number
 }
 
-/** What is settled for good, index by index, and what the store holds after it. */
+/**
+ * The checker's record of every entry that any server has committed or applied, and the resulting key-value
+ * store.
+ */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
-  /** A recorded run may not show every entry, so some places can be empty. */
+  /** May have holes, because an imported trace need not show every entry. */
   private readonly slots: (CommittedLogSlot | undefined)[] = []
   private readonly applications = new AppliedCommands()
-  /** The indexes of what changed the members. */
+  /** The indexes of the configuration entries. */
   private readonly configurations: number[] = []
   private lastCommitted = 0
-  /** Each change of a line, so that it can be taken back. */
+  /** The undo log for `commit`. */
   private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
 
-  /** The last index that anybody has taken for committed. */
+  /** The highest index that any server has committed. */
   get committed(): number {
     return this.lastCommitted
   }
 
-  /** The line of an index; undefined where nothing is settled yet. */
+  /** Returns the slot at a log index, or `undefined` if nothing has been committed or applied there. */
   at(index: number): CommittedLogSlot | undefined {
     return this.slots[index - 1]
   }
 
-  /** Settles an index. If that applies a client's command once more, where it was applied first. */
+  /**
+   * Records and applies an entry. If its command is applied a second time, returns the first index, else
+   * `null`.
+   */
   add(slot: CommittedLogSlot): LogIndex | null {
     const { entry } = slot
     this.slots[entry.index - 1] = slot
@@ -57,25 +63,25 @@ export class CommittedLog {
     return this.store.apply(entry) ? this.applications.add(entry) : null
   }
 
-  /** Where an entry's command took effect before, if that is what the entry repeats; else `null`. */
+  /** Returns the earlier index at which this entry's command was applied, or `null`. */
   findEarlierApplication(entry: LogEntry): LogIndex | null {
     const first = this.applications.firstOf(entry)
     return first === null || first >= entry.index ? null : first
   }
 
-  /** The index of the last settled change of members up to `index`; 0 if there is none. */
+  /** Returns the index of the last configuration entry at or before `index`, or 0 if there is none. */
   lastConfigurationUpTo(index: number): number {
     return this.configurations.findLast((other) => other <= index) ?? 0
   }
 
-  /** This line, merely applied until now, is committed, or was so in an earlier term than is known. */
+  /** Marks an applied entry as committed, or moves its commit to an earlier term. */
   commit(slot: CommittedLogSlot, commitment: CommitRecord): void {
     this.changes.push({ slot, was: slot.committed })
     slot.committed = commitment
     this.lastCommitted = Math.max(this.lastCommitted, slot.entry.index)
   }
 
-  /** The last index that was committed in an earlier term than this; 0 if none was. */
+  /** Returns the highest index committed in a term before `term`, or 0 if there is none. */
   lastCommittedBefore(term: Term): number {
     let index = this.lastCommitted
     while (index > 0 && !isCommittedBeforeTerm(this.at(index)?.committed ?? null, term)) index--
@@ -99,7 +105,6 @@ export class CommittedLog {
   }
 }
 
-/** Whether it was in an earlier term. */
 export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term): committed is CommitRecord {
   return committed !== null && committed.term < term
 }

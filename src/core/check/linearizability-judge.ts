@@ -5,7 +5,7 @@ import type { ClientOperation, OperationTimestamp } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-states.ts'
 
-/** A moment of a history, to come back to. */
+/** A saved position of a `LinearizabilityChecker`, to be passed to its `restore` method. */
 export interface LinearizabilityCheckpoint {
   readonly places: number
   readonly operations: number
@@ -18,7 +18,7 @@ export interface LinearizabilityCheckpoint {
 type LinearizabilityVerdict =
   | { readonly kind: 'yes' }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
-  /** For these keys it is undecided; for the others it holds. */
+  /** The listed keys exceeded the search budget. All other keys are linearizable. */
   | { readonly kind: 'unknown'; readonly keys: readonly string[] }
 
 /** An operation that is neither answered nor abandoned. */
@@ -33,22 +33,22 @@ interface MutableOperation extends Omit<ClientOperation, 'answered'> {
 }
 
 /**
- * Judges linearizability as clients see things happen. Each step looks at its own key alone, and there only at what
- * can still be told apart, so that it costs the same however long the history is.
+ * Checks linearizability online, as operations are invoked and answered. Keys are checked independently and
+ * irrelevant history is pruned, so the cost of an operation does not grow with the length of the run.
  */
 export class LinearizabilityChecker {
   private places = 0
-  /** In the order in which they were sent. */
+  /** In invocation order. An operation's ID is its index here. */
   private readonly operations: MutableOperation[] = []
-  /** Those that were answered, in that order. */
+  /** The IDs of the answered operations, in response order. */
   private readonly answers: number[] = []
   private open: OpenOperation[] = []
-  /** Where a mark has it, it is not changed, but replaced. */
+  /** Shared with checkpoints and copied on write. */
   private keys = new Map<string, KeyLinearizations>()
   private areKeysShared = false
   private evidence: LinearizabilityEvidence | null = null
 
-  /** A client sends a command, for the first time. `null` for one that the run began with in its logs. */
+  /** Records the first transmission of a command. `client` is `null` for a command in the initial logs. */
   invoke(client: ClientId | null, serial: number, command: KeyValueCommand, event: number, at: Micros): void {
     const id = this.operations.length
     const invoked = this.nextTimestamp(event, at)
@@ -57,7 +57,7 @@ export class LinearizabilityChecker {
     this.set(command.key, this.statesOf(command.key).invoke(id, command, invoked.place))
   }
 
-  /** A client takes an answer. What is wrong about it, if nothing before was wrong; else `null`. */
+  /** Records a response. Returns evidence if this is the first violation in the history, otherwise `null`. */
   answer(
     client: ClientId,
     serial: number,
@@ -81,7 +81,7 @@ export class LinearizabilityChecker {
     return this.evidence
   }
 
-  /** A client gives up, or has lost its session: it will take no answer any more. */
+  /** Records that an operation will never be answered, because its client gave up or lost its session. */
   abandon(client: ClientId | null, serial: number): void {
     const id = this.close(client, serial)
     const { key } = (this.operations[id] as MutableOperation).command
@@ -94,7 +94,7 @@ export class LinearizabilityChecker {
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /** Whether anything can still be said of a key. */
+  /** False once the check of this key has exceeded its search budget. */
   isDecidable(key: string): boolean {
     return this.statesOf(key).verdict.kind !== 'unknown'
   }
@@ -111,7 +111,7 @@ export class LinearizabilityChecker {
     }
   }
 
-  /** Forgets all that was seen since the mark. */
+  /** Rolls back to an earlier checkpoint. */
   restore({ places, operations, answers, open, keys, evidence }: LinearizabilityCheckpoint): void {
     assert(places <= this.places, 'the mark was made earlier')
     for (const id of this.answers.splice(answers)) (this.operations[id] as MutableOperation).answered = null

@@ -25,7 +25,7 @@ const mismatch = (value: string | null): CommandResult => ({ kind: 'Mismatch', v
 
 const at = (place: number) => ({ place, event: place, at: micros(place) })
 
-/** An operation from one place to another; one without a result stays open. */
+/** Builds an operation that spans positions `from` to `to`. Without a result, it is unanswered. */
 function op(
   client: number,
   from: number,
@@ -37,7 +37,7 @@ function op(
   return { client: clientId(client), serial: from, command, invoked: at(from), answered }
 }
 
-/** `0-2 put 1`: one line for each client, its operations one after the other, with places; `0-` has no answer. */
+/** Parses one string per client, such as `0-2 put 1, 3- get`. A span without an end is unanswered. */
 function history(...lines: string[]): ClientOperation[] {
   return lines.flatMap((line, i) =>
     line.split(',').map((text) => {
@@ -59,7 +59,7 @@ function parse([verb, a = '', b = '', c]: string[]): [KeyValueCommand, CommandRe
   return [cas(a, b), c === undefined ? done : mismatch(value(c))]
 }
 
-/** Shows the judge a history in the order of its places. */
+/** Feeds a history to the online checker in chronological order. */
 function play(
   operations: readonly ClientOperation[],
   checker = new LinearizabilityChecker(),
@@ -84,7 +84,7 @@ function stepsOf(operations: readonly ClientOperation[], lost: (operation: Clien
         checker.answer(client!, serial, result, answered.place, at(0).at)
       return [begin, { place: answered.place, step: take }]
     }
-    // Given up some time after it was asked.
+    // Abandon it halfway between its invocation and the end of the history.
     const over = place + ((end - place) >> 1) + 0.5
     return lost(operation)
       ? [begin, { place: over, step: (checker: LinearizabilityChecker) => checker.abandon(client, serial) }]
@@ -118,7 +118,7 @@ describe('a register', () => {
     ['a lost write', NO, ['0-1 put 1', '2-3 get none']],
     ['two writes at the same time, either order', YES, ['0-3 put 1', '1-2 put 2', '4-5 get 1']],
     ['… but one order for all', NO, ['0-3 put 1, 4-5 get 1', '1-2 put 2, 6-7 get 2']],
-    // Herlihy & Wing 1990, Figures 1 and 2, told of a register.
+    // Herlihy & Wing 1990, Figures 1 and 2, adapted to a register.
     ['their accepted history', YES, ['0-3 put 1, 6-9 get 2', '1-2 put 2, 5-8 get 2']],
     ['their refused history', NO, ['0-1 put 1, 8-9 get 1', '2-3 put 2, 4-5 get 2']],
     ['a chain of reads across writes', NO, ['0-9 put 1', '1-8 put 2', '2-3 get 1, 4-5 get 2, 6-7 get 1']],
@@ -156,7 +156,7 @@ describe('compare-and-set', () => {
   })
 })
 
-describe('what was never answered', () => {
+describe('an unanswered operation', () => {
   it.for([
     ['may never take effect', YES, ['0- put 1', '1-2 get none, 3-4 get none']],
     ['may take effect late', YES, ['0- put 1', '1-2 put 2, 3-4 get 2, 5-6 get 1']],
@@ -173,7 +173,7 @@ describe('what was never answered', () => {
     expect(verdicts(history(...lines))).toEqual(verdict)
   })
 
-  it('what the logs held at the start may take effect', () => {
+  it('may come from the initial logs', () => {
     const checker = new LinearizabilityChecker()
     checker.invoke(null, 1, put('7'), 0, micros(0))
     checker.abandon(null, 1)
@@ -216,14 +216,14 @@ describe('evidence', () => {
     expect(evidence.before.values).toBe('any')
   })
 
-  it('is the get alone where nobody wrote what it found', () => {
+  it('is just the get if its value was never written', () => {
     const evidence = evidenceOf(history('0-1 put 1, 2-3 put 2', '4-5 get 9', '6-7 put 9'))
     expect(evidence.operations.map(named)).toEqual(['12 Get  Found'])
     expect(evidence.source).toBeNull()
     expect(evidence.possible).toEqual(['2'])
   })
 
-  it('keeps all writes that would explain the answer if they came later', () => {
+  it('keeps the write that overwrote the stale value', () => {
     const evidence = evidenceOf(history('0-1 put 1, 2-3 put 1, 4-5 put 2', '6-7 get 1'))
     expect(evidence.operations.map(named)).toEqual(['11 Put 2 Done', '12 Get  Found'])
   })
@@ -235,7 +235,7 @@ describe('evidence', () => {
     expect(evidence.possible).not.toContain(1)
   })
 
-  it('is of the key whose answer was the first that was wrong', () => {
+  it('refers to the key with the earliest invalid response', () => {
     const operations = [
       op(11, 0, 1, put('1', 'y'), done),
       op(11, 4, 5, get('y'), found(null)),
@@ -245,8 +245,8 @@ describe('evidence', () => {
   })
 })
 
-describe('the bounds', () => {
-  it('are kept by the search, which then says so', () => {
+describe('search budgets', () => {
+  it('the Wing-Gong search returns unknown when it runs out of steps', () => {
     const clients = Array.from({ length: 9 }, (_, i) => `${i}-100 put ${i}`)
     const operations = history(...clients, '200-201 get 3, 202-203 get 4')
     const steps = operations.map(({ command, invoked, answered }) => ({
@@ -259,7 +259,7 @@ describe('the bounds', () => {
     expect(checkLinearizabilityOffline(operations, 500).kind).toBe('no')
   })
 
-  it('are kept online, key by key, until the judge goes back', () => {
+  it('the online checker marks a key as unknown until a checkpoint is restored', () => {
     const chain = Array.from({ length: 14 }, (_, i) =>
       op(11 + i, i, 90 + i, cas(`${i % 3}`, `${(i + 1) % 3}`), done),
     )
@@ -271,7 +271,7 @@ describe('the bounds', () => {
     expect(checker.verdict()).toEqual({ kind: 'yes' })
   })
 
-  it('what is too much as it happens can be plain in hindsight', () => {
+  it('the offline checker can decide a history that the online checker cannot', () => {
     const losers = Array.from({ length: 10 }, (_, i) =>
       op(11 + i, i, 200 + i, cas(`${i % 3}`, `${(i + 1) % 3}`), mismatch(null)),
     )
@@ -285,7 +285,7 @@ describe('the bounds', () => {
     })
   })
 
-  it('thirty open writes of one key are no difficulty', () => {
+  it('thirty concurrent writes to one key stay within budget', () => {
     const open = Array.from({ length: 30 }, (_, i) => op(11, i, 1000 + i, put(`${i}`), done))
     const reads = [7, 29, 3].map((n, i) => op(12, 40 + 2 * i, 41 + 2 * i, get(), found(`${n}`)))
     expect(verdicts([...open, ...reads])).toEqual(YES)
@@ -293,7 +293,7 @@ describe('the bounds', () => {
   })
 })
 
-/** An order by trying them all, over all keys at once, with a store of its own. */
+/** Decides linearizability by trying every order, across all keys, against an independent store. */
 function bruteForce(operations: readonly ClientOperation[]): boolean {
   const explain = (left: readonly ClientOperation[], store: Readonly<Record<string, string>>): boolean => {
     if (left.every(({ answered }) => answered === null)) return true
@@ -337,10 +337,10 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
 
 interface Draft {
   readonly command: KeyValueCommand
-  /** When it was asked, took effect and was answered, as parts of the whole. */
+  /** The times of the invocation, the effect and the response. */
   readonly times: readonly [number, number, number]
   readonly open: boolean
-  /** What is answered instead of the truth. */
+  /** A value to return instead of the correct one, or `undefined` for a correct response. */
   readonly lie: string | null | undefined
   readonly lost: boolean
 }
@@ -356,7 +356,7 @@ const draft: fc.Arbitrary<Draft> = fc.record({
   lost: fc.boolean(),
 })
 
-/** What clients see of one store if each draft takes effect once, with lies in between. */
+/** Applies the drafts to one store and returns the history that clients see, including falsified responses. */
 function toHistory(drafts: readonly Draft[]): ClientOperation[] {
   let store: Readonly<Record<string, string>> = {}
   const moments = drafts.flatMap(({ times }, i) => times.map((when, phase) => ({ i, phase, when })))
@@ -388,7 +388,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
   const lostIn = (all: readonly Draft[]) => (operation: ClientOperation) =>
     all[(operation.client ?? 11) - 11]?.lost ?? false
 
-  it('search and judge agree with trying every order', () => {
+  it('the offline and online checkers agree with brute force', () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
       const operations = toHistory(all)
@@ -401,7 +401,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     expect(wrong).toBeLessThan(RUNS * 0.9)
   })
 
-  it('an order that is given is one', () => {
+  it('every returned order is a valid linearization', () => {
     forAll(drafts(8), (all) => {
       const result = checkLinearizabilityOffline(toHistory(all))
       if (result.kind !== 'yes') return
@@ -418,7 +418,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     })
   })
 
-  it('evidence contradicts itself, needs all that it names, and says truly what was possible', () => {
+  it('evidence is contradictory and minimal, and lists exactly the possible values', () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
       const operations = toHistory(all)
@@ -431,7 +431,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
       expect(operation.client).toBe(evidence.operation.client)
       const ofKey = operations.filter(({ command }) => command.key === evidence.key)
       const known = truncateOperationHistory(ofKey, evidence.operation)
-      // The shortest beginning: without this answer all is well.
+      // This is the shortest invalid prefix: without the last response, the history is linearizable.
       const unanswered = known.map((one) =>
         one.client === operation.client ? { ...one, answered: null } : one,
       )
@@ -452,7 +452,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     expect(wrong).toBeGreaterThan(RUNS / 10)
   })
 
-  /** In its place, it can have found just these. */
+  /** Asserts that the operation could have returned exactly the values in `possible`. */
   function expectPossible(
     unanswered: readonly ClientOperation[],
     { operation, possible }: LinearizabilityEvidence,
@@ -467,7 +467,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     }
   }
 
-  /** A key that held something before is one with a write before all else. */
+  /** Checks a contradiction by brute force, modeling the key's starting value as an initial write. */
   function contradictsByForce(
     known: readonly ClientOperation[],
     core: readonly ClientOperation[],
@@ -486,7 +486,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     })
   }
 
-  it('going back forgets all that came after', () => {
+  it('restoring a checkpoint discards all later operations', () => {
     forAll(
       fc.tuple(drafts(8), drafts(8), fc.nat(30)),
       ([all, others, cut]) => {
@@ -509,7 +509,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
 })
 
 describe('on longer histories', { timeout: 3_600_000 }, () => {
-  it('search and judge agree', () => {
+  it('the offline and online checkers agree', () => {
     let wrong = 0
     let unknown = 0
     const rarelyLie = (all: readonly Draft[]) =>

@@ -3,17 +3,17 @@ import type { LogEntry } from '../raft/log.ts'
 import { logSliceHasEntry } from './same-entry.ts'
 import { countUnchangedEntries, type ObservedServerState } from './seen.ts'
 
-/** What a disk had of a log, and how much of that it kept. */
+/** The log on a disk before it failed, and the number of entries that survived. */
 interface DiskLoss extends Readonly<ObservedServerState['written']> {
   readonly server: ServerId
   readonly kept: number
 }
 
-/** The entries that disks have lost: outside Raft's assumptions, so who lacks them for that has broken no promise. */
+/** Tracks the entries lost to disk failures, which are outside Raft's failure model. */
 export class DiskLossHistory {
   private readonly all: DiskLoss[] = []
 
-  /** A disk has failed. */
+  /** Records a disk failure, given the log before and after it. */
   add(
     server: ServerId,
     had: ObservedServerState['written'],

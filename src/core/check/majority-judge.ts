@@ -8,13 +8,12 @@ import { findSetLackingMajority, hasEntryOnDisk, type VoterSets, voterSetsOfEntr
 import type { ViolationReporter } from './properties.ts'
 import { countUnchangedEntries, type ObservedServerState } from './seen.ts'
 
-/** Judges whether what is committed gets onto a majority of disks (§5.3, §5.4.2), and stays there. */
+/** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
 export class CommitDurabilityChecker {
-  /** Those among whom what is committed now was counted. */
+  /** The configuration under which the latest commit was counted. */
   counted: VoterSets
   readonly losses = new DiskLossHistory()
   private readonly committedLog: CommittedLog
-  /** Before any change of them. */
   private readonly initialMembers: VoterSets
   private readonly report: ViolationReporter
 
@@ -26,8 +25,9 @@ export class CommitDurabilityChecker {
   }
 
   /**
-   * What is to be committed is on a majority: of the members as they are in the log of the server that counts them, at
-   * the indexes given, or as they were `before` this event, since one event can both commit and begin a change.
+   * Checks that newly committed entries are on a majority. `configurations` holds the indexes of the
+   * configuration entries in the server's log, and `before` is the one in effect before this event. Any of
+   * them from `before` on is accepted, since one event can both commit entries and start a membership change.
    */
   checkCommitted(
     { id, log, commitIndex }: Server,
@@ -56,8 +56,8 @@ export class CommitDurabilityChecker {
   }
 
   /**
-   * What is committed stays on a majority: of those that counted it, or whom a committed change has put in their
-   * place.
+   * After a disk write or failure, checks that committed entries are still on a majority of the configuration
+   * that committed them, or of a committed configuration that replaced it.
    */
   checkDisk(host: Host, { written, losses }: ObservedServerState, hosts: readonly Host[]): void {
     const { disk } = host
@@ -79,7 +79,10 @@ export class CommitDurabilityChecker {
     }
   }
 
-  /** The members that the entry at an index of a log names; where it is compacted or there is none, those before the log. */
+  /**
+   * Returns the configuration at a log index, falling back to the last compacted one and then to the initial
+   * one.
+   */
   private membersAt(log: Server['log'], index: number): VoterSets {
     const own = index > log.base ? log.buffer[index - 1 - log.base] : undefined
     const settled = this.committedLog.at(this.committedLog.lastConfigurationUpTo(Math.max(index, log.base)))
@@ -102,7 +105,10 @@ export class CommitDurabilityChecker {
 
 const INITIAL_CONFIGURATION: readonly number[] = [0]
 
-/** The indexes of the changes of members that the server can have counted by in one event. */
+/**
+ * Returns the indexes of the configurations that may have been in effect during one event. 0 is the initial
+ * one.
+ */
 function candidateConfigurations(configurations: readonly number[], before: number): readonly number[] {
   if (configurations.length === 0) return INITIAL_CONFIGURATION
   const since = configurations.filter((index) => index >= before)

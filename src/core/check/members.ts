@@ -3,18 +3,18 @@ import type { LogEntry } from '../raft/log.ts'
 import type { Host } from '../simulation/host.ts'
 import { logSliceHasEntry } from './same-entry.ts'
 
-/** The sets of servers of each of which a majority has to have what is committed: in joint consensus two (§6). */
+/** The voters of a configuration. In joint consensus, a commit also needs a majority of `next` (§6). */
 export interface VoterSets {
   readonly voters: readonly ServerId[]
   readonly next: readonly ServerId[] | null
 }
 
-/** The members that an entry names; it changes them as soon as it is in a log, not when it is committed (§6). */
+/** Returns the voters of a configuration entry, or `null` for any other entry. */
 export function voterSetsOfEntry({ command }: LogEntry): VoterSets | null {
   return command.kind === 'Configuration' ? command.configuration : null
 }
 
-/** The set that has an entry on too few of its disks; `null` if each has it on a majority. */
+/** Returns a voter set in which no majority has the entry on disk, or `null` if there is no such set. */
 export function findSetLackingMajority(
   { voters, next }: VoterSets,
   entry: LogEntry,

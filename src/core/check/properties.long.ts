@@ -1,3 +1,3 @@
-// Registers the tests of these files, which try many more runs here.
+// Reruns these property tests in the long suite, where they use many more runs.
 import './linearizability.test.ts'
 import './properties.test.ts'

@@ -17,14 +17,14 @@ import { World } from '../simulation/world.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/plans-kit.ts'
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/test-kit.ts'
 
-// The long search (properties.long.ts) runs the same properties, many times as often and differently each time.
+// The long suite (properties.long.ts) checks the same properties with more runs and a random seed.
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 50_000 : 200
 const UNSAFE_RUNS = LONG ? 20_000 : 600
 
 /**
- * Starts every server anew and puts all else back to what it was meant to be, but leaves it what it has to catch up,
- * and every way beyond §5 as it is.
+ * Restarts every server and restores normal timing, links, clocks and disks. Logs and enabled protocol
+ * extensions are preserved.
  */
 function heal(trial: FuzzRun): void {
   const { world } = trial
@@ -37,7 +37,7 @@ function heal(trial: FuzzRun): void {
   }
   for (const { id } of world.hosts) trial.intervene({ kind: 'Crash', server: id })
   trial.intervene({ kind: 'Heal' })
-  // A flood of commands may have been left behind: at ten entries a round trip that alone could take too long.
+  // A large backlog of commands would take too long to replicate at the default batch size.
   trial.intervene({ kind: 'Change', settings: { ...DEFAULT_SETTINGS, ...beyond, ...bearable } })
   for (const { id: from } of world.hosts) {
     trial.intervene({ kind: 'SetClock', server: from, rate: 1000 })
@@ -47,7 +47,7 @@ function heal(trial: FuzzRun): void {
   for (const { id } of world.hosts) trial.intervene({ kind: 'Restart', server: id })
 }
 
-/** The latest word on `x healed`, sent once more each time that its session turns out to be over (D 6.3). */
+/** Whether the probe command has been answered. Resends it if its session has expired (Thesis §6.3). */
 function isCommitted(trial: FuzzRun): boolean {
   const client = trial.world.client(MANUAL_CLIENT_ID)
   const isIt = ({ command }: ClientOperation) => command.kind === 'Put' && command.value === 'healed'
@@ -57,7 +57,7 @@ function isCommitted(trial: FuzzRun): boolean {
 }
 const HEALED: KeyValueCommand = { kind: 'Put', key: 'x', value: 'healed' }
 
-/** Whether a new command is committed within a number of election timeouts. */
+/** Whether a new command is committed within 30 election timeouts. */
 function isLive(trial: FuzzRun): boolean {
   const { world } = trial
   const latest = world.now + 30 * DEFAULT_SETTINGS.electionTimeoutMax
@@ -65,11 +65,11 @@ function isLive(trial: FuzzRun): boolean {
   return isCommitted(trial) || trial.hitMessageLimit()
 }
 
-/** Something a cluster needs to be live, and what is to be done where it is missing. */
+/** A precondition for liveness, and the interventions that remove and restore it. */
 interface LivenessCondition {
   readonly name: string
   readonly isMissing: (world: World) => boolean
-  /** Takes it away from a healthy cluster, where that can be done; and brings it back. */
+  /** `null` if the condition cannot be removed from a healthy cluster. */
   readonly withhold: ((world: World) => Intervention[]) | null
   readonly restore: (world: World) => Intervention[]
 }
@@ -97,7 +97,7 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
     restore: () => [timeouts(150, 300)],
   },
   {
-    // A removed server may never hear of it, and its elections depose the leader again and again.
+    // A removed server may never learn of its removal, and its elections keep deposing the leader.
     name: 'a leader that is protected from removed servers (D 4.2.3)',
     isMissing: ({ hosts, settings }) => {
       const latest = hosts.reduce((a, b) => (b.server.commitIndex > a.server.commitIndex ? b : a))
@@ -109,11 +109,14 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
   },
 ]
 
-/** What a cluster lacks that is not live; `null` if it has everything. */
+/** Returns the first unmet liveness condition, or `null`. */
 const missing = (world: World): LivenessCondition | null =>
   LIVENESS_CONDITIONS.find((need) => need.isMissing(world)) ?? null
 
-/** A command is committed, or it is clear what is missing, and with it a command is committed. What was missing. */
+/**
+ * Asserts that the cluster commits, if necessary after restoring one condition. Returns that condition's
+ * name.
+ */
 function ensureLive(trial: FuzzRun): string | null {
   if (isLive(trial)) return null
   const need = missing(trial.world)
@@ -131,7 +134,7 @@ const UNSAFE_BEHAVIORS = [
   'a local read',
 ] as const
 
-/** Notes each time that a run takes one of the unsafe ways. */
+/** Records each unsafe behavior that a run exercises. */
 class UnsafeBehaviorObserver implements SimulationObserver {
   private readonly world: World
   private readonly reached: string[]
@@ -165,7 +168,7 @@ class UnsafeBehaviorObserver implements SimulationObserver {
   redirected(): void {}
 }
 
-/** Notes which rules a run breaks. */
+/** Records which rules a run breaks. */
 class BrokenRuleObserver implements SimulationObserver {
   private readonly reached: Set<BreakableRule>
 
@@ -183,14 +186,13 @@ class BrokenRuleObserver implements SimulationObserver {
   redirected(): void {}
 }
 
-/** "3 × this, 1 × that". */
+/** Formats occurrence counts, as in "3 × a, 1 × b". */
 const tally = (names: readonly string[]): string =>
   [...new Set(names)].map((name) => `${names.filter((one) => one === name).length} × ${name}`).join(', ')
 
-/** How often a failing run is tried again in a smaller form. */
 const MAX_SHRINKS = 300
 
-/** Checks plans; once one fails, tries only so many smaller ones, where the search for the smallest takes hours. */
+/** Checks a property on random plans. Shrinking is capped, because fully shrinking a failure can take hours. */
 function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: FuzzPlan) => void): void {
   let left = MAX_SHRINKS
   const checkSome = (plan: FuzzPlan) => {
@@ -207,7 +209,7 @@ function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: 
   fc.assert(fc.property(plans, checkSome), { numRuns: runs, ...(LONG ? {} : { seed: 1 }) })
 }
 
-describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
+describe('under random interventions', { timeout: 3_600_000 }, () => {
   it('the safety properties hold after every event', () => {
     let events = 0
     forAllPlans(safeFuzzPlans, RUNS, (plan) => {
@@ -216,7 +218,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
     expect(events / RUNS).toBeGreaterThan(1000)
   })
 
-  it('a leader is elected and commits, once all is well again (§5.2)', () => {
+  it('a leader is elected and commits once the faults are repaired (§5.2)', () => {
     let healed = 0
     const lacking: string[] = []
     forAllPlans(safeFuzzPlans, RUNS / 2.5, (plan) => {
@@ -239,7 +241,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
         const { world } = trial
         heal(trial)
         for (const act of need.withhold?.(world) ?? []) trial.intervene(act)
-        // A server that needs no other is live whatever happens.
+        // A server that forms a quorum by itself is always live.
         const isAlone = world.hosts.some(({ server }) =>
           hasQuorum(currentConfiguration(server), (id) => id === server.id),
         )
@@ -250,7 +252,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
     },
   )
 
-  it('the script that came of it gives the same run again', () => {
+  it('the recorded script reproduces the run', () => {
     forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
       const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
@@ -259,7 +261,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
     })
   })
 
-  it('nothing worse than a broken promise comes of the unsafe ways, and the same again', () => {
+  it('unsafe settings cause reproducible violations and never crash the simulator', () => {
     const reached: string[] = []
     const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
     const summary = `${tally(reached)}; it came to ${tally(ends)}`
@@ -269,7 +271,7 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
       expect(ends, summary).toContain(end)
   })
 
-  it('nothing worse than a broken promise comes of the rules that can be broken, and the same again', () => {
+  it('broken rules cause reproducible violations and never crash the simulator', () => {
     const reached = new Set<BreakableRule>()
     const ends = collectOutcomes(brokenRuleFuzzPlans, () => new BrokenRuleObserver(reached))
     expect([...reached].sort()).toEqual([...BREAKABLE_RULES].sort())
@@ -279,10 +281,12 @@ describe('whatever is done to a cluster', { timeout: 3_600_000 }, () => {
   })
 })
 
-/** One run in so many is done again. */
+/** Every nth run is replayed to check determinism. */
 const REPLAY_INTERVAL = LONG ? 1 : 5
 
-/** How runs end in which promises may be broken. What is done again must end the same. */
+/**
+ * Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state.
+ */
 function collectOutcomes(
   plans: fc.Arbitrary<FuzzPlan>,
   trace: (world: World) => SimulationObserver,

@@ -2,7 +2,7 @@ import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/commands.ts'
 import type { LinearizabilityEvidence } from './evidence.ts'
 
-/** Those of Figure 3. */
+/** The five safety properties in Figure 3 of the Raft paper. */
 export const FIGURE_3_PROPERTIES: readonly SafetyPropertyId[] = [
   'ElectionSafety',
   'LeaderAppendOnly',
@@ -12,8 +12,8 @@ export const FIGURE_3_PROPERTIES: readonly SafetyPropertyId[] = [
 ]
 
 /**
- * After a breach of these the servers can still agree, so that a run means something beyond it; a vote given twice, say,
- * is yet to make two leaders.
+ * The properties whose violation does not stop a run, because the servers may still agree afterward. For
+ * example, a double vote has not yet produced two leaders.
  */
 export const NON_FATAL_PROPERTIES: readonly SafetyPropertyId[] = [
   'TermsRise',
@@ -24,29 +24,33 @@ export const NON_FATAL_PROPERTIES: readonly SafetyPropertyId[] = [
   'Linearizability',
 ]
 
+/**
+ * Identifies a checked property: one of the five in Figure 3, a supporting invariant, or a client guarantee.
+ */
 export type SafetyPropertyId = SafetyViolation['kind']
 
-/** A promise that was broken, where and by whom. `servers` has the one that broke it first. */
+/** A violated safety property, with when it occurred and who was involved. `servers[0]` is the offender. */
 export type SafetyViolation = {
   readonly at: Micros
-  /** The event after which it was so; −1 if the run began with it. */
+  /** The number of the event that caused the violation, or −1 if the initial state did. */
   readonly event: number
   readonly servers: readonly ServerId[]
 } & ViolationDetails
 
+/** The property-specific fields of a `SafetyViolation`. */
 export type ViolationDetails =
-  /** Both led in `term`. */
+  /** Two servers were leader in `term`. */
   | { readonly kind: 'ElectionSafety'; readonly term: Term }
-  /** While it led in `term`, its entry at `index` was removed or replaced. */
+  /** The leader of `term` removed or replaced its entry at `index`. */
   | { readonly kind: 'LeaderAppendOnly'; readonly term: Term; readonly index: LogIndex }
-  /** Both had an entry of `term` at `index`, but with different commands or after different entries. */
+  /** Two servers had an entry of `term` at `index`, with different commands or different preceding entries. */
   | {
       readonly kind: 'LogMatching'
       readonly term: Term
       readonly index: LogIndex
       readonly differs: 'Command' | 'EntryBefore'
     }
-  /** It led in `term`, and its log had at `index` an entry of term `found`, or none, not the committed one. */
+  /** The leader of `term` lacked the committed entry at `index`. `found` is the term it had there, if any. */
   | {
       readonly kind: 'LeaderCompleteness'
       readonly term: Term
@@ -55,7 +59,7 @@ export type ViolationDetails =
       readonly committedIn: Term
       readonly found: Term | null
     }
-  /** The two took different entries, of terms `mine` and `theirs`, for the settled one at `index`. */
+  /** Two servers committed or applied different entries at `index`, with terms `mine` and `theirs`. */
   | {
       readonly kind: 'StateMachineSafety'
       readonly index: LogIndex
@@ -76,7 +80,7 @@ export type ViolationDetails =
       readonly commitIndex: LogIndex
       readonly lastLogIndex: LogIndex
     }
-  /** The entry at `index` is of `term`, the one before it of `before`, and the server's term is `currentTerm`. */
+  /** The `term` of the entry at `index` is below the preceding entry's (`before`) or above `currentTerm`. */
   | {
       readonly kind: 'LogTermsRise'
       readonly index: LogIndex
@@ -85,8 +89,8 @@ export type ViolationDetails =
       readonly currentTerm: Term
     }
   /**
-   * After applying up to `index`, its store has `found` under `key`; `null` where it has too many keys or too few.
-   * Looked at are the keys that newly applied entries name, and all where a snapshot was loaded.
+   * After applying up to `index`, the server's store has the wrong value for `key`. A `null` key means that
+   * the store has the wrong number of keys.
    */
   | {
       readonly kind: 'StoreFollowsLog'
@@ -95,7 +99,10 @@ export type ViolationDetails =
       readonly expected: string | null
       readonly found: string | null
     }
-  /** Of `voters`, only `holders` have the committed entry on their disks. `outside` Raft's assumptions if a disk failed. */
+  /**
+   * Among `voters`, only `holders` have a committed entry on disk. `outside` is true if a disk failure is the
+   * cause.
+   */
   | {
       readonly kind: 'CommittedStays'
       readonly index: LogIndex
@@ -105,8 +112,8 @@ export type ViolationDetails =
       readonly outside: boolean
     }
   /**
-   * The entry at `index` applies what the one at `first` has applied already. That is `promised` not to be only to a
-   * command that has carried its client's session from its first sending on (D 6.3).
+   * The entry at `index` reapplied the command at index `first`. `promised` is true if the command had a
+   * client session, which should have prevented this (Thesis §6.3).
    */
   | {
       readonly kind: 'ExactlyOnce'
@@ -116,17 +123,17 @@ export type ViolationDetails =
       readonly first: LogIndex
       readonly index: LogIndex
     }
-  /** The last answer that a client was given cannot be. */
+  /** No sequential order of the operations explains a client's latest response. */
   | { readonly kind: 'Linearizability'; readonly evidence: LinearizabilityEvidence }
 
-/** Takes what a judge has found, of the event that was last. */
+/** A callback that reports a violation in the current event. The offending server comes first. */
 export type ViolationReporter = (servers: readonly ServerId[], details: ViolationDetails) => void
 
-/** Whether Raft, as it is set up, has promised what was broken: it has not without sessions (§8). */
+/** False for a duplicate command without a session, which Raft allows (§8). True for every other violation. */
 export const violatesGuarantee = (details: ViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 
-/** From this event on it is undecided whether what clients see of a key is linearizable. */
+/** Reports that the linearizability check for `key` exceeded its budget and is undecided from this event on. */
 export interface UndecidedKeyNote {
   readonly kind: 'Untold'
   readonly at: Micros
@@ -134,5 +141,5 @@ export interface UndecidedKeyNote {
   readonly key: string
 }
 
-/** What a judge has to say of an event after which the run goes on. */
+/** A checker result that does not stop the run: a non-fatal violation, or a key that could not be checked. */
 export type CheckerNote = SafetyViolation | UndecidedKeyNote

@@ -17,7 +17,7 @@ function entry(
   return { index: logIndex(index), term: term(1), command, request }
 }
 
-test('a command is taken once, and forgotten when its entry is taken back (D 6.3)', () => {
+test('applies a command once, and again after its entry is undone (Thesis §6.3)', () => {
   const sessions = new ReferenceSessionTable()
   expect(sessions.apply(entry(1, { kind: 'OpenSession', most: 2 }, 1))).toBe(false)
   expect([2, 3].map((index) => sessions.apply(entry(index, put, 2, 1)))).toEqual([true, false])
@@ -26,8 +26,7 @@ test('a command is taken once, and forgotten when its entry is taken back (D 6.3
   expect(sessions.apply(entry(2, put, 2, 1))).toBe(true)
 })
 
-// Found by the long search (seeds 0 of two runs): the bound fell from 2 to 1 between two openings.
-test('as many sessions end as a lowered bound wants (D 6.3)', () => {
+test('evicts several sessions at once after the limit is lowered (Thesis §6.3)', () => {
   const sessions = new ReferenceSessionTable()
   sessions.apply(entry(1, { kind: 'OpenSession', most: 2 }, 1))
   sessions.apply(entry(2, { kind: 'OpenSession', most: 2 }, 1))

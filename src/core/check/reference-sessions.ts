@@ -6,18 +6,21 @@ interface OpenSession {
   readonly serials: readonly number[]
 }
 
-/** What a session was before an entry; `null` if that entry opened it. */
+/** An undo record: a session's previous state, or `null` if it did not exist. */
 type Change = readonly [session: number, was: OpenSession | null]
 
 const NOTHING: readonly Change[] = []
 
-/** What each settled entry does to the clients' sessions (D 6.3), told by its own reading. */
+/**
+ * An independent implementation of client sessions (Thesis §6.3), which the checker uses to filter
+ * duplicates.
+ */
 export class ReferenceSessionTable {
   private readonly open = new Map<number, OpenSession>()
-  /** What each entry has changed, to be taken back. */
+  /** The undo records of each applied entry. */
   private readonly changes: (readonly Change[])[] = []
 
-  /** Takes in the next entry. Whether its command, if it has one, is to be applied. */
+  /** Processes the next entry and returns whether its command, if any, should be applied to the store. */
   apply({ command, request, index }: LogEntry): boolean {
     if (command.kind === 'OpenSession') {
       this.changes.push(request === null ? NOTHING : this.openSession(index, command.most))
@@ -49,7 +52,7 @@ export class ReferenceSessionTable {
     }
   }
 
-  /** Those that were not used for longest go where there are too many; the bound may have been lowered since. */
+  /** Opens a session and evicts the least recently used ones. A lowered limit can evict several. */
   private openSession(index: number, maxSessions: number): Change[] {
     const byUse = [...this.open].sort(([, a], [, b]) => a.usedAt - b.usedAt)
     const evicted = byUse.slice(0, Math.max(0, byUse.length - maxSessions + 1))

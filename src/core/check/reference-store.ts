@@ -8,14 +8,17 @@ interface Version {
   readonly value: string | null
 }
 
-/** The key-value store after every settled entry, told by its own reading of the commands. */
+/**
+ * An independent, versioned key-value store that gives the expected state machine contents at every log
+ * index.
+ */
 export class ReferenceKeyValueStore {
   private readonly versions = new Map<string, Version[]>()
-  /** How many keys there are after the entry of each index. */
+  /** The number of keys after each log index. */
   private readonly sizes: number[] = [0]
   private readonly sessions = new ReferenceSessionTable()
 
-  /** Whether the entry has a command that takes effect. */
+  /** Applies the next entry. Returns false if it has no client command or its session rejects it. */
   apply(entry: LogEntry): boolean {
     const { index, command } = entry
     const size = this.sizes[this.sizes.length - 1] as number
@@ -42,7 +45,7 @@ export class ReferenceKeyValueStore {
     this.sessions.undo()
   }
 
-  /** What is under `key` once all up to `index` is applied; `null` for nothing. */
+  /** Returns the value of `key` after applying the log up to `index`, or `null` if the key is absent. */
   valueAt(key: string, index: number): string | null {
     const versions = this.versions.get(key)
     if (versions === undefined) return null
@@ -61,7 +64,7 @@ export class ReferenceKeyValueStore {
   }
 }
 
-/** What a command leaves where there was `before`. */
+/** Returns a key's value after a command, given its value before. `null` means absent. */
 export function valueAfterCommand(command: KeyValueCommand, before: string | null): string | null {
   switch (command.kind) {
     case 'Get':

@@ -1,30 +1,30 @@
 import type { ServerId, Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/log.ts'
 
-/** A leader of a term, with the log that it was elected with: a slice that never changes. */
+/** A leader and an immutable view of its log at the time of its election. */
 export interface ElectedLeader {
   readonly term: Term
   readonly server: ServerId
   readonly buffer: readonly LogEntry[]
   readonly length: number
-  /** How many entries its snapshot stood for. */
+  /** The number of entries compacted into its snapshot. */
   readonly base: number
 }
 
-/** Who has led in which term. */
+/** Every leader elected during a run. */
 export class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
-  /** In the order of their elections, which need not be that of the terms. */
+  /** In election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []
-  /** The latest term among the first n, at place n. */
+  /** `latest[n]` is the highest term among the first n leaders. */
   private readonly latest: number[] = [0]
 
-  /** The latest term that anybody has led in. */
+  /** Returns the highest term that has had a leader. */
   latestTerm(): number {
     return this.latest[this.inOrder.length] as number
   }
 
-  /** The first of a term. */
+  /** Returns the first leader elected in `term`. */
   of(term: Term): ElectedLeader | undefined {
     return this.byTerm.get(term)
   }

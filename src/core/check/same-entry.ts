@@ -2,26 +2,29 @@ import { unreachable } from '../base/assert.ts'
 import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
 import type { LogEntry } from '../raft/log.ts'
 
-/** Whether two entries are the same in all that a log keeps. Mostly they are one object, so this is cheap. */
+/** Whether two log entries have the same index, term, command and client request. */
 export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
 }
 
-/** The entries from `base` on, of which the first `length` − `base` count; a snapshot stands for those before. */
+/** A log of `length` entries. The first `base` are compacted, and `buffer` starts with the rest. */
 interface LogSlice {
   readonly buffer: readonly LogEntry[]
   readonly base: number
   readonly length: number
 }
 
-/** Whether a log has this entry. What a snapshot stands for is judged where it is loaded. */
+/**
+ * Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked
+ * separately.
+ */
 export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
   const { index } = entry
   return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as LogEntry, entry))
 }
 
-/** Whether they carry the same command from the same request. */
+/** Whether two entries carry the same command from the same client request, ignoring index and term. */
 export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   const requestA = a.request
@@ -34,7 +37,7 @@ export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   )
 }
 
-/** The judge's own, though raft has one too: it shares no decision with what it judges. */
+/** Deliberately duplicates the comparison in core/raft, so that a bug there cannot hide from the checker. */
 function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'

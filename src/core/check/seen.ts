@@ -4,23 +4,23 @@ import type { PersistentState, Role } from '../raft/server.ts'
 import type { Host } from '../simulation/host.ts'
 import { areEntriesEqual } from './same-entry.ts'
 
-/** One server as it was after the event before. */
+/** The checker's copy of a server's state as of the previous event, used to detect what has changed. */
 export interface ObservedServerState {
   up: boolean
   role: Role
   currentTerm: Term
   votedFor: ServerId | null
   buffer: readonly LogEntry[]
-  /** How many entries a snapshot stands for. */
+  /** The number of entries compacted into the snapshot. */
   base: number
   length: number
-  /** The indexes in its log of what changes the members. */
+  /** The indexes of the configuration entries in the log. */
   configurations: number[]
-  /** What its disk has of a log. */
+  /** The log on disk. */
   written: { buffer: readonly LogEntry[]; base: number; length: number }
-  /** How often its disk has failed it. */
+  /** The number of disk failures so far. */
   losses: number
-  /** The disk, and the term and the vote that no crash may take (see `durableOf`). */
+  /** Compared by identity to detect a completed write. */
   disk: PersistentState | null
   durableTerm: Term
   durableVote: ServerId | null
@@ -28,7 +28,10 @@ export interface ObservedServerState {
   lastApplied: LogIndex
 }
 
-/** How any server is thought of before it is seen: it has and knows nothing. */
+/**
+ * Returns the observed state of a server that has not been checked yet: a follower in term 0 with an empty
+ * log.
+ */
 export const createObservedState = (): ObservedServerState => ({
   up: true,
   role: 'follower',
@@ -47,6 +50,7 @@ export const createObservedState = (): ObservedServerState => ({
   lastApplied: logIndex(0),
 })
 
+/** Whether a host is unchanged since it was last observed, so that its checks can be skipped. */
 export function matchesObservedState({ server, up, disk }: Host, seen: ObservedServerState): boolean {
   const { log } = server
   return (
@@ -62,11 +66,11 @@ export function matchesObservedState({ server, up, disk }: Host, seen: ObservedS
   )
 }
 
-/** What no crash may take: with a disk still at work, only what is on it. */
+/** Returns the state that must survive a crash: the server's, or the disk's while a write is in progress. */
 export const getDurableState = ({ server, disk, writing }: Host): PersistentState =>
   writing.content === null ? server : disk
 
-/** Copies down the server as it is now. */
+/** Copies a host's current state into `seen`. */
 export function updateObservedState(seen: ObservedServerState, host: Host): void {
   const { server, up, losses, disk } = host
   const durable = getDurableState(host)
@@ -89,8 +93,9 @@ export function updateObservedState(seen: ObservedServerState, host: Host): void
 }
 
 /**
- * How many entries at the front are as they were: of the same buffer, all that both slices have (see `Log`), and
- * those that a snapshot stands for, since what they came to is judged as it is loaded.
+ * Returns the length of the log prefix that is unchanged since `seen`. Logs that share a buffer agree
+ * wherever they overlap (see `Log`). Compacted entries count as unchanged, since snapshots are checked
+ * separately.
  */
 export function countUnchangedEntries(
   { buffer, base, length }: Log,

@@ -6,7 +6,10 @@ import type { CommittedLog } from './ledger.ts'
 import type { ViolationReporter } from './properties.ts'
 import { valueAfterCommand } from './reference-store.ts'
 
-/** Judges what servers make of the entries that they apply: each command once (§8), and nothing but them (§5.3). */
+/**
+ * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once
+ * (§8).
+ */
 export class StoreChecker {
   private readonly committedLog: CommittedLog
   private readonly report: ViolationReporter
@@ -16,7 +19,10 @@ export class StoreChecker {
     this.report = report
   }
 
-  /** Looks at the keys that the newly applied entries name, all where those came in a snapshot, and at how many there are. */
+  /**
+   * Checks the store's size and the keys touched after index `from`. Checks every key if a snapshot was
+   * loaded.
+   */
   check(server: Server, from: LogIndex): void {
     const { id, log, lastApplied, store } = server
     const last = logIndex(Math.min(lastApplied, log.length))
@@ -31,14 +37,14 @@ export class StoreChecker {
       this.report([id], { kind: 'StoreFollowsLog', index: last, key: null, expected: null, found: null })
   }
 
-  /** An entry applies what the one at `first` has applied before. */
+  /** Reports that an entry reapplied the command first applied at index `first`. */
   reportDuplicate(server: ServerId, { index, command, request }: LogEntry, first: LogIndex): void {
     if (request === null || !isKeyValueCommand(command)) return
     const { client, session } = request
     this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
   }
 
-  /** False if it has not what it should have. */
+  /** Reports a wrong value for `key`, and returns whether the value is correct. */
   private checkKey({ id, store }: Server, key: string, index: LogIndex): boolean {
     const expected = this.committedLog.store.valueAt(key, index)
     const found = store.get(key) ?? null
@@ -46,7 +52,9 @@ export class StoreChecker {
     return found === expected
   }
 
-  /** What is wrong in a store can be that it did again what the session says was done (D 6.3). */
+  /**
+   * Checks whether a wrong value comes from reapplying a command that its session had recorded (Thesis §6.3).
+   */
   private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
     const first = this.committedLog.findEarlierApplication(entry)
     const before = this.committedLog.store.valueAt(command.key, entry.index - 1)

@@ -2,18 +2,18 @@ import type { ServerId, Term } from '../base/ids.ts'
 import type { Host } from '../simulation/host.ts'
 
 /**
- * Who has given its vote to whom in which term, as far as it was written to a disk: such a vote no crash may take. They
- * are kept as plain numbers, since in a run without a leader there are more and more of them.
+ * Every vote that has reached a disk, and so must survive a crash. Stored in parallel arrays of numbers,
+ * because a leaderless run accumulates many votes.
  */
 export class VoteHistory {
-  /** In the order in which they were given: whose vote, in which term, for whom. */
+  /** In the order in which the votes were cast. */
   private readonly voters: number[] = []
   private readonly terms: Term[] = []
   private readonly votes: ServerId[] = []
-  /** The last term in which each has voted: mostly one asks about a later one. */
+  /** Each voter's highest term. Most lookups are for a later term and need no scan. */
   private latest = new Map<number, Term>()
 
-  /** Another vote than the first of a term does not count. */
+  /** Records a vote, unless the server has already voted in that term. */
   add(host: Host, term: Term, votedFor: ServerId): void {
     if (this.of(host, term) !== null) return
     this.voters.push(voterKey(host))
@@ -22,7 +22,7 @@ export class VoteHistory {
     this.noteLatest(this.votes.length - 1)
   }
 
-  /** The vote that the server gave in a term; `null` if it gave none. */
+  /** Returns the server's vote in `term`, or `null` if it cast none. */
   of(host: Host, term: Term): ServerId | null {
     const voter = voterKey(host)
     if (term > (this.latest.get(voter) ?? 0)) return null
@@ -48,5 +48,5 @@ export class VoteHistory {
   }
 }
 
-/** What a disk has lost the server is not asked for. */
+/** A server counts as a new voter after a disk failure, so lost votes are not held against it. */
 const voterKey = ({ id, losses }: Host): number => 16 * losses + id

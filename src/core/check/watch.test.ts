@@ -12,7 +12,7 @@ import { SafetyChecker } from './watch.ts'
 const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 }
 const steady: SimulationConfig = { seed: 7, servers: 3, settings, initial: null, script: [] }
 
-/** A run of two seconds, in which a leader was elected and commands were committed. */
+/** Runs a cluster for two seconds, long enough to elect a leader and commit commands. */
 function startCluster(setup: SimulationConfig = steady): { world: World; checker: SafetyChecker } {
   const world = new World(setup)
   const checker = new SafetyChecker(world)
@@ -29,7 +29,7 @@ const serverOf = (world: World, role: 'leader' | 'follower', nth = 0): Server =>
   return found.server
 }
 
-/** Gives a server another log, as entries of its own. */
+/** Replaces a server's log. */
 const setLog = (server: Server, buffer: LogEntry[]): void => {
   server.log = { buffer, length: buffer.length, base: logIndex(0), baseTerm: term(0) }
 }
@@ -43,7 +43,7 @@ const entry = (index: number, inTerm: number, value: string): LogEntry => ({
   request: null,
 })
 
-/** What the watch says after the states were changed behind the protocol's back. */
+/** Tampers with a healthy cluster and returns the first violation that the checker reports. */
 function verdictOn(change: (world: World) => void): SafetyViolation | null {
   const { world, checker } = startCluster()
   change(world)
@@ -51,7 +51,7 @@ function verdictOn(change: (world: World) => void): SafetyViolation | null {
 }
 
 describe('Election Safety (Fig. 3)', () => {
-  it('fires on a second leader of one term', () => {
+  it('detects a second leader in the same term', () => {
     const verdict = verdictOn((world) => {
       serverOf(world, 'follower').role = 'leader'
     })
@@ -59,7 +59,7 @@ describe('Election Safety (Fig. 3)', () => {
     expect(new Set(verdict?.servers).size).toBe(2)
   })
 
-  it('fires although the first leader is long gone', () => {
+  it('detects a second leader after the first has stepped down', () => {
     const verdict = verdictOn((world) => {
       const leader = serverOf(world, 'leader')
       const follower = serverOf(world, 'follower')
@@ -71,7 +71,7 @@ describe('Election Safety (Fig. 3)', () => {
 })
 
 describe('Leader Append-Only (Fig. 3)', () => {
-  it('fires where a leader removes its last entry', () => {
+  it('detects a leader removing its last entry', () => {
     const verdict = verdictOn((world) => {
       const { log } = serverOf(world, 'leader')
       log.length--
@@ -79,7 +79,7 @@ describe('Leader Append-Only (Fig. 3)', () => {
     expect(verdict).toMatchObject({ kind: 'LeaderAppendOnly', term: 1 })
   })
 
-  it('fires where a leader replaces an entry, and names the first', () => {
+  it('detects a leader replacing entries, and reports the first', () => {
     const verdict = verdictOn((world) => {
       const leader = serverOf(world, 'leader')
       setLog(
@@ -90,7 +90,7 @@ describe('Leader Append-Only (Fig. 3)', () => {
     expect(verdict).toMatchObject({ kind: 'LeaderAppendOnly', term: 1, index: 3 })
   })
 
-  it('lets a follower remove what is not committed', () => {
+  it('allows a follower to remove uncommitted entries', () => {
     const verdict = verdictOn((world) => {
       const follower = serverOf(world, 'follower')
       follower.log.length = follower.commitIndex
@@ -100,7 +100,7 @@ describe('Leader Append-Only (Fig. 3)', () => {
 })
 
 describe('Log Matching (Fig. 3)', () => {
-  it('fires on another command under the same index and term', () => {
+  it('detects different commands at the same index and term', () => {
     const verdict = verdictOn((world) => {
       const follower = serverOf(world, 'follower')
       const others = entriesOf(serverOf(world, 'follower', 1))
@@ -111,7 +111,7 @@ describe('Log Matching (Fig. 3)', () => {
     expect(verdict).toMatchObject({ kind: 'LogMatching', term: 1, differs: 'Command' })
   })
 
-  it('fires on the same entry after a different one', () => {
+  it('detects equal entries with different predecessors', () => {
     const verdict = verdictOn((world) => {
       const [a, b] = [serverOf(world, 'follower'), serverOf(world, 'follower', 1)]
       const common = entriesOf(a).slice(0, Math.min(a.log.length, b.log.length))
@@ -124,7 +124,7 @@ describe('Log Matching (Fig. 3)', () => {
     expect(verdict).toMatchObject({ kind: 'LogMatching', term: 5, differs: 'EntryBefore' })
   })
 
-  it('fires at once on disks that a run cannot begin with', () => {
+  it('detects inconsistent initial logs', () => {
     const disk = (value: string): InitialServerState => ({
       currentTerm: term(1),
       votedFor: null,
@@ -148,12 +148,12 @@ describe('Log Matching (Fig. 3)', () => {
 })
 
 describe('Leader Completeness (Fig. 3)', () => {
-  it('fires on a new leader without the committed entries, and names the first missing', () => {
+  it('detects a new leader that lacks committed entries, and reports the first', () => {
     const verdict = verdictOn((world) => {
       const follower = serverOf(world, 'follower')
       const log = entriesOf(follower).slice(0, 4)
       Object.assign(follower, { role: 'leader', currentTerm: term(2), votedFor: follower.id })
-      // As if it had just started again: nothing committed that its log lacks.
+      // Simulate a restart, so that commitIndex does not exceed the shortened log.
       Object.assign(follower, { commitIndex: 0, lastApplied: 0, store: new Map() })
       const host = world.hosts[follower.id - 1]
       if (host !== undefined) host.up = false
@@ -168,7 +168,7 @@ describe('Leader Completeness (Fig. 3)', () => {
     })
   })
 
-  it('fires where an earlier term commits what a later leader lacks', () => {
+  it('detects an earlier term committing an entry that a later leader lacks', () => {
     const { world, checker } = startCluster()
     const [later, leader] = [serverOf(world, 'follower'), serverOf(world, 'leader')]
     const next = leader.log.length + 1
@@ -187,7 +187,7 @@ describe('Leader Completeness (Fig. 3)', () => {
     })
   })
 
-  it('asks nothing of a leader of an earlier term that is elected late', () => {
+  it('allows a late-elected leader to lack entries committed in a later term', () => {
     const { world, checker } = startCluster()
     const [late, leader] = [serverOf(world, 'follower'), serverOf(world, 'leader')]
     const common = entriesOf(leader)
@@ -206,7 +206,7 @@ describe('Leader Completeness (Fig. 3)', () => {
 })
 
 describe('State Machine Safety (Fig. 3)', () => {
-  it('fires where two servers settle different entries at one index', () => {
+  it('detects two servers committing different entries at one index', () => {
     const { world, checker } = startCluster()
     const [a, b] = [serverOf(world, 'follower'), serverOf(world, 'follower', 1)]
     const common = entriesOf(serverOf(world, 'leader')).slice(0, Math.min(a.log.length, b.log.length))
@@ -227,7 +227,7 @@ describe('State Machine Safety (Fig. 3)', () => {
     })
   })
 
-  it('goes by the snapshot that was loaded, not by what the log takes its end for (§7)', () => {
+  it('checks the last term of the snapshot rather than the base term of the log (§7)', () => {
     const compacting = () => {
       const { world, checker } = startCluster({ ...steady, settings: { ...settings, snapshotAt: 4 } })
       const server = serverOf(world, 'follower')
@@ -248,7 +248,7 @@ describe('State Machine Safety (Fig. 3)', () => {
     })
   })
 
-  it('fires where an entry changes under a commit index that stays', () => {
+  it('detects a committed entry being replaced while commitIndex is unchanged', () => {
     const verdict = verdictOn((world) => {
       const follower = serverOf(world, 'follower')
       follower.currentTerm = term(2)
@@ -260,7 +260,7 @@ describe('State Machine Safety (Fig. 3)', () => {
   })
 })
 
-describe('the further properties', () => {
+describe('supporting invariants', () => {
   it.each<[SafetyViolation['kind'], (server: Server, world: World) => void]>([
     [
       'TermsRise',
@@ -305,7 +305,7 @@ describe('the further properties', () => {
         setLog(server, [...entriesOf(server), entry(server.log.length + 1, 9, 'late')])
       },
     ],
-  ])('%s', (kind, change) => {
+  ])('detects a violation of %s', (kind, change) => {
     const verdict = verdictOn((world) => {
       change(serverOf(world, 'follower'), world)
     })
@@ -315,7 +315,7 @@ describe('the further properties', () => {
   it.each([
     ['a wrong value', (server: Server) => server.store.set('x', 'wrong')],
     ['a key too many', (server: Server) => server.store.set('extra', '1')],
-  ])('StoreFollowsLog, on %s', (_, change) => {
+  ])('detects a store with %s', (_, change) => {
     const { world, checker } = startCluster()
     const follower = serverOf(world, 'follower')
     const leader = serverOf(world, 'leader')
@@ -328,7 +328,7 @@ describe('the further properties', () => {
     expect(checker.afterEvent(world)?.kind).toBe('StoreFollowsLog')
   })
 
-  it('takes no entry that lies at another index than its own', () => {
+  it('throws if an entry is stored at the wrong index', () => {
     const misplace = (world: World) => {
       const server = serverOf(world, 'follower')
       setLog(server, [...entriesOf(server), entry(server.log.length + 2, 1, 'late')])
@@ -336,7 +336,7 @@ describe('the further properties', () => {
     expect(() => verdictOn(misplace)).toThrow('lies at its index')
   })
 
-  it('lets a crash take the commit index, the role and the store', () => {
+  it('allows a crash to reset commitIndex, the role and the store', () => {
     const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
     const script = [1, 2, 3].flatMap((id) => [
       at(500 + id, { kind: 'Crash', server: serverId(id) }),
@@ -348,8 +348,8 @@ describe('the further properties', () => {
   })
 })
 
-describe('a watch', () => {
-  it('can be taken back, and then judges as a fresh one does', () => {
+describe('SafetyChecker checkpoints', () => {
+  it('a restored checker behaves like one that was never rolled back', () => {
     const world = new World({ ...steady, settings: { ...settings, loss: 50_000 } })
     const checker = new SafetyChecker(world)
     const marks = [{ mark: checker.checkpoint(), snapshot: world.snapshot() }]
@@ -371,7 +371,7 @@ describe('a watch', () => {
     }
   })
 
-  it('forgets, when taken back, what was going to happen', () => {
+  it('restoring discards later entries and leaders', () => {
     const { world, checker } = startCluster()
     const mark = checker.checkpoint()
     const snapshot = world.snapshot()
@@ -390,7 +390,7 @@ describe('a watch', () => {
     }
   })
 
-  it('refuses a mark of another moment', () => {
+  it('restoring throws if the world is at a different position', () => {
     const { world, checker } = startCluster()
     const mark = checker.checkpoint()
     world.advance()
@@ -398,7 +398,10 @@ describe('a watch', () => {
   })
 })
 
-/** Breaks each thing in turn and compares what this watch and one that saw the run from its start say of it. */
+/**
+ * Corrupts the servers and asserts that `checker` reports the same violation as one that was never rolled
+ * back.
+ */
 function expectSameVerdicts(checker: SafetyChecker, world: World): void {
   const straight = new World(world.setup)
   const fresh = new SafetyChecker(straight)

@@ -26,13 +26,13 @@ import {
 import { StoreChecker } from './store-judge.ts'
 import { VoteHistory } from './votes.ts'
 
-/** What is judged: the servers of a simulated run, or of a recorded one. */
+/** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
 export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
   readonly hosts: readonly Host[]
   readonly setup: { readonly servers: number }
 }
 
-/** A moment of a watched run, to come back to. */
+/** A saved position of a `SafetyChecker`, to be passed to its `restore` method. */
 export interface SafetyCheckpoint {
   readonly events: number
   readonly entries: number
@@ -43,11 +43,12 @@ export interface SafetyCheckpoint {
 }
 
 /**
- * Judges a run by the servers' states alone, never by what they say or send: after each event, against the states
- * before it and against everything seen since the start. The work is in proportion to what the event changed.
+ * Checks Raft's safety properties (Figure 3) and supporting invariants after every event. It reads only
+ * server state, never facts or messages, and compares it with everything seen since the start of the run. The
+ * cost is proportional to what the event changed.
  */
 export class SafetyChecker {
-  /** What was wrong before anything happened. The first event's verdict repeats it. */
+  /** A violation in the initial state, or `null`. `afterEvent` also returns it for the first event. */
   readonly initialViolation: SafetyViolation | null
   private readonly firstEvents: number
   private readonly entries = new LogEntryHistory()
@@ -59,9 +60,9 @@ export class SafetyChecker {
   private seen: ObservedServerState[]
   private world: CheckableWorld
   private found: SafetyViolation | null = null
-  /** What else the last event broke, for the first time in the run: nothing for which the run could not go on. */
+  /** The non-fatal violations of the last event. Each kind is reported only once per run. */
   notes: readonly SafetyViolation[] = NONE
-  /** When such a thing was first broken, by what it is. */
+  /** The event at which each non-fatal violation first occurred, by `deduplicationKey`. */
   private readonly firstViolatedAt = new Map<string, number>()
 
   constructor(world: CheckableWorld) {
@@ -76,14 +77,14 @@ export class SafetyChecker {
     this.initialViolation = this.checkAllHosts(world)
   }
 
-  /** To be called after every event. The first property found broken by it; `null` if all hold. */
+  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
   afterEvent(world: CheckableWorld): SafetyViolation | null {
     const found = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
     return found
   }
 
-  /** To be taken together with a snapshot of the world. */
+  /** Take a checkpoint together with each snapshot of the world. */
   checkpoint(): SafetyCheckpoint {
     const { entries, votes, leaders, committedLog, durability } = this
     return {
@@ -96,7 +97,7 @@ export class SafetyChecker {
     }
   }
 
-  /** Forgets all that was seen since the mark; `world` is back at that moment already. */
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore(checkpoint: SafetyCheckpoint, world: CheckableWorld): void {
     assert(world.events === checkpoint.events, 'the world is where the mark was made')
     this.world = world
@@ -125,7 +126,7 @@ export class SafetyChecker {
       const host = hosts[i] as Host
       let seen = this.seen[i]
       if (seen === undefined) {
-        // A server that has been added since.
+        // A membership change has added this server.
         seen = createObservedState()
         this.seen.push(seen)
       }
@@ -140,7 +141,7 @@ export class SafetyChecker {
     const { server } = host
     const { hosts } = this.world
     this.durability.checkDisk(host, seen, hosts)
-    // A disk that fails is outside Raft's assumptions: what follows from it is judged, the loss itself is not.
+    // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
     if (host.losses !== seen.losses) Object.assign(seen, createObservedState())
     const unchanged = countUnchangedEntries(server.log, seen)
     const configuration = seen.configurations.at(-1) ?? 0
@@ -155,7 +156,7 @@ export class SafetyChecker {
     if (server.lastApplied > seen.lastApplied) this.stores.check(server, seen.lastApplied)
   }
 
-  /** Only the first breach of an event is kept: what follows it may be no more than a consequence. */
+  /** Keeps only the first fatal violation of an event, since later ones may just be its consequences. */
   private report(servers: readonly ServerId[], details: ViolationDetails): void {
     const { now, event } = this.world
     if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
@@ -169,7 +170,7 @@ export class SafetyChecker {
     }
   }
 
-  /** §5.1, §5.2: both are durable, so a crash is no excuse, unless it came before they could be written. */
+  /** The term and the vote must survive a crash once they have been written to disk (§5.1, §5.2). */
   private checkTermAndVote(host: Host, seen: ObservedServerState): void {
     const { server, up } = host
     const { id, currentTerm, votedFor } = server
@@ -177,7 +178,7 @@ export class SafetyChecker {
     const minTerm = crashed ? seen.durableTerm : seen.currentTerm
     const was = crashed ? seen.durableVote : seen.votedFor
     if (currentTerm < minTerm) this.report([id], { kind: 'TermsRise', was: minTerm, term: currentTerm })
-    // A term that it enters it may have voted in before.
+    // The server may be reentering a term in which it has already voted.
     const given = currentTerm === minTerm ? was : this.votes.of(host, currentTerm)
     if (given !== null && votedFor !== given)
       this.report([id], { kind: 'OneVote', term: currentTerm, was: given, votedFor })
@@ -186,7 +187,7 @@ export class SafetyChecker {
       this.votes.add(host, term, vote)
   }
 
-  /** Log Matching, for the entries that are new here or come after a new one. */
+  /** Checks Log Matching and term order for the entries after the unchanged prefix. */
   private checkEntries(server: Server, unchanged: number, configurations: number[]): void {
     const { id, log, currentTerm } = server
     let before = termBefore(server, unchanged)
@@ -209,7 +210,7 @@ export class SafetyChecker {
 
   private checkIndexes(host: Host, seen: ObservedServerState): void {
     const { id, commitIndex, lastApplied, log } = host.server
-    // Both are volatile (Figure 2), so a server that is down has lost them.
+    // Both indexes are volatile (Figure 2), so a crash may reset them.
     if (host.up && commitIndex < seen.commitIndex)
       this.report([id], { kind: 'CommitRises', was: seen.commitIndex, index: commitIndex })
     if (host.up && lastApplied < seen.lastApplied)
@@ -219,7 +220,7 @@ export class SafetyChecker {
     this.report([id], { kind: 'IndexOrder', lastApplied, commitIndex, lastLogIndex })
   }
 
-  /** State Machine Safety; what is merely applied counts for it, too. */
+  /** Checks and records the entries after index `known` that the server has committed or applied. */
   private checkStateMachineSafety(server: Server, known: number): void {
     const { id, currentTerm, commitIndex, log } = server
     const last = Math.min(log.length, Math.max(commitIndex, server.lastApplied))
@@ -240,7 +241,7 @@ export class SafetyChecker {
     }
   }
 
-  /** §7: the snapshot that a server has loaded ends with the entry that was settled there. */
+  /** A snapshot must end with the entry that was committed at its last index (§7). */
   private checkSnapshotBoundary({ id, snapshot }: Server): void {
     if (snapshot === null) return
     const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
@@ -252,7 +253,7 @@ export class SafetyChecker {
 
 const NONE: readonly SafetyViolation[] = []
 
-/** Where in a log the members change. */
+/** Returns the indexes of the configuration entries in a server's log. */
 function configurationsIn({ log }: Server): number[] {
   const found: number[] = []
   for (let i = 0; i < log.length - log.base; i++)
@@ -260,7 +261,7 @@ function configurationsIn({ log }: Server): number[] {
   return found
 }
 
-/** What it is noted down under, so that each is told of once. */
+/** Non-fatal violations with the same key are reported only once. */
 function deduplicationKey(details: ViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
@@ -272,10 +273,10 @@ function deduplicationKey(details: ViolationDetails): string {
   }
 }
 
-/** Whether entries before the same one differ. A recorded log can begin after an entry of unknown term, noted as 0. */
+/** Whether two terms are known to differ. In an imported trace, an unknown preceding term is recorded as 0. */
 const differ = (before: Term, other: Term): boolean => before !== other && before !== 0 && other !== 0
 
-/** The term of the entry that comes before those to be looked at. */
+/** Returns the term of the last unchanged entry, or 0 if there is none. */
 function termBefore({ log }: Server, unchanged: number): Term {
   if (unchanged === 0 && log.base === 0) return term(0)
   return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as LogEntry).term

@@ -6,38 +6,40 @@ import {
   type RegisterValue,
 } from './client-operation.ts'
 
-/** A command on the key that has no answer yet. */
+/** An operation that has been invoked but not answered. */
 export interface PendingOperation {
   readonly id: number
   readonly command: KeyValueCommand
   readonly invoked: number
-  /** What it does if it takes effect. */
   readonly effect: RegisterEffect
-  /** Whether that is known from an answer that is still to come. */
+  /** Whether `effect` is based on a response that was supplied in advance. */
   readonly foreseen: boolean
 }
 
-/** A value that the key has had, and until when. */
+/** A value that the key held up to position `until`. */
 interface PastValue {
   readonly value: RegisterValue
   readonly until: number
 }
 
-/** One way in which everything answered so far can have come about. */
+/** A summary of one linearization that explains all responses so far. */
 export interface Possibility {
   readonly state: RegisterValue
-  /** Those without an answer that took effect. */
+  /** The IDs of the unanswered operations that have already taken effect. */
   readonly taken: readonly number[]
-  /** What gets that still wait can have seen, beside `state`. */
+  /** The earlier values that pending reads may have observed. */
   readonly held: readonly PastValue[]
-  /** When a put or delete last took effect: any other that waited then may have done so right before it, unseen. */
+  /** When a put or delete last took effect. Any write pending then may have taken effect just before it. */
   readonly overwrittenAt: number
 }
 
-/** What one answer may cost. */
+/** The search budget for one response. */
 export const MAX_ATTEMPTS = 3000
 
-/** The ways on from a configuration to one in which an operation, answered now, has taken effect. */
+/**
+ * Extends a `Possibility` in every way that explains a new response. A "swap" is a successful
+ * compare-and-set.
+ */
 export class ExtensionSearch {
   tried = 0
   private readonly answered: PendingOperation
@@ -72,7 +74,7 @@ export class ExtensionSearch {
     else this.explainSwap(from, needs, sets, into)
   }
 
-  /** All values that the answered operation can have found, had it only answered so. */
+  /** Returns every value that the answered operation could validly have observed. */
   possible(possibilities: readonly Possibility[]): RegisterValue[] {
     const { command } = this.answered
     const values = possibilities.flatMap((from) => [from.state, ...from.held.map(({ value }) => value)])
@@ -129,7 +131,7 @@ export class ExtensionSearch {
     }
   }
 
-  /** All ways in which the key comes to hold a value now. */
+  /** Returns every extension of `from` in which the key now holds `value`. */
   private pathsTo(from: Possibility, value: RegisterValue): Possibility[] {
     const candidates: Possibility[] = []
     for (const candidate of this.expandSwaps(from, this.now)) {
@@ -142,7 +144,10 @@ export class ExtensionSearch {
     return candidates
   }
 
-  /** A write that was overwritten at once when the key was last covered, while the answered operation waited. */
+  /**
+   * Places a pending write just before the last overwrite, if the answered operation was pending at that
+   * time.
+   */
   private hiddenWrites(from: Possibility, value: RegisterValue): Possibility[] {
     if (this.answered.invoked > from.overwrittenAt) return []
     return this.enablingWrites(from, from.overwrittenAt, value).map(({ id, effect }) => ({
@@ -151,7 +156,7 @@ export class ExtensionSearch {
     }))
   }
 
-  /** Writes of a value, or of one that a compare-and-set can make something else of. */
+  /** Returns the available writes that produce `value` or a value that some compare-and-set expects. */
   private enablingWrites(from: Possibility, before: number, value: RegisterValue): PendingOperation[] {
     const found = this.writes.filter(
       ({ effect }) => effect.sets === value || this.swaps.some((swap) => swap.effect.needs === effect.sets),
@@ -160,8 +165,8 @@ export class ExtensionSearch {
   }
 
   /**
-   * The configuration itself, and those that compare-and-sets lead to, one upon the other, at a moment. What writes
-   * before them is covered by what comes after, so it can be made up for later.
+   * Returns `from` and everything reachable from it by chaining compare-and-sets at position `at`. Plain
+   * writes before them are skipped, because they can be placed retroactively.
    */
   private expandSwaps(from: Possibility, at: number): Possibility[] {
     if (this.swaps.length === 0) return [from]
@@ -181,7 +186,10 @@ export class ExtensionSearch {
     return found
   }
 
-  /** Of those that were lost, and do the same, the latest serves best. */
+  /**
+   * Returns the unused operations invoked before `before`. Among equivalent abandoned ones, keeps only the
+   * newest.
+   */
   private available(
     among: readonly PendingOperation[],
     { taken }: Possibility,
@@ -214,12 +222,15 @@ export class ExtensionSearch {
   }
 }
 
-/** What went on right before the key was covered was seen, and leaves it as it is. */
+/** Records the candidate's value as visible just before the last overwrite, and restores the current value. */
 function overwritten(candidate: Possibility, { state, overwrittenAt }: Possibility): Possibility {
   return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
 }
 
-/** Of the commands whose clients no longer wait, those that can affect others: all puts and deletes. */
+/**
+ * Returns the abandoned operations that can matter: puts, deletes, and compare-and-sets whose value is
+ * needed.
+ */
 function relevantAbandoned(
   abandoned: readonly PendingOperation[],
   pending: readonly PendingOperation[],
@@ -241,7 +252,7 @@ export const isReader = ({ command, effect }: PendingOperation): boolean =>
 
 export const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
 
-/** What is answered to one that finds a value. */
+/** Returns the result that a command gets when its key holds `value`. */
 function answerOf(command: KeyValueCommand, value: RegisterValue): CommandResult {
   if (command.kind === 'Get') return { kind: 'Found', value }
   if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
@@ -263,7 +274,7 @@ function withPastValue(from: Possibility, value: RegisterValue, until: number): 
   const before = from.held.find((other) => other.value === value)
   if (before !== undefined && before.until >= until) return from
   const others = from.held.filter((other) => other !== before)
-  // In an order of their own, so that the same things come out the same.
+  // Keep the values sorted so that equal possibilities serialize identically.
   const after = others.findIndex((other) => (other.value ?? '') > (value ?? ''))
   const at = after === -1 ? others.length : after
   return { ...from, held: [...others.slice(0, at), { value, until }, ...others.slice(at)] }

@@ -1,24 +1,26 @@
 import { IMPOSSIBLE_REGISTER_VALUE, type RegisterEffect, type RegisterValue } from './client-operation.ts'
 
-/** An operation on one key, as far as the search cares. */
+/** An operation on one key, reduced to its effect and the positions of its invocation and response. */
 export interface RegisterOperation extends RegisterEffect {
   readonly invoked: number
-  /** `Infinity` where it has no answer, so that it may be left out. */
+  /** `Infinity` if the operation is unanswered, in which case a linearization may omit it. */
   readonly answered: number
 }
 
-/** A value that no operation names. */
+/** A key's value at the start of a search. `undefined` stands for any value that no operation mentions. */
 export type InitialRegisterValue = RegisterValue | undefined
 
-/** `order` is as far as it came, if it was not given the steps to finish. */
+/** The result of `findLinearization`. `unknown` means that it ran out of steps, and `order` is then partial. */
 export type LinearizationResult<S extends RegisterOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }
   | { readonly kind: 'no'; readonly steps: number }
 
 /**
- * Looks for an order of the operations on one key in which each has the effect that its client saw, and none comes
- * before one that was answered before it was invoked. After Wing & Gong (1993), "Testing and verifying concurrent
- * objects", with the memory of Lowe (2017), "Testing for linearizability". `starts` are what the key may hold at first.
+ * Searches for an order of one key's operations that explains every response and respects real-time order.
+ * `starts` lists the key's possible initial values.
+ *
+ * Follows Wing & Gong (1993), "Testing and verifying concurrent objects", with the memoization of Lowe
+ * (2017), "Testing for linearizability".
  */
 export function findLinearization<S extends RegisterOperation>(
   operations: readonly S[],
@@ -37,11 +39,11 @@ const ANYTHING = -1
 const NOTHING = -1
 const NO_STATE = -2
 
-/** A choice that was made, to be taken back if it leads nowhere. */
+/** An entry on the backtracking stack: the chosen operation and the state before it. */
 interface Choice {
   readonly operation: number
   readonly state: number
-  /** It cannot have been wrong, so nothing else is tried in its place. */
+  /** True if the choice is always safe, so backtracking tries no alternative. */
   readonly forced: boolean
 }
 
@@ -51,14 +53,20 @@ class WingGongSearch<S extends RegisterOperation> {
   private readonly maxSteps: number
   private readonly needs: Int32Array
   private readonly sets: Int32Array
-  /** Two entries for an answered operation `i`: its invocation `2i`, its answer `2i + 1`; the last is the end. */
+  /**
+   * A doubly linked list in which operation `i` has invocation `2i` and response `2i + 1`. `end` is the
+   * sentinel.
+   */
   private readonly next: Int32Array
   private readonly previous: Int32Array
   private readonly end: number
   private readonly places: Float64Array
-  /** Those without an answer, in order of invocation. */
+  /** The unanswered writes, in invocation order. */
   private readonly open: readonly number[]
-  /** The one before it of the same effect, for open operations: either serves, so they are taken in turn. */
+  /**
+   * For each unanswered write, the previous one with the same effect. They are interchangeable, so go in
+   * order.
+   */
   private readonly twin: Int32Array
   private readonly taken: Uint32Array
   private readonly visited = new Map<number, Uint32Array[]>()
@@ -85,7 +93,7 @@ class WingGongSearch<S extends RegisterOperation> {
     this.open = this.link()
   }
 
-  /** Chains the entries of what was answered, and returns the rest. */
+  /** Builds the linked list of answered operations and returns the unanswered writes. */
   private link(): number[] {
     const { operations, end, next, previous } = this
     const all = operations.map((_, i) => i)
@@ -112,12 +120,12 @@ class WingGongSearch<S extends RegisterOperation> {
     return open
   }
 
-  /** From one start after the other: where it led nowhere, all is as before, and remembered. */
+  /** Searches from one initial value. After a `no`, it can be called again and reuses the visited set. */
   run(start: InitialRegisterValue): LinearizationResult<S>['kind'] {
     const { end } = this
     this.state = this.idOf(start)
     this.takeReads()
-    // Where to go on among the candidates: first those that were answered, in order, then the open ones.
+    // Cursors into the candidates: answered operations are tried first, then unanswered ones.
     let entry = this.next[end] as number
     let open = 0
     while (this.remaining > 0) {
@@ -157,7 +165,7 @@ class WingGongSearch<S extends RegisterOperation> {
     return this.places[entry] as number
   }
 
-  /** The entry up to which operations are candidates: all that were invoked before the first answer. */
+  /** Returns the first response in the list. Only operations invoked before it can be linearized next. */
   private firstAnswer(): number {
     let entry = this.next[this.end] as number
     while (entry !== this.end && (entry & 1) === 0) entry = this.next[entry] as number
@@ -183,7 +191,7 @@ class WingGongSearch<S extends RegisterOperation> {
     return (twin === -1 || this.has(twin)) && this.isNeeded(operation)
   }
 
-  /** What may as well never happen is taken only for one that comes right after it. */
+  /** An optional write is worth taking only if a candidate for the next step needs its value. */
   private isNeeded(operation: number): boolean {
     const value = this.sets[operation]
     if (value === this.state) return false
@@ -196,7 +204,7 @@ class WingGongSearch<S extends RegisterOperation> {
     )
   }
 
-  /** A get that fits now can only be hindered by waiting. */
+  /** Greedily takes every read that matches the current value, since postponing one never helps. */
   private takeReads(): void {
     let entry = this.next[this.end] as number
     while (entry !== this.end && (entry & 1) === 0) {
@@ -205,13 +213,13 @@ class WingGongSearch<S extends RegisterOperation> {
       entry = this.next[entry] as number
       if (isRead && this.needs[operation] === this.state) {
         this.take(operation, true)
-        // Its answer may have been the first.
+        // The next entry was this read's own response, which is now unlinked, so start over.
         if (entry === 2 * operation + 1) entry = this.next[this.end] as number
       }
     }
   }
 
-  /** False if the search has been in the same situation before. */
+  /** Linearizes an operation next. Returns false, changing nothing, if that state has already been visited. */
   private take(operation: number, forced: boolean): boolean {
     this.steps++
     const { state } = this
@@ -232,7 +240,7 @@ class WingGongSearch<S extends RegisterOperation> {
     return true
   }
 
-  /** Takes back the last choice that had alternatives; −1 if there is none. */
+  /** Undoes choices through the last unforced one and returns its operation, or −1 if there is none. */
   private backtrack(): number {
     for (let choice = this.chosen.pop(); choice !== undefined; choice = this.chosen.pop()) {
       const { operation } = choice
@@ -279,7 +287,7 @@ class WingGongSearch<S extends RegisterOperation> {
   }
 }
 
-/** Spreads small numbers over 32 bits. */
+/** Hashes a small integer to 32 bits. */
 function mix(n: number): number {
   let h = Math.imul(n ^ 0x9e3779b9, 0x85ebca6b)
   h ^= h >>> 15

@@ -1,7 +1,7 @@
-/** RFC 4648 §5, without padding: text that needs no escaping in a link. */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const VALUES = new Map(Array.from(ALPHABET, (character, value) => [character, value]))
 
+/** Encodes bytes as unpadded base64url (RFC 4648 §5), which needs no escaping in a URL. */
 export function toBase64url(bytes: Uint8Array): string {
   let text = ''
   let pending = 0
@@ -17,7 +17,10 @@ export function toBase64url(bytes: Uint8Array): string {
   return bits === 0 ? text : text + ALPHABET[(pending << (6 - bits)) & 63]
 }
 
-/** The bytes of a text. `whole` is false if it ends within a byte, as a text that was cut short can. */
+/**
+ * Decodes unpadded base64url, or returns `null` on an invalid character. `whole` is false if it ends
+ * mid-byte.
+ */
 export function fromBase64url(text: string): { bytes: Uint8Array<ArrayBuffer>; whole: boolean } | null {
   const bytes = new Uint8Array(Math.floor((text.length * 6) / 8))
   let pending = 0

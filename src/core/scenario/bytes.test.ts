@@ -7,7 +7,7 @@ import { deflate, inflate } from './deflate.ts'
 
 const ascii = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0))
 
-describe('bytes', () => {
+describe('ByteWriter and ByteReader', () => {
   it.each([
     [0, 1],
     [127, 1],
@@ -16,12 +16,12 @@ describe('bytes', () => {
     [16_384, 3],
     [0xffff_ffff, 5],
     [Number.MAX_SAFE_INTEGER, 8],
-  ])('%i as a varint takes %i', (value, length) => {
+  ])('encode the varint %i in %i bytes', (value, length) => {
     const bytes = new ByteWriter().varint(value).toBytes()
     expect([bytes.length, new ByteReader(bytes).varint()]).toEqual([length, value])
   })
 
-  it('come back as they went', () => {
+  it('round-trip every value type', () => {
     fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.maxSafeNat(), fc.string({ unit: 'grapheme' }), (word, n, text) => {
         const time = n % 1e12
@@ -33,9 +33,12 @@ describe('bytes', () => {
     )
   })
 
-  it.each([[[]], [[255]], [[255, 255, 255, 255, 255, 255, 255, 255, 127]]])('%j is no varint', (bytes) => {
-    expect(() => new ByteReader(Uint8Array.from(bytes)).varint()).toThrow(DecodeError)
-  })
+  it.each([[[]], [[255]], [[255, 255, 255, 255, 255, 255, 255, 255, 127]]])(
+    'reject the invalid varint %j',
+    (bytes) => {
+      expect(() => new ByteReader(Uint8Array.from(bytes)).varint()).toThrow(DecodeError)
+    },
+  )
 })
 
 describe('base64url', () => {
@@ -48,34 +51,34 @@ describe('base64url', () => {
     ['fooba', 'Zm9vYmE'],
     ['foobar', 'Zm9vYmFy'],
     ['\xfb\xff\xbf', '-_-_'],
-  ])('%j is %s (RFC 4648 §10)', (plain, coded) => {
+  ])('encodes %j as %s (RFC 4648 §10)', (plain, coded) => {
     expect(toBase64url(ascii(plain))).toBe(coded)
     expect(fromBase64url(coded)).toEqual({ bytes: ascii(plain), whole: true })
   })
 
-  it.each(['Zh', 'Zm9', 'Z', 'Zm9vY'])('%s is not whole', (coded) => {
+  it.each(['Zh', 'Zm9', 'Z', 'Zm9vY'])('detects that %s is truncated', (coded) => {
     expect(fromBase64url(coded)?.whole).toBe(false)
   })
 
-  it.each(['Zg==', 'Zm 9', 'Zm+v'])('%s is none', (coded) => {
+  it.each(['Zg==', 'Zm 9', 'Zm+v'])('rejects %s', (coded) => {
     expect(fromBase64url(coded)).toBeNull()
   })
 })
 
-test('CRC-32 of the usual check text', () => {
+test('crc32 matches the standard check value', () => {
   expect(crc32(ascii('123456789'))).toBe(0xcbf43926)
   expect(crc32(ascii('6789'), crc32(ascii('12345')))).toBe(0xcbf43926)
 })
 
 describe('deflate', () => {
-  it('is undone by inflate', async () => {
+  it('round-trips through inflate', async () => {
     const bytes = ascii('the same again and the same again and the same again')
     const small = await deflate(bytes)
     expect(small?.length).toBeLessThan(bytes.length)
     expect(await inflate(small as Uint8Array, 100)).toEqual(bytes)
   })
 
-  it('is not undone past the limit, nor where it is broken', async () => {
+  it('inflate rejects oversized and corrupt data', async () => {
     const small = (await deflate(new Uint8Array(1000))) as Uint8Array
     expect(await inflate(small, 1000)).toHaveLength(1000)
     expect(await inflate(small, 999)).toBeNull()

@@ -1,6 +1,6 @@
-/** Thrown for bytes that this version cannot have written. */
+/** Thrown when binary link data cannot be decoded. */
 export class DecodeError extends Error {
-  /** `newer` if a later version may have written it. */
+  /** `newer` if a later version of the app may have written the data, and `broken` if it is malformed. */
   readonly reason: 'newer' | 'broken'
 
   constructor(reason: 'newer' | 'broken') {
@@ -9,7 +9,7 @@ export class DecodeError extends Error {
   }
 }
 
-/** A varint has seven bits in each byte, the lowest first; the eighth says that more bytes follow. */
+/** Builds the binary data of a link. Varints are unsigned LEB128, and fixed-size integers are little-endian. */
 export class ByteWriter {
   private readonly bytes: number[] = []
 
@@ -35,12 +35,12 @@ export class ByteWriter {
       .byte(value >>> 24)
   }
 
-  /** Most times are whole milliseconds, and are written as such. */
+  /** Writes a time in µs. Whole milliseconds are stored more compactly; the low bit selects the unit. */
   time(value: number): this {
     return this.varint(value % 1000 === 0 ? (value / 1000) * 2 : value * 2 + 1)
   }
 
-  /** By code points, so an ASCII letter takes one byte. */
+  /** Writes a length followed by one varint per code point, so an ASCII character takes one byte. */
   text(value: string): this {
     const points = Array.from(value, (character) => character.codePointAt(0) as number)
     this.varint(points.length)
@@ -53,6 +53,7 @@ export class ByteWriter {
   }
 }
 
+/** Reads data written by `ByteWriter`. Its methods throw `DecodeError` on truncated or malformed input. */
 export class ByteReader {
   private readonly bytes: Uint8Array
   private offset: number
@@ -66,7 +67,7 @@ export class ByteReader {
     return this.offset >= this.bytes.length
   }
 
-  /** The bytes not read yet. */
+  /** Returns a copy of the unread bytes. */
   rest(): Uint8Array<ArrayBuffer> {
     return this.bytes.slice(this.offset)
   }

@@ -5,19 +5,19 @@ import { DEFAULT_SCENARIO } from './fresh.ts'
 import type { Scenario } from './scenario.ts'
 import { initialDiskState } from './script-builders.ts'
 
-/** A cluster that begins with these logs, each server in the term named. */
+/** Builds a scenario from each server's initial term and log. */
 function starting(...servers: readonly (readonly [currentTerm: number, log: string])[]): Scenario {
   const initial = servers.map(([currentTerm, log]) => initialDiskState(currentTerm, null, log))
   return { ...DEFAULT_SCENARIO, servers: servers.length, initial }
 }
 
-describe('an entry is of a term that a majority was in, or it had no leader (§5.2)', () => {
+describe('a majority must have reached the term of every initial entry (§5.2)', () => {
   const needed = 'but a log has an entry of it. Its leader needed the votes of a majority.'
   test.each([
     [starting([2, '2'], [1, ''], [1, '']), `Only 1 of 3 servers have reached term 2, ${needed}`],
     [starting([2, '2'], [2, '2'], [1, ''], [1, '1']), `Only 2 of 4 servers have reached term 2, ${needed}`],
     [starting([5, '113'], [2, '11'], [2, '12']), `Only 1 of 3 servers have reached term 3, ${needed}`],
-  ])('refused: %#', (scenario, sentence) => {
+  ])('rejects case %#', (scenario, sentence) => {
     expect(findScenarioInconsistency(scenario)).toBe(sentence)
   })
 
@@ -26,12 +26,12 @@ describe('an entry is of a term that a majority was in, or it had no leader (§5
     ['that later terms followed', starting([2, '2'], [7, ''], [1, ''])],
     ['that nobody has an entry of', starting([9, '1'], [1, ''], [1, ''])],
     ['of a cluster of one', starting([3, '123'])],
-  ])('accepted: a term %s', (_, scenario) => {
+  ])('accepts a term %s', (_, scenario) => {
     expect(findScenarioInconsistency(scenario)).toBeNull()
   })
 })
 
-describe('any logs that a correct cluster can come to may be the beginning', () => {
+describe('reachable logs are accepted as the initial state', () => {
   test.each([
     [
       'of three leaders in a row that reached nobody',
@@ -47,13 +47,13 @@ describe('any logs that a correct cluster can come to may be the beginning', () 
   })
 })
 
-describe('a server that the script adds can be selected', () => {
+describe('selecting an added server', () => {
   const add = { kind: 'ChangeMembers', add: [serverId(6)], remove: [] } as const
   const selection = { kind: 'server', server: serverId(6) } as const
   const selecting = (script: Scenario['script']) =>
     findScenarioInconsistency({ ...DEFAULT_SCENARIO, script, view: { ...DEFAULT_SCENARIO.view, selection } })
 
-  test('once it is in the script, and not otherwise', () => {
+  test('is valid only if the script adds that server', () => {
     expect(selecting([{ at: millis(10), skip: 0, act: add }])).toBeNull()
     expect(selecting([])).toBe('view.selection: there is no S6 in a cluster of 5.')
   })

@@ -3,7 +3,10 @@ import { interventionCodec } from './intervention.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './shape.ts'
 
-/** How parts of a scenario contradict each other, in a sentence; `null` if they do not. */
+/**
+ * Checks that a scenario's fields agree with each other. Returns a user-facing error message, or `null` if
+ * they do.
+ */
 export function findScenarioInconsistency(scenario: Scenario): string | null {
   const { servers, initial, script, view, stops } = scenario
   const problem = checkInitialState(initial, servers) ?? checkScript(script, servers)
@@ -31,7 +34,7 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
   return checkLatestTerm(initial) ?? checkLogMatching(initial)
 }
 
-/** §5.2: a term with an entry had a leader, so a majority has reached that term. */
+/** A term with an entry had a leader, so a majority must have reached that term (§5.2). */
 function checkLatestTerm(initial: readonly InitialServerState[]): string | null {
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
@@ -82,7 +85,7 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
   let last = 0
   let known = servers
   for (const [i, { at, act }] of script.entries()) {
-    // A change of members can start new servers.
+    // A membership change can add servers.
     if (act.kind === 'ChangeMembers') known = Math.max(known, ...act.add)
     const problem = at < last ? 'it is earlier than the line above it' : checkIntervention(act, known)
     if (problem !== null) return `Script line ${i + 1}: ${problem}.`

@@ -7,22 +7,21 @@ import { decodeScenarioLink } from './link.ts'
 import { ENGINE_VERSION } from './scenario.ts'
 
 /**
- * Links that are out in the world, one in a file; `npm run sim -- figure-8 --link` prints one. They must open for
- * ever, and play as they did when they were made. A link here is never changed: a
- * new format, or a new engine, adds new ones.
+ * Published links, one per file, which must always open and replay identically. Never edit them; add new ones
+ * for a new format or engine version. `npm run sim -- figure-8 --link` prints one.
  */
 const CORPUS = new URL('./testing/corpus/', import.meta.url)
 const names = readdirSync(CORPUS).filter((name) => name.endsWith('.txt'))
 
-/** Links whose history a later engine changed on purpose. They open with a notice. */
+/** Links whose history a later engine version changed on purpose. They open with a warning. */
 const CHANGED_HISTORIES = ['copies-by-hand.txt', 'copies-by-hand-2.txt']
 
-describe('old links', () => {
-  it('are there', () => {
+describe('published links', () => {
+  it('the corpus has at least 30 links', () => {
     expect(names.length).toBeGreaterThanOrEqual(30)
   })
 
-  it.each(names)('%s opens and plays as it did', async (name) => {
+  it.each(names)('%s opens and replays identically', async (name) => {
     const opened = await decodeScenarioLink(readFileSync(new URL(name, CORPUS), 'utf8').trim())
     if (!opened.ok) throw new Error(opened.sentence)
     const { scenario } = opened

@@ -1,6 +1,6 @@
 const POLYNOMIAL = 0xedb88320
 
-/** CRC-32 as in gzip (ISO 3309), continued from `before`. It detects every change within 32 consecutive bits. */
+/** Computes the CRC-32 used by gzip (ISO 3309). Pass a previous result as `before` to continue a checksum. */
 export function crc32(bytes: Uint8Array, before = 0): number {
   let crc = ~before
   for (const byte of bytes) {

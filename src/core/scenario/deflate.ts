@@ -1,4 +1,7 @@
-/** The part used here of the streams that browsers and Node have in common. */
+/**
+ * The subset of `TransformStream` used here. It is declared locally so that this module needs no DOM or Node
+ * types.
+ */
 interface Transform {
   readonly writable: {
     getWriter(): { write(chunk: Uint8Array): Promise<void>; close(): Promise<void> }
@@ -13,15 +16,15 @@ interface Transform {
 declare const CompressionStream: new (format: 'deflate-raw') => Transform
 declare const DecompressionStream: new (format: 'deflate-raw') => Transform
 
-/** RFC 1951. */
+/** Compresses bytes with raw DEFLATE (RFC 1951). Resolves to `null` if compression fails. */
 export const deflate = (bytes: Uint8Array): Promise<Uint8Array | null> =>
   pipeThrough(new CompressionStream('deflate-raw'), bytes, Infinity)
 
-/** The original bytes; `null` if these are damaged, or inflate to more than `most`. */
+/** Decompresses raw DEFLATE data. Resolves to `null` if it is corrupt or expands beyond `maxBytes`. */
 export const inflate = (bytes: Uint8Array, maxBytes: number): Promise<Uint8Array | null> =>
   pipeThrough(new DecompressionStream('deflate-raw'), bytes, maxBytes)
 
-/** Stops at `most` bytes, so a small link cannot fill the memory. */
+/** Stops after `maxBytes` of output to guard against decompression bombs. */
 async function pipeThrough(
   stream: Transform,
   bytes: Uint8Array,
@@ -30,7 +33,7 @@ async function pipeThrough(
   const writer = stream.writable.getWriter()
   const reader = stream.readable.getReader()
   const written = writer.write(bytes).then(() => writer.close())
-  written.catch(() => {}) // the reader meets the same error
+  written.catch(() => {}) // The reader gets the same error.
   const chunks: Uint8Array[] = []
   let length = 0
   try {

@@ -1,6 +1,6 @@
 import type { Settings } from '../simulation/settings.ts'
 
-/** The settings that differ from `was`. */
+/** Returns only those `settings` whose values differ from `baseline`. */
 export function diffSettings(baseline: Settings, settings: Settings): Partial<Settings> {
   const names = (Object.keys(settings) as (keyof Settings)[]).filter(
     (name) => settings[name] !== baseline[name],

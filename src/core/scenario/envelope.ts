@@ -3,19 +3,19 @@ import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 import { crc32 } from './crc.ts'
 import { deflate, inflate } from './deflate.ts'
 
-/**
- * Bytes as the part of an address from `#` on: a letter for what they hold, `1.` if they are deflated or `0.` if not, and
- * in base64url the length of the body, a checksum, and the body. The length tells a link that was cut short from one that
- * is damaged.
- */
-
 const MAX_FRAGMENT_LENGTH = 16_384
 const MAX_PAYLOAD_BYTES = 65_536
 const PLAIN = 0
 const DEFLATED = 1
 
+/** The reason that `decodeUrlFragment` could not decode a URL fragment. */
 export type FragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
 
+/**
+ * Encodes bytes as the URL fragment `#<prefix><compression>.<data>`. `prefix` is a letter that identifies the
+ * content, and `compression` is 1 for DEFLATE or 0 for none. `data` is the body's length, a CRC-32 and the
+ * body, in base64url. The length distinguishes a truncated link from a corrupt one.
+ */
 export async function encodeUrlFragment(prefix: string, payload: Uint8Array<ArrayBuffer>): Promise<string> {
   const deflated = await deflate(payload)
   return deflated !== null && deflated.length < payload.length
@@ -29,11 +29,14 @@ function formatFragment(prefix: string, compression: number, body: Uint8Array): 
   return `#${prefix}${compression}.${toBase64url(writer.toBytes())}`
 }
 
-/** It includes the codec, so a link with the wrong one does not open as something else. */
+/** Covers the compression flag too, so that a corrupt flag is detected. */
 const checksum = (compression: number, body: Uint8Array): number =>
   crc32(body, crc32(Uint8Array.of(compression)))
 
-/** What `seal` was given, despite white space in the text or punctuation after it; or what happened to it. */
+/**
+ * Reverses `encodeUrlFragment`, ignoring whitespace and trailing punctuation. Returns the bytes or the reason
+ * it failed.
+ */
 export async function decodeUrlFragment(
   prefix: string,
   fragment: string,
@@ -49,7 +52,7 @@ export async function decodeUrlFragment(
   return (await inflate(body, MAX_PAYLOAD_BYTES)) ?? 'damaged'
 }
 
-/** The body, if it is complete and undamaged. */
+/** Decodes the body and verifies its length and checksum. */
 function readBody(compression: number, text: string): Uint8Array | FragmentDecodeFailure {
   const decoded = fromBase64url(text)
   if (decoded === null) return 'damaged'
@@ -64,7 +67,7 @@ function readBody(compression: number, text: string): Uint8Array | FragmentDecod
     return isIntact ? body : 'damaged'
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
-    // The text ends before its body begins.
+    // Running out of bytes here means that the link was truncated within the header.
     return reader.atEnd ? 'cut short' : 'damaged'
   }
 }

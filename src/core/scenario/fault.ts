@@ -1,23 +1,24 @@
 import { revealInvisibleChars } from '../base/visible.ts'
 
-/** What is wrong with a value from outside, and where in it. */
+/** A problem in untrusted input: the path to the invalid field, and a message such as "must be a list". */
 export interface ValidationIssue {
   readonly path: readonly (string | number)[]
   readonly text: string
 }
 
+/** Creates an issue about the validated value itself, so its path is empty. */
 export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
 
-/** The same fault, seen from the object or list around it. */
+/** Prepends a field name or array index to an issue's path. */
 export const nestIssue = (location: string | number, { path, text }: ValidationIssue): ValidationIssue => ({
   path: [location, ...path],
   text,
 })
 
-/** Something from outside, as a sentence can hold it. */
+/** Quotes untrusted text for an error message, truncating it and escaping invisible characters. */
 export const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
 
-/** `Script line 3: act.server must be a whole number from 1 to 9.` */
+/** Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." */
 export function formatValidationIssue({ path, text }: ValidationIssue): string {
   const [location, rest] = splitLocation(path)
   const field = rest.map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`)).join('')

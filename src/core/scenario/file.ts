@@ -3,12 +3,18 @@ import { isJsonObject } from './part.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
 import { type ScenarioValidationResult, validateScenario } from './validate.ts'
 
-/** Rises when old programs could not read new files. */
+/** Increment when older versions of the app can no longer read new files. */
 const FILE_VERSION = 1
-/** In bytes or characters. Every valid scenario is well below this. */
+/**
+ * The size limit for scenario and lecture files, in bytes or characters. Every valid scenario is well below
+ * it.
+ */
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
-/** The scenario as a text file, with only the settings that differ from §5 and one line for each intervention. */
+/**
+ * Formats a scenario as a JSON file with one line per intervention. Settings at their §5 defaults are
+ * omitted.
+ */
 export function serializeScenario(scenario: Scenario): string {
   const { engine, name, seed, servers, settings, initial, script, view, stops } = scenario
   const lines = [
@@ -26,7 +32,10 @@ export function serializeScenario(scenario: Scenario): string {
   return `{\n  ${lines.join(',\n  ')}\n}\n`
 }
 
-/** Reads a file. It may leave out everything but the seed. */
+/**
+ * Parses and validates a scenario file. Only `whitewater` and `seed` are required. Errors are returned, not
+ * thrown.
+ */
 export function parseScenarioFile(text: string): ScenarioValidationResult {
   if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure('This file is too long for a scenario.')
   let json: unknown
@@ -38,7 +47,7 @@ export function parseScenarioFile(text: string): ScenarioValidationResult {
   return scenarioFromJson(json)
 }
 
-/** Like `fromFile`, for JSON that has already been parsed. */
+/** Validates the parsed JSON of a scenario file, filling in defaults for omitted fields. */
 export function scenarioFromJson(json: unknown): ScenarioValidationResult {
   if (!isJsonObject(json) || typeof json['whitewater'] !== 'number')
     return failure('This file is not a scenario: its first field should be "whitewater": 1.')
@@ -67,7 +76,7 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
 
 const withSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
-/** Stops of old files and journals have no notes. */
+/** Adds empty `notes` to tour steps saved before that field existed. Returns any other input unchanged. */
 export const withDefaultStepNotes = (stops: unknown): unknown =>
   Array.isArray(stops) && stops.some(lacksNotes)
     ? stops.map((stop) => (lacksNotes(stop) ? { ...stop, notes: '' } : stop))
@@ -82,7 +91,7 @@ function list(name: string, items: readonly unknown[]): string {
   return `"${name}": [\n    ${items.map(oneLine).join(',\n    ')}\n  ]`
 }
 
-/** JSON on one line, with spaces. */
+/** Formats JSON on one line, with spaces for readability. */
 function oneLine(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(oneLine).join(', ')}]`
   if (!isJsonObject(value)) return JSON.stringify(value)

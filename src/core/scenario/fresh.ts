@@ -4,7 +4,9 @@ import { ENGINE_VERSION, type Scenario } from './scenario.ts'
 
 export const DEFAULT_SERVER_COUNT = 5
 
-/** What the page opens with. With this seed, S3 is soon the only candidate. */
+/**
+ * The scenario that the app opens with: five servers and no script. With this seed, S3 is the only candidate.
+ */
 export const DEFAULT_SCENARIO: Scenario = {
   engine: ENGINE_VERSION,
   name: 'Fresh cluster',

@@ -41,7 +41,7 @@ export const serverIdCodec: Codec<ServerId> = {
   referencedServers: (id) => [id],
 }
 
-/** Counts characters as people do: an emoji is one. */
+/** Counts code points rather than UTF-16 units, so that a simple emoji is one character. */
 const isWord = (value: string): boolean =>
   [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
 const key = stringCodec(
@@ -65,7 +65,7 @@ const address: Codec<NodeId> = {
       : createValidationIssue('must be a server, 1 to 9, or a client, 11 to 16'),
 }
 
-/** As links named messages at first. */
+/** The original encoding of message IDs, which is still read from old links. */
 export const legacyMessageIdCodec: Codec<MessageId> = {
   ...objectCodec<MessageId>({
     from: address,
@@ -76,7 +76,10 @@ export const legacyMessageIdCodec: Codec<MessageId> = {
   referencedServers: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as NodeId)),
 }
 
-/** Both ends, from 1 to 16, in one byte. Most messages are no copies; the lowest bit says which are. */
+/**
+ * Encodes a message ID with sender and receiver in one byte. The low bit of the next varint marks a
+ * duplicate.
+ */
 export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
   write(to, { from: sender, to: receiver, n, copy }) {
@@ -122,13 +125,17 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
   Deliver: [18, { message: legacyMessageIdCodec }],
 })
 
-/** From 32 on, a number stands for a kind and its server. Of these kinds, the table's number is only read. */
+/**
+ * These kinds pack the kind and the server into one tag, starting at 32. Their regular tags appear only in
+ * old links.
+ */
 const ON_SERVER = ['Crash', 'Restart', 'Pause', 'Resume', 'TimeOut', 'Heartbeat', 'Isolate'] as const
 const FIRST_ON_SERVER = 32
 
 type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
 const isOnServer = (act: Intervention): act is OnServer => ON_SERVER.some((kind) => kind === act.kind)
 
+/** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTIONS`. */
 export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
   write(to, act) {

@@ -3,10 +3,10 @@ import { type Lecture, type LectureValidationResult, MAX_LECTURE_PARTS, validate
 import { VERSION_FIELD as MARK } from './lecture-mark.ts'
 import { isJsonObject } from './part.ts'
 
-/** Rises when old programs could not read new files. */
+/** Increment when older versions of the app can no longer read new files. */
 const FILE_VERSION = 1
 
-/** A lecture as a text file: all of it, with the speaker’s notes. */
+/** Formats a lecture as a JSON file, including the speaker notes. */
 export function serializeLecture({ name, about, parts }: Lecture): string {
   const written = parts.map((part) =>
     part.kind === 'own' ? { ...part, scenario: JSON.parse(serializeScenario(part.scenario)) } : part,
@@ -14,6 +14,7 @@ export function serializeLecture({ name, about, parts }: Lecture): string {
   return `${JSON.stringify({ [MARK]: FILE_VERSION, name, about, parts: written }, null, 1)}\n`
 }
 
+/** Parses and validates a lecture file. Errors are returned, not thrown. */
 export function parseLectureFile(text: string): LectureValidationResult {
   if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure('This file is too long for a lecture.')
   let json: unknown
@@ -34,7 +35,7 @@ export function parseLectureFile(text: string): LectureValidationResult {
   return validateLecture({ ...lecture, parts }, 'This file cannot be read as a lecture.')
 }
 
-/** With its scenario as it is simulated; left as it is where it cannot be read, to be refused with a sentence. */
+/** Fills in a part's defaults. An invalid scenario is left unchanged for `validateLecture` to report. */
 function readPart(part: unknown): unknown {
   if (!isJsonObject(part)) return part
   const read = part['kind'] === 'own' ? scenarioFromJson(part['scenario']) : null

@@ -17,13 +17,14 @@ const LINK_ERRORS: Readonly<Record<FragmentDecodeFailure, string>> = {
   'too long': 'This link does not hold a lecture. It is too long.',
 }
 
-/** A lecture as a part of an address, `l1.…`. */
+/** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */
 export async function encodeLectureLink(lecture: Lecture): Promise<string> {
   const to = new ByteWriter()
   lectureCodec.write(to, lecture)
   return (await encodeUrlFragment('l', to.toBytes())).slice(1)
 }
 
+/** Decodes and validates the output of `encodeLectureLink`. Errors are returned, not thrown. */
 export async function decodeLectureLink(text: string): Promise<LectureValidationResult> {
   const payload = await decodeUrlFragment('l', text)
   if (typeof payload === 'string') return { ok: false, sentence: LINK_ERRORS[payload] }

@@ -1,5 +1,5 @@
-/** The field by which a lecture's file is told from a scenario's. */
+/** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
 export const VERSION_FIELD = 'whitewaterLecture'
 
-/** Whether a file is meant as a lecture: it says so at its beginning. */
+/** Whether a file's text starts like a lecture file. Does not validate it. */
 export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)

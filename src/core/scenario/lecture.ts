@@ -12,23 +12,25 @@ import { decodeScenarioBytes, encodeScenarioBytes } from './payload.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from './scenario.ts'
 import { validateScenario } from './validate.ts'
 
-/** What is told to an audience, one after the other. */
+/** A sequence of lessons and scenarios that a teacher presents or shares. */
 export interface Lecture {
   readonly name: string
-  /** A sentence or two for those who open its link. */
+  /** A short description shown to people who open the lecture's link. */
   readonly about: string
   readonly parts: readonly LecturePart[]
 }
 
-/** Lessons and scenarios of the library are named, so that a link to a whole lecture stays short. */
+/** One lesson or scenario in a lecture. Built-in content is referenced by ID to keep links short. */
 export type LecturePart =
   | { readonly kind: 'lesson'; readonly id: string; readonly notes: string }
   | { readonly kind: 'library'; readonly id: string; readonly notes: string }
   | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
 
+/** The maximum number of lessons and scenarios in one lecture. */
 export const MAX_LECTURE_PARTS = 40
-/** In UTF-16 units. */
+/** The maximum length of `Lecture.about`, in UTF-16 code units. */
 export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
+/** The maximum length of a lecture part's speaker notes, in UTF-16 code units. */
 export const MAX_LECTURE_NOTES_LENGTH = 2000
 
 const isVisible = (value: string): boolean =>
@@ -39,7 +41,7 @@ const visibleText = (maxLength: number) =>
     `must be a text of at most ${maxLength} visible characters`,
   )
 
-/** Only the speaker reads them: they are in files, and never in links. */
+/** Speaker notes are private, so they are stored in files but never in links. */
 const notes: Codec<string> = {
   ...visibleText(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
@@ -68,7 +70,6 @@ const scenario: Codec<Scenario> = {
   referencedServers: () => [],
 }
 
-/** What each field may be, and how links hold it. */
 export const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
   name: stringCodec(
     (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
@@ -84,10 +85,13 @@ export const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
     MAX_LECTURE_PARTS,
   ),
 }
+/** A valid lecture, or a user-facing error message in `sentence`. */
 export type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 
-/** `what` says what the value is from: it stands before the sentence of a fault. */
+/**
+ * Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`.
+ */
 export function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
   const found = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
   if (found !== null) {

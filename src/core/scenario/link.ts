@@ -5,23 +5,27 @@ import { decodeScenarioBytes, encodeScenarioBytes } from './payload.ts'
 import type { Scenario } from './scenario.ts'
 import { validateScenario } from './validate.ts'
 
-/** Chat programs cut at 2,000 characters. */
+/** The longest URL, in characters, that is safe to share. Some chat apps truncate messages at 2,000. */
 export const MAX_SHARE_URL_LENGTH = 1900
 
 export type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
+/** The scenario and expected state hash decoded from a link, or a user-facing error message in `sentence`. */
 export type LinkDecodeResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null }
   | { readonly ok: false; readonly problem: LinkProblem; readonly sentence: string }
 
-/** Whether a link, with its address, is short enough to be sent in a chat. */
+/** Whether a complete URL is short enough to send in a chat message. */
 export const fitsShareUrlLimit = (link: string): boolean => link.length <= MAX_SHARE_URL_LENGTH
 
-/** The part of a link from `#` on, `#w1.…`. `stateHash` is that of the world at the view's position. */
+/**
+ * Encodes a scenario as a URL fragment such as `#w1.…`. `stateHash` is the world's hash at `scenario.view`,
+ * or `null` if unknown. It lets the recipient verify that the scenario replays identically.
+ */
 export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null): Promise<string> =>
   encodeUrlFragment('w', encodeScenarioBytes(scenario, stateHash))
 
-/** Opens what `encodeLink` made, despite white space in it or punctuation after it. */
+/** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<LinkDecodeResult> {
   const payload = await decodeUrlFragment('w', fragment)
   if (payload === 'too long') return failure('not a scenario', 'It is too long.')
@@ -53,6 +57,6 @@ const failure = (problem: LinkProblem, detail?: string): LinkDecodeResult => ({
   sentence: detail === undefined ? LINK_ERRORS[problem] : `${LINK_ERRORS[problem]} ${detail}`,
 })
 
-/** This problem shows only once the scenario is played. */
+/** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
 export const describeReplayMismatch = (at: Micros): string =>
   `This scenario replays differently here: by ${at / 1000} ms its history is not the one the link was made from.`

@@ -2,16 +2,20 @@ import { assert } from '../base/assert.ts'
 import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
 import { createValidationIssue, nestIssue, quoted, type ValidationIssue } from './fault.ts'
 
-/** One kind of value in a scenario: what it may be, how links hold it, and which servers it names. */
+/** Validates values of type `T` and converts them to and from the binary link format. */
 export interface Codec<T> {
-  /** What is wrong with a value from outside; `null` if it is a T. */
+  /** Returns the first problem in an untrusted value, or `null` if it is a valid `T`. */
   validate(value: unknown): ValidationIssue | null
   write(writer: ByteWriter, value: T): void
-  /** What the bytes say, still to be checked. */
+  /**
+   * Decodes a value, which the caller must still validate.
+   * @throws DecodeError if the bytes are malformed.
+   */
   read(reader: ByteReader): unknown
   referencedServers(value: T): readonly number[]
 }
 
+/** Creates a codec for integers from `min` to `max` inclusive, encoded as unsigned varints. */
 export const integerCodec = <T extends number>(min: number, max: number): Codec<T> => ({
   validate(value) {
     const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
@@ -22,12 +26,14 @@ export const integerCodec = <T extends number>(min: number, max: number): Codec<
   referencedServers: () => [],
 })
 
+/** Creates a codec for times from `min` to `max` µs. Whole milliseconds take fewer bytes. */
 export const microsCodec = <T extends number>(min: number, max: number): Codec<T> => ({
   ...integerCodec(min, max),
   write: (writer, value) => void writer.time(value),
   read: (reader) => reader.time(),
 })
 
+/** Validates a boolean and encodes it as one byte. */
 export const booleanCodec: Codec<boolean> = {
   validate: (value) => (typeof value === 'boolean' ? null : createValidationIssue('must be true or false')),
   write: (writer, value) => void writer.varint(value ? 1 : 0),
@@ -35,7 +41,9 @@ export const booleanCodec: Codec<boolean> = {
   referencedServers: () => [],
 }
 
-/** `fits` says which texts it may be, and `rule` the same in words. */
+/**
+ * Creates a codec for strings that satisfy `isValid`. `rule` is the error text, such as "must not be empty".
+ */
 export const stringCodec = (isValid: (value: string) => boolean, rule: string): Codec<string> => ({
   validate: (value) => (typeof value === 'string' && isValid(value) ? null : createValidationIssue(rule)),
   write: (writer, value) => void writer.text(value),
@@ -43,7 +51,7 @@ export const stringCodec = (isValid: (value: string) => boolean, rule: string): 
   referencedServers: () => [],
 })
 
-/** One of a few words. Links name it by its place, so their order never changes. */
+/** Creates a codec for one of a fixed list of strings. Links store the index, so never reorder `options`. */
 export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => ({
   validate: (value) =>
     options.some((option) => option === value)
@@ -54,6 +62,7 @@ export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => 
   referencedServers: () => [],
 })
 
+/** Extends a codec to accept `null`, using one extra byte. */
 export const nullableCodec = <T>(codec: Codec<T>): Codec<T | null> => ({
   validate: (value) => (value === null ? null : codec.validate(value)),
   write(writer, value) {
@@ -64,7 +73,7 @@ export const nullableCodec = <T>(codec: Codec<T>): Codec<T | null> => ({
   referencedServers: (value) => (value === null ? [] : codec.referencedServers(value)),
 })
 
-/** Takes one number in a link, where `orNull` takes two. */
+/** Extends an integer codec to accept `null` without an extra byte: `null` is stored as 0, and n as n + 1. */
 export const nullableIntegerCodec = <T extends number>(codec: Codec<T>): Codec<T | null> => ({
   ...nullableCodec(codec),
   write: (writer, value) => void writer.varint(value === null ? 0 : value + 1),
@@ -74,6 +83,7 @@ export const nullableIntegerCodec = <T extends number>(codec: Codec<T>): Codec<T
   },
 })
 
+/** Creates a codec for arrays of up to `maxLength` items, encoded with a length prefix. */
 export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly T[]> => ({
   validate(value) {
     if (!Array.isArray(value)) return createValidationIssue('must be a list')
@@ -96,9 +106,13 @@ export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly
   referencedServers: (values) => values.flatMap((value) => item.referencedServers(value)),
 })
 
+/** A codec for each field of the object type `T`. */
 export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
 
-/** An object with these fields and no others. Links hold them in this order, which never changes. */
+/**
+ * Creates a codec for objects with exactly these fields. Links store them in order, so never reorder
+ * `fields`.
+ */
 export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
   const all = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
   return {
@@ -111,7 +125,10 @@ export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> 
   }
 }
 
-/** What is wrong with an object that may have some fields and must have the `required` ones. */
+/**
+ * Validates an object whose keys must all be in `fields` and include `required`. Returns the first issue, or
+ * `null`.
+ */
 export function validateFields<T>(
   value: unknown,
   fields: FieldCodecs<T>,
@@ -129,25 +146,29 @@ export function validateFields<T>(
   return null
 }
 
+/** Whether a value is an object other than `null` or an array. */
 export const isJsonObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 type Tagged = { readonly kind: string }
 type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
 
-/** For each kind the number that stands for it in links, which is never given to another, and its fields. */
+/**
+ * The numeric tag and field codecs of each variant of a union. Tags are stored in links and must never be
+ * reused.
+ */
 export type UnionVariantCodecs<T extends Tagged> = {
   readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
 }
 
 export interface UnionCodec<T> extends Codec<T> {
-  /** Reads what follows a kind's number. */
+  /** Decodes a variant whose tag has already been read. */
   readFields(number: number, reader: ByteReader): unknown
 }
 
 /**
- * An object whose `kind` decides its fields. Links may still hold a kind in the way it was written at `first`, under
- * another number.
+ * Creates a codec for a union discriminated by `kind`. `typeName` appears in error messages. `legacyKinds`
+ * lists older encodings that are still read but no longer written.
  */
 export function taggedUnionCodec<T extends Tagged>(
   typeName: string,
@@ -194,7 +215,7 @@ export function taggedUnionCodec<T extends Tagged>(
   }
 }
 
-/** Only a later version can have written what is not known here. */
+/** An unknown tag must have been written by a later version. */
 function throwNewerVersion(): never {
   throw new DecodeError('newer')
 }

@@ -4,8 +4,8 @@ import { SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './shape.ts'
 
 /**
- * A scenario as bytes: numbered fields in any order, each left out where it has its usual value. A new field gets a new
- * number; what a number means, and what is usual, never changes.
+ * A scenario is encoded as tagged fields in any order, omitting those with default values. Give a new field a
+ * new tag, and never change an existing tag or default.
  */
 const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
   engine: 1,
@@ -21,10 +21,13 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
 const STATE_HASH_TAG = 9
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
-/** Links without an engine were made by the first. */
+/** Links without an engine version were created by version 1. */
 const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAULTS }
 
-/** `stateHash` is that of the world at the view's position, for the reader to compare; `null` if it is not known. */
+/**
+ * Encodes a scenario in the binary link format. `stateHash` is the world's hash at `scenario.view`, or
+ * `null`.
+ */
 export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   for (const name of FIELD_NAMES) {
@@ -36,7 +39,10 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
   return writer.toBytes()
 }
 
-/** What the bytes say, still to be checked. Throws Unreadable where they say nothing. */
+/**
+ * Decodes the binary link format. The caller must still validate the scenario.
+ * @throws DecodeError if the bytes are malformed or come from a newer version.
+ */
 export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; stateHash: number | null } {
   const reader = new ByteReader(bytes)
   const scenario: Record<string, unknown> = { ...OMITTED_VALUES }

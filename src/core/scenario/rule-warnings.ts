@@ -3,15 +3,17 @@ import type { Settings } from '../simulation/settings.ts'
 import type { SettingKey } from './setting-row.ts'
 import { findUnsafeSettingKeys } from './unsafe-ways.ts'
 
-/** Why allowed settings may still not work as expected. */
+/**
+ * A user-facing warning about settings that are valid but may misbehave. `keys` lists the settings involved.
+ */
 export interface SettingsWarning {
   readonly keys: readonly SettingKey[]
   readonly sentence: string
-  /** Raft's promises no longer hold. */
+  /** Set if Raft's safety guarantees no longer hold. */
   readonly unsafe?: true
 }
 
-/** What can go wrong while a rule is broken, and how to see it. */
+/** For each breakable rule, what can go wrong and how to trigger it. */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing:
     'Leader Completeness can break. Let a server miss a committed entry, then make it start an election.',
@@ -47,7 +49,9 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
     'A leader answers gets without asking the others. If it has been deposed, or was just elected, it returns values that are out of date.',
 }
 
-/** What breaks Raft's promises. `clocks` are the servers' rates, in thousandths. */
+/**
+ * Warns about settings that break Raft's guarantees. `clocks` are the servers' clock rates (1000 is normal).
+ */
 export function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
   return findUnsafeSettingKeys(settings, clocks).map((key) => {
     const isLease = key === 'reads' && settings.reads === 'lease'
@@ -58,7 +62,7 @@ export function unsafeWarnings(settings: Settings, clocks: readonly number[]): S
   })
 }
 
-/** Why a broken rule has no effect yet. */
+/** Returns a sentence to append if other settings keep a broken rule from having any effect. */
 function noEffectNote(key: keyof Settings, { reads, snapshotAt }: Settings): string {
   const isOfReads = key === 'readBeforeOwnEntry' || key === 'ignoreTermsInReplies'
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease')
@@ -72,7 +76,7 @@ function leaseSentence(clocks: readonly number[]): string {
   return `Clocks run at ${slowest / 10} % to ${fastest / 10} % of normal speed. On a slow clock, a lease lasts too long, so a deposed leader can return old values.`
 }
 
-/** Rules beyond §5 that do little with the other settings as they are. */
+/** Warns about extensions beyond §5 that work poorly with the other settings. */
 export function extensionWarnings(settings: Settings): SettingsWarning[] {
   return [
     ...memberWarnings(settings),
@@ -124,7 +128,7 @@ function diskWarnings(settings: Settings): SettingsWarning[] {
     return parallelWrite ? [{ keys: ['diskLatency', 'parallelWrite'], sentence }] : []
   }
   const { electionTimeoutMin, latencyMin, latencyMax } = settings
-  // A candidate writes its vote before it asks, and a voter before it answers (Figure 2).
+  // The candidate and the voter each write their vote to disk before sending (Figure 2).
   const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
   if (election >= electionTimeoutMin) {
     const sentence = `Each vote waits ${ms(diskLatency)} for a disk, so an election can take ${ms(election)}. Election timeouts start at ${ms(electionTimeoutMin)}, so it can end before it is won.`

@@ -4,18 +4,18 @@ import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
 import type { TourStep } from './stops.ts'
 
 /**
- * The version of the simulation. It rises when a change gives old scenarios another history; links of an older engine
- * still open, with a notice.
+ * The version of the simulator's behavior. Increment it when a change alters the history of existing
+ * scenarios. Links from older versions still open, with a warning.
  */
 export const ENGINE_VERSION = 4
 
-/** How many interventions a script may hold. */
+/** The maximum number of interventions in a scenario's script. */
 export const MAX_SCRIPT_LENGTH = 2000
 
-/** In UTF-16 units. */
+/** The maximum length of a scenario or lecture name, in UTF-16 code units. */
 export const MAX_SCENARIO_NAME_LENGTH = 80
 
-/** The slowdowns that the page's speed keys and slider step through: real time to a thousandth. */
+/** The playback speeds that the user can choose, as slowdown factors: 1 is real time, 1000 is the slowest. */
 export const PLAYBACK_SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as const
 
 const MAX_PLAYBACK_MICROS = 20_000_000
@@ -24,31 +24,34 @@ const MAX_PLAYBACK_MICROS = 20_000_000
 export const slowdownForDuration = (duration: Micros): number =>
   PLAYBACK_SLOWDOWNS.findLast((slowdown) => duration * slowdown <= MAX_PLAYBACK_MICROS) ?? 1
 
-/** What the viewer has selected. */
+/** The server or message that the user has selected. */
 export type ScenarioSelection =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
-/** The moment and the selection that a scenario opens with. */
+/** The playback position, selection and speed with which a scenario opens. */
 export interface ScenarioViewState {
   readonly at: Micros
-  /** How many of the events at exactly `at` have happened; `null` for all of them. */
+  /** How many of the events at exactly `at` have been executed, or `null` for all of them. */
   readonly skip: number | null
   readonly selection: ScenarioSelection | null
-  /** Simulated time runs at 1/slowdown of real time; `null` keeps the present speed. */
+  /** Simulated time runs at 1/slowdown of real time. `null` keeps the current speed. */
   readonly slowdown: number | null
 }
 
-/** The shared document: everything that decides a history, and where to look at it. */
+/** The document that users save and share: everything that determines a run, plus its initial view and tour. */
 export interface Scenario extends SimulationConfig {
   readonly engine: number
   readonly name: string
   readonly view: ScenarioViewState
-  /** Moments to rest at, in the order in which they are told. */
+  /** The steps of the guided tour, in presentation order. */
   readonly stops: readonly TourStep[]
 }
 
-/** The values that links and files leave out. They never change, as old links rely on them. */
+/**
+ * The values assumed for fields that a link or file omits. Never change them, because existing links rely on
+ * them.
+ */
 export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   name: '',
   servers: 5,
@@ -59,7 +62,7 @@ export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   stops: [],
 }
 
-/** How many servers there are at the end of the script: a change of members can start new ones. */
+/** Returns the total number of servers in a scenario, including those that its script adds. */
 export function countScenarioServers({ servers, script }: Pick<Scenario, 'servers' | 'script'>): number {
   return Math.max(servers, ...script.flatMap(({ act }) => (act.kind === 'ChangeMembers' ? act.add : [])))
 }

@@ -1,3 +1,6 @@
+// Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered
+// from 1.
+
 import { clientId, millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/commands.ts'
 import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
@@ -9,7 +12,7 @@ import {
   type ScenarioViewState,
 } from './scenario.ts'
 
-/** The built-in scenarios are written with these functions. Times are in milliseconds. */
+/** Builds a script item that applies an intervention `time` milliseconds into the run. */
 export const atMillis = (time: number, act: Intervention): ScriptItem => ({ at: millis(time), skip: 0, act })
 
 type OnOneServer = Extract<Intervention, { kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate' }>['kind']
@@ -18,82 +21,97 @@ const on =
   (kind: OnOneServer) =>
   (server: number): Intervention => ({ kind, server: serverId(server) })
 
+/** Builds an intervention that crashes a server. Its disk survives. */
 export const crashServer = on('Crash')
+/** Builds an intervention that restarts a crashed server from its disk. */
 export const restartServer = on('Restart')
+/** Builds an intervention that makes a server's election timer expire immediately. */
 export const forceElectionTimeout = on('TimeOut')
+/** Builds an intervention that cuts a server off from all other servers. */
 export const isolateServer = on('Isolate')
+/** The intervention that restores all cut links. */
 export const healNetwork: Intervention = { kind: 'Heal' }
 
-/** The server starts without its vote, or with an empty disk. */
+/** Builds an intervention that restarts a server without its vote, or with an empty disk. */
 export const restartWithDataLoss = (server: number, loses: 'vote' | 'disk'): Intervention => ({
   kind: 'RestartWithout',
   server: serverId(server),
   loses,
 })
 
-/** One direction of one link. */
+/** Builds an intervention that cuts the link between two servers in one direction. */
 export const cutLink = (from: number, to: number): Intervention => ({
   kind: 'Cut',
   from: serverId(from),
   to: serverId(to),
 })
 
+/** Builds an intervention that asks the leader `server` to hand over to server `to` (Thesis §3.10). */
 export const transferLeadershipTo = (server: number, to: number): Intervention => ({
   kind: 'Transfer',
   server: serverId(server),
   to: serverId(to),
 })
 
+/** Builds an intervention that requests adding and removing the given servers (§6). */
 export const membershipChange = (add: readonly number[], remove: readonly number[]): Intervention => ({
   kind: 'ChangeMembers',
   add: ids(add),
   remove: ids(remove),
 })
 
+/** Builds an intervention that sets one server's disk write latency, in milliseconds. */
 export const setDiskLatency = (server: number, latency: number): Intervention => ({
   kind: 'SetDisk',
   server: serverId(server),
   latency: millis(latency),
 })
 
-/** At `rate` thousandths of true speed. */
+/** Builds an intervention that sets a server's clock rate. 1000 is normal speed, and 500 is half speed. */
 export const setClockRate = (server: number, rate: number): Intervention => ({
   kind: 'SetClock',
   server: serverId(server),
   rate,
 })
 
+/** Builds an intervention that changes the given settings during a run. */
 export const settingsChange = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
 
-/** The nth message from one to another is lost. */
+/** Builds an intervention that drops the nth message (counting from 1) sent from one node to another. */
 export const dropNthMessage = (from: number, to: NodeId | number, n: number): Intervention => ({
   kind: 'Drop',
   message: { from, to, n, copy: 0 },
 })
 
+/** Builds an intervention that splits the servers into groups. Unlisted servers form one more group. */
 export const partitionNetwork = (...groups: readonly (readonly number[])[]): Intervention => ({
   kind: 'Partition',
   groups: groups.map(ids),
 })
 
+/** Builds a key-value command that writes `value` to `key`. */
 export const putCommand = (key: string, value: string): KeyValueCommand => ({ kind: 'Put', key, value })
+/** Builds a key-value command that reads `key`. */
 export const getCommand = (key: string): KeyValueCommand => ({ kind: 'Get', key })
 
-/** A client's command to one server. */
+/** Builds an intervention in which client C1 sends a command to the given server. */
 export const clientRequest = (server: number, command: KeyValueCommand): Intervention => ({
   kind: 'Command',
   server: serverId(server),
   command,
 })
 
-/** C1 stops waiting for an answer to its nth request. */
+/** Builds an intervention that makes client C1 time out on request number `serial` and retry it. */
 export const forceClientTimeout = (serial: number): Intervention => ({
   kind: 'ClientTimeOut',
   client: clientId(11),
   serial,
 })
 
-/** A disk whose log is given by its terms, as in the paper's figures. The same index and term give the same entry. */
+/**
+ * Builds a server's initial persistent state. `terms` has one digit per log entry, such as `1114`, as in the
+ * paper's figures. Entries with the same index and term get the same command.
+ */
 export const initialDiskState = (
   currentTerm: number,
   votedFor: number | null,
@@ -107,7 +125,10 @@ export const initialDiskState = (
 const keyAt = (i: number): string => 'xyz'[i % 3] as string
 const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
 
-/** The moment a scenario opens at, how slowly it plays from there, and the server to watch. */
+/**
+ * Builds a scenario's initial view from a time in milliseconds, a slowdown factor and an optional selected
+ * server.
+ */
 export const initialViewAt = (time: number, slowdown: number, server?: number): ScenarioViewState => ({
   at: millis(time),
   skip: null,
@@ -115,6 +136,10 @@ export const initialViewAt = (time: number, slowdown: number, server?: number): 
   slowdown,
 })
 
+/**
+ * The input to `buildScenario`. Omitted fields default to five servers, §5 settings, empty logs and no
+ * script.
+ */
 export interface ScenarioOptions {
   readonly name: string
   readonly seed: number
@@ -125,7 +150,7 @@ export interface ScenarioOptions {
   readonly script?: readonly ScriptItem[]
 }
 
-/** A scenario with the usual values for all that is not given. */
+/** Builds a complete scenario, taking omitted fields and settings from `SCENARIO_FORMAT_DEFAULTS`. */
 export const buildScenario = (options: ScenarioOptions): Scenario => ({
   engine: ENGINE_VERSION,
   ...SCENARIO_FORMAT_DEFAULTS,
@@ -133,5 +158,5 @@ export const buildScenario = (options: ScenarioOptions): Scenario => ({
   settings: { ...SCENARIO_FORMAT_DEFAULTS.settings, ...options.settings },
 })
 
-/** Clients that wait long, so that no retry distracts from what the scenario shows. */
+/** A 10-second client timeout, for scenarios in which client retries would be a distraction. */
 export const LONG_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(10_000) }

@@ -1,7 +1,9 @@
 import type { PaperSection } from '../raft/facts.ts'
 import type { Settings } from '../simulation/settings.ts'
 
+/** The name of a simulation setting, such as `heartbeatInterval`. */
 export type SettingKey = keyof Settings
+/** The heading under which a setting appears in the settings panel. */
 export type SettingGroup =
   | 'Timing'
   | 'Network'
@@ -18,34 +20,37 @@ export type SettingGroup =
 type KeyOf<Value> = { [Key in SettingKey]: Settings[Key] extends Value ? Key : never }[SettingKey]
 
 interface BaseDefinition {
-  /** Stands for the setting in links: never changed, never given to another. */
+  /** The setting's tag in links. Never change or reuse it. */
   readonly number: number
   readonly label: string
   readonly unit: string
   readonly group: SettingGroup
-  /** What it is for, in one line. */
+  /** A one-line description for the user. */
   readonly about: string
-  /** Where it is written about; `null` for what no protocol has a say in. */
+  /**
+   * The section of the paper or thesis that covers the setting, or `null` if it is not part of the protocol.
+   */
   readonly rule: PaperSection | null
 }
 
 interface NumericDefinition extends BaseDefinition {
   readonly min: number
   readonly max: number
-  /** How far one press of a button moves it. */
+  /** The amount by which the increment and decrement buttons change the value. */
   readonly step: number
 }
 
-/** One setting as people see it and as files and links bound it. */
+/** Describes one simulation setting: its label, type, valid range and tag in links. */
 export type SettingDefinition =
-  /** In microseconds; people see milliseconds. */
+  /** Stored in microseconds and displayed in milliseconds. */
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'time' })
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'count' })
-  /** In parts per million; people see per cent. */
+  /** Stored in parts per million and displayed as a percentage. */
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'chance' })
   | SwitchSettingDefinition
   | ChoiceSettingDefinition
 
+/** The definition of an on/off setting. */
 export interface SwitchSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<boolean>
   readonly kind: 'switch'
@@ -54,6 +59,6 @@ export interface SwitchSettingDefinition extends BaseDefinition {
 interface ChoiceSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<string>
   readonly kind: 'choice'
-  /** In an order that never changes: links name a choice by its place. */
+  /** Links store the index of a choice, so never reorder these. */
   readonly choices: readonly { readonly value: string; readonly label: string }[]
 }

@@ -23,7 +23,7 @@ function codecForSetting(row: SettingDefinition): Codec<never> {
   return row.kind === 'time' ? microsCodec(row.min, row.max) : integerCodec(row.min, row.max)
 }
 
-/** Some of the settings, each after its number. */
+/** Encodes a subset of the settings as a count followed by tag-value pairs. */
 export const partialSettingsCodec: Codec<Partial<Settings>> = {
   validate: (value) => validateFields(value, settingCodecs, []),
   write(writer, settings) {
@@ -45,7 +45,7 @@ export const partialSettingsCodec: Codec<Partial<Settings>> = {
   referencedServers: () => [],
 }
 
-/** All settings; links hold those that differ from §5. */
+/** Validates a complete `Settings` object and encodes only the values that differ from the §5 defaults. */
 export const settingsCodec: Codec<Settings> = {
   validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
   write: (writer, settings) =>
@@ -61,7 +61,7 @@ const linkSettingCodecs = Object.fromEntries(
   LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
 ) as FieldCodecs<LinkSettings>
 
-/** The settings that one link can have of its own. */
+/** Encodes the network settings that override the defaults for one server-to-server link. */
 export const linkSettingsCodec: Codec<LinkSettings> = {
   ...(partialSettingsCodec as Codec<LinkSettings>),
   validate: (value) => validateFields(value, linkSettingCodecs, LINK_SETTING_KEYS),

@@ -113,7 +113,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<SwitchSettingDefinition, 'ru
   },
 ]
 
-/** The rules of Raft that can be broken: on is broken, and `rule` says where that is forbidden. */
+/** The switches that each break one Raft rule when turned on. `rule` cites the section that states the rule. */
 export const BREAKABLE_RULE_SETTINGS = BREAKABLE_ROWS_WITHOUT_SOURCE.map((row) => ({
   ...row,
   rule: SECTION_BY_BREAKABLE_RULE[row.key],

@@ -8,7 +8,7 @@ const time = { kind: 'time', unit: 'ms', min: MS, max: MINUTE } as const
 const toggle = { kind: 'switch', unit: '' } as const
 const chance = { kind: 'chance', unit: '%', min: 0, max: 1_000_000, step: 10_000 } as const
 
-/** Every setting there is, in the order in which they are shown. */
+/** The definitions of all simulation settings, in display order. */
 export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   {
     ...time,
@@ -344,7 +344,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   ...BREAKABLE_RULE_SETTINGS,
 ]
 
-/** The settings that a single link can have for itself. */
+/** The network settings that can be overridden for a single server-to-server link. */
 export const LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
   'latencyMin',
   'latencyMax',
@@ -355,6 +355,6 @@ export const LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
 
 const BY_KEY = new Map(SETTING_DEFINITIONS.map((row) => [row.key, row]))
 
-/** The row of a setting. */
+/** Returns the label, type and valid range of a setting. */
 export const getSettingDefinition = (key: SettingKey): SettingDefinition =>
   BY_KEY.get(key) as SettingDefinition

@@ -67,7 +67,7 @@ const logs = arrayCodec(
   MAX_SERVERS,
 )
 
-/** Times as what lies between them. Most lines have no `skip`; the lowest bit says which have. */
+/** Times are delta-encoded. The low bit of each delta indicates whether a nonzero `skip` follows. */
 const script: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(
     objectCodec<ScriptItem>({ at: timestampCodec, skip: countCodec, act: interventionCodec }),
@@ -108,14 +108,14 @@ const view = objectCodec<ScenarioViewState>({
   slowdown: nullableIntegerCodec(integerCodec(1, 10_000)),
 })
 
-/** What each field of a scenario may be, and how links hold it. */
+/** The validation rules and binary encoding of each field of a `Scenario`. */
 export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
   engine,
   name,
   seed,
   servers: integerCodec(1, MAX_SERVERS),
   settings: settingsCodec,
-  // Links leave it out where it is `null`.
+  // Links omit this field when it is `null`, so it needs no presence byte.
   initial: {
     ...nullableCodec(logs),
     write: (writer, value) => logs.write(writer, value ?? []),

@@ -29,7 +29,7 @@ import {
   type TourStep,
 } from './stops.ts'
 
-/** Line breaks and whatever else shows; nothing that reorders or hides. */
+/** Accepts printable text and line breaks, but no invisible or bidirectional control characters. */
 const visibleText = (maxLength: number) =>
   stringCodec(
     (value) =>
@@ -38,7 +38,9 @@ const visibleText = (maxLength: number) =>
   )
 const stepText = visibleText(MAX_STEP_TEXT_LENGTH)
 
-/** Links go to the audience, so they hold no notes; a place for them would also make old links unreadable. */
+/**
+ * Speaker notes are private, so they take no bytes in a link. Encoding them would also break existing links.
+ */
 const notes: Codec<string> = { ...visibleText(MAX_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
 
 const target = taggedUnionCodec<HighlightTarget>('target', {

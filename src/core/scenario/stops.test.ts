@@ -52,7 +52,7 @@ const stops: readonly TourStep[] = questions.map((question, i) => ({
 
 const scenario: Scenario = { ...DEFAULT_SCENARIO, stops }
 
-test('stops are the same in a file, and behind a link but for the notes', async () => {
+test('tour steps round-trip through files, and through links without their notes', async () => {
   expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
   const unnoted = { ...scenario, stops: stops.map((stop) => ({ ...stop, notes: '' })) }
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({
@@ -62,7 +62,7 @@ test('stops are the same in a file, and behind a link but for the notes', async 
   expect(encodeScenarioBytes(scenario, null)).toEqual(encodeScenarioBytes(unnoted, null))
 })
 
-test('stops from before there were notes still open, by link and by file', async () => {
+test('links and files that predate speaker notes still open', async () => {
   const old =
     '#w1.TgFVO2RjZGaSZ2BgYOF1K0otzlBIziktLkktYmUUYORgYGDg5mI6wcjAG2yooKWVk5qYUqylpcfIyMjIwMjME56Rr5CcmKdQnplnzzCBGZsqBgA'
   const opened = await decodeScenarioLink(old)
@@ -76,7 +76,7 @@ test('stops from before there were notes still open, by link and by file', async
   expect(read.ok && read.scenario.stops.map(({ notes }) => notes)).toEqual(stops.map(() => ''))
 })
 
-test('a scenario without stops has the link that it always had', async () => {
+test('a scenario without tour steps has a different link and round-trips through a file', async () => {
   expect(await encodeScenarioLink(DEFAULT_SCENARIO, null)).not.toBe(await encodeScenarioLink(scenario, null))
   expect(parseScenarioFile(serializeScenario(DEFAULT_SCENARIO))).toEqual({
     ok: true,
@@ -84,7 +84,7 @@ test('a scenario without stops has the link that it always had', async () => {
   })
 })
 
-test('a stop that points at a server that never exists is explained', () => {
+test('rejects a step that highlights a nonexistent server', () => {
   const far: TourStep = { ...(stops[0] as TourStep), targets: [{ kind: 'server', server: serverId(9) }] }
   expect(parseScenarioFile(serializeScenario({ ...DEFAULT_SCENARIO, stops: [far] }))).toEqual({
     ok: false,
@@ -92,7 +92,7 @@ test('a stop that points at a server that never exists is explained', () => {
   })
 })
 
-test('what is wrong with a stop names the stop', () => {
+test('a validation error identifies the step', () => {
   const given = { ...DEFAULT_SCENARIO, stops: [...stops, { ...stops[0], text: '\0' }] }
   expect(validateScenario(given)).toEqual({
     ok: false,

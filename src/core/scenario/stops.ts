@@ -1,31 +1,35 @@
 import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
 import type { Intervention, MessageId } from '../simulation/script.ts'
 
+/** The maximum number of steps in one scenario's tour. */
 export const MAX_TOUR_STEPS = 100
+/** The maximum number of options in a multiple-choice question. */
 export const MAX_QUESTION_OPTIONS = 9
+/** The maximum number of elements that one tour step can highlight. */
 export const MAX_HIGHLIGHT_TARGETS = 50
-/** In UTF-16 units. */
+/** The maximum length of a tour step's text, question or reply, in UTF-16 code units. */
 export const MAX_STEP_TEXT_LENGTH = 600
+/** The maximum length of a tour step's speaker notes, in UTF-16 code units. */
 export const MAX_STEP_NOTES_LENGTH = 2000
 
-/** What a stop speaks of: it is ringed where it shows, and the rest steps back. */
+/** A server, log entry, link or message that a tour step highlights while everything else is dimmed. */
 export type HighlightTarget =
   | { readonly kind: 'server'; readonly server: ServerId }
-  /** An entry of one server's log, or of every log that has it. */
+  /** An entry in one server's log, or in every log if `server` is `null`. */
   | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
-/** What a stop shows beside the ring of servers. */
+/** A panel that a tour step can show next to the stage. */
 export type TourPanelId = 'logs' | 'timeline' | 'clients'
 
-/** A question, asked before the answer can be seen. */
+/** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
 export type TourQuestion =
   | {
       readonly kind: 'choice'
       readonly text: string
       readonly options: readonly { readonly text: string; readonly reply: string }[]
-      /** Which option is right; `null` where the answer stays open. */
+      /** The index of the correct option, or `null` for an open question. */
       readonly right: number | null
     }
   | {
@@ -34,10 +38,10 @@ export type TourQuestion =
       readonly right: readonly ServerId[]
       readonly reply: string
     }
-  /** Who can win an election now? The cluster answers: each server starts one in a future of its own. */
+  /** Asks which servers can win an election now. The answer is computed by simulating each election. */
   | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
   | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
-  /** What if this were done now? A second run beside this one shows it, up to a time. */
+  /** Asks what an intervention would change. A second run shows the answer side by side, up to `until`. */
   | {
       readonly kind: 'what if'
       readonly text: string
@@ -45,26 +49,29 @@ export type TourQuestion =
       readonly until: Micros
       readonly reply: string
     }
-  /** Something for the viewer to do; the script does it as soon as they have. */
+  /** Asks the user to click a button or a server, after which the script performs the action. */
   | {
       readonly kind: 'do'
       readonly text: string
-      /** What the button says. */
+      /** The button's label. */
       readonly button: string
-      /** The server to click instead; `null` where only the button does it. */
+      /** A server that can be clicked instead of the button, or `null`. */
       readonly server: ServerId | null
     }
 
-/** A moment of a scenario to rest at: what to say of it, what to look at, and perhaps a question. */
+/**
+ * One step of a guided tour: a position at which playback pauses, with text, highlights and an optional
+ * question.
+ */
 export interface TourStep {
   readonly at: Micros
-  /** How many of the events at exactly `at` are over; `null` for all of them. */
+  /** How many of the events at exactly `at` have been executed, or `null` for all of them. */
   readonly skip: number | null
-  /** Plain text; `**what matters**` is strong. */
+  /** Plain text in which `**double asterisks**` mark bold. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]
   readonly shows: readonly TourPanelId[]
   readonly question: TourQuestion | null
-  /** What only the speaker sees. Files have it, links do not. */
+  /** Speaker notes. They are stored in files but not in links. */
   readonly notes: string
 }

@@ -8,8 +8,8 @@ const DRIFTING_CLOCKS = [1000, 900, 1000]
 const activeIds = (settings: object, clocks: readonly number[] = EQUAL_CLOCKS) =>
   listActiveUnsafeVariants({ ...DEFAULT_SETTINGS, ...settings }, clocks).map(({ id }) => id)
 
-describe('the ways to break what Raft promises', () => {
-  it('have names that commands know', () => {
+describe('unsafe Raft variants', () => {
+  it('have stable command-line IDs', () => {
     expect(UNSAFE_RAFT_VARIANTS.map(({ id }) => id)).toEqual([
       'vote-without-comparing',
       'vote-twice',
@@ -33,7 +33,7 @@ describe('the ways to break what Raft promises', () => {
     ])
   })
 
-  it.each(UNSAFE_RAFT_VARIANTS)('$id: is broken, and kept, by its settings', (variant) => {
+  it.each(UNSAFE_RAFT_VARIANTS)('$id is enabled and disabled by its settings', (variant) => {
     expect(
       isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...variant.unsafeSettings }, DRIFTING_CLOCKS),
     ).toBe(true)
@@ -49,7 +49,7 @@ describe('the ways to break what Raft promises', () => {
     expect(variant.about).toMatch(/\.$/)
   })
 
-  it('are counted while they are broken', () => {
+  it('are listed only while active', () => {
     expect(activeIds({})).toEqual([])
     expect(activeIds({ voteTwice: true, reads: 'local' })).toEqual(['vote-twice', 'read-locally'])
     expect(activeIds({ reads: 'lease' })).toEqual([])

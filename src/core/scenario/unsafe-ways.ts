@@ -4,26 +4,26 @@ import type { Settings } from '../simulation/settings.ts'
 import type { SettingKey } from './setting-row.ts'
 import { BREAKABLE_RULE_SETTINGS } from './settings-table-breakable.ts'
 
-/** One way to break what Raft promises. */
+/** A deliberate deviation from Raft that the user can enable to see which guarantee breaks. */
 export interface UnsafeRaftVariant {
-  /** As commands name it. Never changed. */
+  /** The identifier used on the command line. Never change it. */
   readonly id: string
-  /** The setting that decides it. */
+  /** The setting that controls the variant. */
   readonly key: SettingKey
   readonly label: string
-  /** What it breaks, in one line. */
+  /** A one-line description of what goes wrong. */
   readonly about: string
-  /** Where it is forbidden, or its cure described; or what it belongs to, if the rule against it is younger. */
+  /** The section of the paper or thesis that forbids the variant or covers the affected feature. */
   readonly rule: PaperSection
-  /** What breaks it. */
+  /** The settings that enable the variant. */
   readonly unsafeSettings: Partial<Settings>
-  /** What keeps it. */
+  /** The settings that disable it. */
   readonly safeSettings: Partial<Settings>
-  /** Settings alone do not break it: the servers' clocks must run apart, too. */
+  /** Set if the variant is unsafe only when the servers' clocks run at different rates. */
   readonly needsClockDrift?: true
 }
 
-/** Ways of doing things beyond §5 that are unsafe; each is a value of a setting with other uses. */
+/** Variants that are unsafe values of ordinary settings, rather than dedicated switches. */
 const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'jump-between-configurations',
@@ -75,7 +75,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   },
 ]
 
-/** Every way there is. */
+/** All unsafe variants: the breakable rules, followed by the unsafe membership, read and session settings. */
 export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
   ...BREAKABLE_RULE_SETTINGS.map(({ key, label, about, rule }): UnsafeRaftVariant => {
     const id = key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
@@ -84,7 +84,7 @@ export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
   ...UNSAFE_EXTENSIONS,
 ]
 
-/** Whether the settings, and the clocks where they matter, break it. */
+/** Whether the settings enable a variant. `clocks` are the servers' clock rates (1000 is normal). */
 export function isUnsafeVariantActive(
   { key, unsafeSettings, needsClockDrift }: UnsafeRaftVariant,
   settings: Settings,
@@ -95,7 +95,10 @@ export function isUnsafeVariantActive(
   return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
 }
 
-/** The broken ones. Having no sessions is left out: they are an addition to the paper's rules, and off in all its figures. */
+/**
+ * Returns the unsafe variants that these settings and clock rates enable. Omits "no client sessions", because
+ * sessions are an optional extension that the paper's figures do not use.
+ */
 export const listActiveUnsafeVariants = (
   settings: Settings,
   clocks: readonly number[],
@@ -104,7 +107,10 @@ export const listActiveUnsafeVariants = (
     (variant) => variant.key !== 'sessions' && isUnsafeVariantActive(variant, settings, clocks),
   )
 
-/** The settings that break Raft's promises. `clocks` are the servers' rates, in thousandths. */
+/**
+ * Returns the settings whose values break Raft's guarantees. `clocks` are the servers' clock rates (1000 is
+ * normal).
+ */
 export function findUnsafeSettingKeys(
   settings: Settings,
   clocks: readonly number[] = [],

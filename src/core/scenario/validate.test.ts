@@ -103,12 +103,12 @@ test.each([
   [view({ slowdown: 0 }), 'view.slowdown must be a whole number from 1 to 10000.'],
   [view({ selection: { kind: 'server', server: 6 } }), 'view.selection: there is no S6 in a cluster of 5.'],
   [view({ selection: { kind: 'star' } }), 'view.selection.kind: there is no selection "star".'],
-])('%j: %s', (changed, sentence) => {
+])('rejects %j: %s', (changed, sentence) => {
   expect(validateScenario({ ...DEFAULT_SCENARIO, ...changed })).toEqual({ ok: false, sentence })
 })
 
 test.each([' ', '\u200b', 'x\u200d', 'x\u200by', '\u3164', '\u2800', '\ufeffx', 'x\u202ey', 'x\0'])(
-  'the key %j is refused: it does not show what it is',
+  'rejects the key %j, which has invisible characters',
   (key) => {
     const changed = script({ kind: 'Command', server: null, command: { ...put, key } })
     const sentence = 'Script line 1: act.command.key must be 1 to 16 visible characters.'
@@ -116,7 +116,7 @@ test.each([' ', '\u200b', 'x\u200d', 'x\u200by', '\u3164', '\u2800', '\ufeffx', 
   },
 )
 
-test.each([null, 5, 'text', [], undefined])('%j is no scenario', (value) => {
+test.each([null, 5, 'text', [], undefined])('rejects the non-object %j', (value) => {
   expect(validateScenario(value)).toMatchObject({ ok: false, sentence: expect.stringMatching(/\.$/) })
 })
 
@@ -134,7 +134,7 @@ test.each([
   })
 })
 
-test('a name of another prototype is just another unknown field', () => {
+test('treats __proto__ as an ordinary unknown field', () => {
   const hostile: unknown = JSON.parse(
     JSON.stringify(DEFAULT_SCENARIO).replace('{', '{"__proto__":{"seed":1},'),
   )

@@ -7,7 +7,7 @@ import { findSettingsWarnings } from './warnings.ts'
 const warningsFor = (changed: object, clocks?: readonly number[]) =>
   findSettingsWarnings({ ...DEFAULT_SETTINGS, ...changed } as Settings, clocks)
 
-test('the defaults are sound', () => {
+test('the default settings have no warnings', () => {
   expect(findSettingsWarnings(DEFAULT_SETTINGS)).toEqual([])
 })
 
@@ -49,7 +49,7 @@ test.each([
   [{ diskLatency: 41_000 }, ['rpcTimeout', 'latencyMax', 'diskLatency'], 'an answer can take 81 ms'],
   [{ loss: 300_000 }, ['loss'], '30 % of all messages are lost'],
   [{ loss: 1_000_000 }, ['loss'], 'Every message is lost'],
-] as const)('%j is doubtful', (changed, keys, words) => {
+] as const)('warns about %j', (changed, keys, words) => {
   const found = warningsFor(changed).find((warning) => warning.sentence.includes(words))
   expect(found?.keys).toEqual(keys)
   expect(found?.sentence).toMatch(/\.$/)
@@ -68,11 +68,11 @@ test.each([
   { noOp: false },
   { batchDelay: 249_000 },
   { diskLatency: 40_000, parallelWrite: true },
-])('%j is not', (changed) => {
+])('does not warn about %j', (changed) => {
   expect(warningsFor(changed)).toEqual([])
 })
 
-describe('what breaks Raft’s promises', () => {
+describe('unsafe settings', () => {
   it.each([
     [{ reads: 'local' }, ['reads'], 'out of date'],
     [{ membership: 'jump' }, ['membership'], 'a leader in the same term'],
@@ -81,14 +81,14 @@ describe('what breaks Raft’s promises', () => {
     expect(warningsFor(changed)).toEqual([{ keys, sentence: expect.stringContaining(words), unsafe: true }])
   })
 
-  it.each(BREAKABLE_RULES)('%s is marked unsafe, and its row says where it is forbidden', (rule) => {
+  it.each(BREAKABLE_RULES)('%s is marked unsafe and its definition cites a source', (rule) => {
     expect(warningsFor({ [rule]: true })).toMatchObject([{ keys: [rule], unsafe: true }])
     expect(warningsFor({ [rule]: true })[0]?.sentence).toMatch(/^[A-Z].*\.$/)
     expect(getSettingDefinition(rule)).toMatchObject({ group: 'Rules you can break', kind: 'switch' })
     expect(getSettingDefinition(rule).rule).toMatch(/^(§|D |Fig\. )/)
   })
 
-  it('is a lease where clocks run apart', () => {
+  it('leases are unsafe only with clock drift', () => {
     expect(warningsFor({ reads: 'lease' }, [1000, 1000])).toEqual([])
     expect(warningsFor({ reads: 'lease' }, [1000, 500, 1000])).toMatchObject([
       { keys: ['reads'], unsafe: true },
@@ -96,18 +96,18 @@ describe('what breaks Raft’s promises', () => {
     expect(warningsFor({ reads: 'readIndex' }, [1000, 500])).toEqual([])
   })
 
-  it('is no change by joint consensus', () => {
+  it('joint consensus is safe without a commit in the current term', () => {
     expect(warningsFor({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
   })
 })
 
-describe('the table of settings', () => {
-  it('has every setting once, with a number of its own', () => {
+describe('setting definitions', () => {
+  it('define every setting once, with a unique tag', () => {
     expect(SETTING_DEFINITIONS.map(({ key }) => key).sort()).toEqual(Object.keys(DEFAULT_SETTINGS).sort())
     expect(new Set(SETTING_DEFINITIONS.map((row) => row.number)).size).toBe(SETTING_DEFINITIONS.length)
   })
 
-  it('keeps the numbers that links know', () => {
+  it('keep the tags that existing links use', () => {
     expect(SETTING_DEFINITIONS.map((row) => `${row.number} ${row.key}`)).toEqual([
       '1 electionTimeoutMin',
       '2 electionTimeoutMax',
@@ -157,7 +157,7 @@ describe('the table of settings', () => {
   })
 
   it.each(SETTING_DEFINITIONS.map((row) => [row.key, row] as const))(
-    '%s: the default is in its bounds',
+    '%s has a default within its range',
     (key, row) => {
       const defaultValue = DEFAULT_SETTINGS[key]
       if (row.kind === 'choice') expect(row.choices.map(({ value }) => value)).toContain(defaultValue)
@@ -168,7 +168,7 @@ describe('the table of settings', () => {
     },
   )
 
-  it('knows what a link can have for itself', () => {
+  it('allow per-link overrides for exactly the network settings', () => {
     for (const key of LINK_SETTING_KEYS) expect(getSettingDefinition(key).group).toBe('Network')
     expect(SETTING_DEFINITIONS.filter(({ group }) => group === 'Network').map(({ key }) => key)).toEqual(
       LINK_SETTING_KEYS,

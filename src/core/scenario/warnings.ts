@@ -2,8 +2,8 @@ import type { Settings } from '../simulation/settings.ts'
 import { extensionWarnings, type SettingsWarning, unsafeWarnings } from './rule-warnings.ts'
 
 /**
- * All that is doubtful about settings, the worst first. They are never refused: unstable clusters teach, too. `clocks`
- * are the servers' rates, in thousandths.
+ * Returns warnings about risky settings, most serious first. Such settings are still allowed, because an
+ * unstable cluster is instructive. `clocks` are the servers' clock rates (1000 is normal).
  */
 export function findSettingsWarnings(settings: Settings, clocks: readonly number[] = []): SettingsWarning[] {
   const found = [...rangeWarnings(settings), ...electionWarnings(settings), ...timeoutWarnings(settings)]
@@ -33,7 +33,7 @@ function rangeWarnings(settings: Settings): SettingsWarning[] {
   return found
 }
 
-/** §5.6: broadcastTime ≪ electionTimeout, or no leader stays. */
+/** A stable leader requires broadcastTime ≪ electionTimeout (§5.6). */
 function electionWarnings(settings: Settings): SettingsWarning[] {
   const { electionTimeoutMin: shortest, heartbeatInterval: heartbeat } = settings
   const longest = Math.max(shortest, settings.electionTimeoutMax)

@@ -15,19 +15,19 @@ interface ModelServer {
   readonly currentTerm: number
   readonly votedFor: number | null
   readonly role: 'follower' | 'candidate' | 'leader'
-  /** It has been a candidate, so that replies can reach it. */
+  /** Whether the server has ever been a candidate, and so can receive replies. */
   readonly hasAsked: boolean
 }
 
-/** All that was sent in one term, and can still arrive. */
+/** The messages sent in one term. Any of them can still arrive. */
 interface TermMessages {
   readonly leader: number | null
-  /** The leader's log, of which any part is on its way. */
+  /** The leader's log. Any prefix of it may be in flight. */
   readonly log: string
-  /** Of each server, the log with which it asked for votes, and who has voted for it. */
+  /** For each server, its log when it requested votes, or `null` if it was not a candidate. */
   readonly asked: readonly (string | null)[]
   readonly votes: readonly (readonly number[])[]
-  /** Of each server, how long its log was when it last stored an entry of this term in this term. */
+  /** For each server, the highest index of this term that it stored while in this term. */
   readonly stored: readonly number[]
 }
 
@@ -38,8 +38,8 @@ interface State {
 }
 
 /**
- * Every state that servers can reach that move on one by one, with all messages that can come late, twice or never. It knows
- * only the rules of Figure 2. `disagreements` in `test-kit.ts` goes term by term and leaves votes out; this is slower.
+ * Yields every state reachable under the rules of Figure 2 when messages can be delayed, duplicated or lost.
+ * It is slower than the model behind `compareWithTermModel`, but includes votes.
  */
 function* reachableStates(servers: number, maxEntries: number, lastTerm: number): Generator<State> {
   const each = <T>(one: T) => Array.from({ length: servers }, () => one)
@@ -61,7 +61,7 @@ function* reachableStates(servers: number, maxEntries: number, lastTerm: number)
   for (let state = todo.pop(); state !== undefined; state = todo.pop()) {
     yield state
     for (const next of successors(state, maxEntries, lastTerm)) {
-      // What all have left behind changes nothing any more.
+      // Messages from terms that every server has left can have no effect.
       const earliest = Math.min(...next.servers.map((one) => one.currentTerm))
       const made = { ...next, sent: next.sent.map((one, term) => (term < earliest ? silent : one)) }
       const key = JSON.stringify(made)
@@ -127,13 +127,16 @@ const withServer = (state: State, i: number, one: ModelServer): State => ({
 function withSent(state: State, term: number, change: Partial<TermMessages>): State {
   const sent = { ...(state.sent[term] as TermMessages), ...change }
   const lengths = sent.stored.toSorted((a, b) => b - a)
-  // The leader has stored the most.
+  // The median length is the longest prefix stored on a majority.
   const common = sent.log.slice(0, lengths[Math.floor(lengths.length / 2)])
   const committed = common.length > state.committed.length ? common : state.committed
   return { ...state, sent: state.sent.with(term, sent), committed }
 }
 
-/** Compares the search with `everywhere` on every board of a size on which all terms and votes are given. */
+/**
+ * Compares `findBoardHistory` with an exhaustive message-level model on every board of the given size that
+ * specifies all terms and votes. Returns the keys of the boards on which they disagree.
+ */
 export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()
   for (const { servers: all, committed } of reachableStates(servers, maxEntries, lastTerm)) {

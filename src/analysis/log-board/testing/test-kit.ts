@@ -7,7 +7,10 @@ import type { LogBoardState } from '../board.ts'
 import { type CommitStatus, computeCommitStatuses } from '../committed.ts'
 import { findBoardHistory } from '../past.ts'
 
-/** A log as the terms of its entries: `112`. Where no term is given, the server can be in any. */
+/**
+ * Builds a board from logs written as one digit per term, such as `112`. Omitted current terms are
+ * unspecified.
+ */
 export const boardFromLogs = (
   logs: readonly string[],
   currentTerms: readonly (number | null)[] = [],
@@ -19,13 +22,16 @@ export const boardFromLogs = (
     up: true,
   }))
 
-/** What a history has come to: the logs, and the longest log that was ever committed. */
+/** A model state: the logs, and the longest prefix ever committed. */
 interface Reached {
   readonly logs: readonly string[]
   readonly committed: string
 }
 
-/** Compares the search with `explore` on every board of a size. `until` has the last term of each server, the earliest first. */
+/**
+ * Compares `findBoardHistory` with an exhaustive term-by-term model on every board of the given size, and
+ * returns the boards on which they disagree. `until` lists each server's last term, in ascending order.
+ */
 export function compareWithTermModel(
   until: readonly number[],
   maxEntries: number,
@@ -51,6 +57,9 @@ export function compareWithTermModel(
   return wrong
 }
 
+/**
+ * Derives each entry's status from the committed prefixes of all histories. Returns `null` if there are none.
+ */
 export function expectedCommitStatuses(
   logs: readonly string[],
   committed: ReadonlySet<string> | undefined,
@@ -65,8 +74,8 @@ export function expectedCommitStatuses(
 }
 
 /**
- * Every state that a correct cluster can reach, found by trying everything, term after term: any leader with a majority,
- * any number of entries, any part of its log to any follower. It shares no code with the search that it checks.
+ * Returns every reachable state by trying, in each term, every electable leader, every number of new entries
+ * and every prefix for every follower. Shares no code with the search under test.
  */
 function explore(until: readonly number[], maxEntries: number, lastWritten: number): Reached[] {
   const start: Reached = { logs: until.map(() => ''), committed: '' }
@@ -81,7 +90,7 @@ function explore(until: readonly number[], maxEntries: number, lastWritten: numb
 const keyOf = ({ logs, committed }: Reached, until: readonly number[]): string =>
   `${canonicalOrder(logs, until)} ${committed}`
 
-/** Servers with the same last term can trade places. */
+/** Sorts the logs of servers that have the same last term, since those servers are interchangeable. */
 function canonicalOrder(logs: readonly string[], until: readonly number[]): string[] {
   return [...new Set(until)].flatMap((last) => logs.filter((_, s) => until[s] === last).sort())
 }
@@ -110,17 +119,20 @@ function* successors(
   }
 }
 
-/** §5.4.1 */
+/** Whether log `a` is strictly more up-to-date than log `b` (§5.4.1). */
 export function isMoreUpToDateLog(a: string, b: string): boolean {
   const [x, y] = [a.at(-1) ?? '0', b.at(-1) ?? '0']
   return x > y || (x === y && a.length > b.length)
 }
 
-/** §5.3: what a follower's log can become. Entries that agree with it change nothing. */
+/**
+ * Returns the logs that can replace a follower's `old` log when it receives part of the leader's `log`
+ * (§5.3).
+ */
 export const possibleFollowerLogs = (old: string, log: string): string[] =>
   Array.from(log, (_, i) => log.slice(0, i + 1)).filter((part) => !old.startsWith(part))
 
-/** §5.4.2: the longest part of the leader's log that ends in its own term and is on a majority. */
+/** Returns the longest prefix of the leader's log that ends in its own term and is on a majority (§5.4.2). */
 function committedIn(logs: readonly string[], log: string, now: number): string {
   for (let part = log; part.endsWith(`${now}`); part = part.slice(0, -1))
     if (logs.filter((one) => one.startsWith(part)).length * 2 > logs.length) return part
@@ -133,7 +145,7 @@ export function* logCombinations(choices: readonly (readonly string[])[]): Gener
   for (const one of first) for (const others of logCombinations(rest)) yield [one, ...others]
 }
 
-/** Every log with so many entries, of terms that never fall. */
+/** Returns every log of up to `maxEntries` entries whose terms are nondecreasing and at most `lastTerm`. */
 export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
   const all = ['']
   for (const log of all)
@@ -142,7 +154,7 @@ export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
   return all
 }
 
-/** What is on the disks of a cluster. */
+/** Builds a board from the persistent state of a simulation's servers. */
 export const boardFromWorld = (world: World): LogBoardState =>
   world.hosts.map(({ disk: { log, currentTerm, votedFor }, up }) => ({
     log: log.buffer.slice(0, log.length).map((entry) => entry.term),
@@ -151,7 +163,7 @@ export const boardFromWorld = (world: World): LogBoardState =>
     up,
   }))
 
-/** A cluster with crashes, partitions and elections at random, and a bad network. */
+/** Creates a simulation with random crashes, partitions and elections on a lossy network. */
 export function createFaultyWorld(seed: number): World {
   const pick = (what: number, n: number, low: number, high: number) =>
     randomIntBetween(seed, RandomPurpose.Search, what, n, low, high)

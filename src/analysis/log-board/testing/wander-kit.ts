@@ -7,7 +7,7 @@ import { boardKey } from './test-kit.ts'
 
 interface WalkResult {
   readonly board: LogBoardState
-  /** The longest log that was ever committed. */
+  /** The longest prefix ever committed. */
   readonly committed: readonly Term[]
 }
 
@@ -18,14 +18,14 @@ interface ModelServer {
   isLeader: boolean
 }
 
-/** A request that was sent and can arrive at any later time, also more than once. */
+/** A sent request, which can be delivered at any later time and more than once. */
 type Request =
   | { readonly kind: 'vote'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
   | { readonly kind: 'append'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
 
 /**
- * Where a correct cluster comes to by chance, with any delays and losses. It knows only the rules of Figure 2, and shares
- * nothing with the search that it checks. Most steps are elections, so that the logs differ much.
+ * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state. Elections are
+ * frequent so that the logs diverge. Shares no code with the search under test.
  */
 export function randomWalk(seed: number, servers: number, maxEntries: number, lastTerm: number): WalkResult {
   let draws = 0
@@ -41,7 +41,7 @@ export function randomWalk(seed: number, servers: number, maxEntries: number, la
   const observeTerm = (one: ModelServer, now: number) => {
     if (now > one.currentTerm) Object.assign(one, { currentTerm: now, votedFor: null, isLeader: false })
   }
-  // For each term, what each server has stored while it was in it.
+  // For each term, the log that each server stored while in that term.
   const stored = new Map<number, (readonly Term[])[]>()
   let committed: readonly Term[] = []
   const store = (who: number) => {
@@ -78,7 +78,7 @@ export function randomWalk(seed: number, servers: number, maxEntries: number, la
     const who = upTo(servers - 1)
     const one = all[who] as ModelServer
     const kind = upTo(9)
-    // It crashes and restarts.
+    // Crash and restart.
     if (kind === 9) one.isLeader = false
     if (one.isLeader && kind < 5) {
       if (one.log.length < maxEntries && upTo(1) === 0) one.log = [...one.log, term(one.currentTerm)]
@@ -88,7 +88,7 @@ export function randomWalk(seed: number, servers: number, maxEntries: number, la
       Object.assign(one, { currentTerm: one.currentTerm + 1, votedFor: who, isLeader: servers === 1 })
       sent.push({ kind: 'vote', from: who, term: one.currentTerm, log: one.log })
     }
-    // Mostly the latest ones arrive.
+    // Favor recent requests.
     const request = sent[sent.length - 1 - (upTo(2) > 0 ? upTo(2) : upTo(Math.max(0, sent.length - 1)))]
     if (request !== undefined) deliver(request, upTo(servers - 1))
   }
@@ -106,7 +106,10 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
   return x > y || (x === y && a.length > b.length)
 }
 
-/** What the board gets wrong about where clusters with these seeds wander to: none of it may be impossible. */
+/**
+ * Analyzes the result of one random walk per seed. Returns a message for each verdict that contradicts its
+ * walk.
+ */
 export function compareWithRandomWalks(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
     const { board, committed } = randomWalk(seed, serversFor(seed), 8, 6)
@@ -124,5 +127,6 @@ export function compareWithRandomWalks(seeds: readonly number[]): string[] {
 
 const serversFor = (seed: number): number => 2 + (seed % 4)
 
+/** Returns the board that a random walk of two to five servers reaches with this seed. */
 export const randomReachableBoard = (seed: number): LogBoardState =>
   randomWalk(seed, serversFor(seed), 8, 6).board

@@ -10,7 +10,7 @@ import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../simulation/settings
 import { hashWorldState } from '../../simulation/state-hash.ts'
 import { World } from '../../simulation/world.ts'
 
-/** After how many events the state is hashed. */
+/** The event counts at which the determinism tests hash the simulation state. */
 export const HASH_CHECKPOINTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
 
 const [S1, S2, S3, S4, S5] = [1, 2, 3, 4, 5].map(serverId) as [
@@ -39,7 +39,7 @@ function setup(
   return { seed, servers, settings: { ...BASIC_CLUSTER_SETTINGS, ...settings }, initial, script }
 }
 
-/** A disk whose log is given by the terms of its entries. */
+/** Builds a server's initial state from the terms of its log entries. */
 const disk = (currentTerm: number, ...terms: number[]): InitialServerState => ({
   currentTerm: term(currentTerm),
   votedFor: null,
@@ -103,7 +103,7 @@ const leadershipTransfers: readonly ScriptItem[] = [...Array(12).keys()].flatMap
   at(500 + 300 * i, { kind: 'Transfer', server: serverId((i % 5) + 1), to: serverId(((i + 2) % 5) + 1) }),
 ])
 
-/** What goes beyond §5, a run for each. */
+/** One run for each extension beyond §5. */
 const FEATURES: Readonly<Record<string, SimulationConfig>> = {
   'no-op': setup(21, 5, { noOp: true, clientRate: 10 }, crashAndRestartEach),
   PreVote: setup(22, 5, { preVote: true, clientRate: 10 }, cutOffInTurn),
@@ -194,7 +194,9 @@ const FEATURES: Readonly<Record<string, SimulationConfig>> = {
   ),
 }
 
-/** Runs of every sort, whose histories must stay the same on every machine and in every browser. */
+/**
+ * Named simulations that cover every feature. Their histories must be identical on every machine and browser.
+ */
 export const DETERMINISM_CORPUS: Readonly<Record<string, SimulationConfig>> = {
   quiet: setup(1, 3, {}, []),
   'one server': setup(2, 1, { clientRate: 10 }, [
@@ -272,13 +274,14 @@ export const DETERMINISM_CORPUS: Readonly<Record<string, SimulationConfig>> = {
   ...FEATURES,
 }
 
-/** Runs the whole corpus and hashes each state at the checkpoints. */
+/** Runs every simulation in `DETERMINISM_CORPUS` and returns its state hashes, keyed by name. */
 export function computeCorpusHashes(): Record<string, number[]> {
   return Object.fromEntries(
     Object.entries(DETERMINISM_CORPUS).map(([name, setup]) => [name, computeCheckpointHashes(setup)]),
   )
 }
 
+/** Runs a simulation and returns its state hash at each of `HASH_CHECKPOINTS`. */
 export function computeCheckpointHashes(setup: SimulationConfig): number[] {
   const world = new World(setup)
   return HASH_CHECKPOINTS.map((events) => {

@@ -7,12 +7,12 @@ import {
 } from '../evidence.ts'
 import { findLinearization, type RegisterOperation } from '../wing-gong.ts'
 
-/** Whether clients could tell the cluster from one store that does one thing at a time. */
+/** Whether a complete client history is linearizable, with a valid order or the evidence against one. */
 export type LinearizabilityResult =
-  /** With an order that explains every answer, for each key for which one was written down. */
+  /** `orders` has a valid order for each key on which the search finished. */
   | { readonly kind: 'yes'; readonly orders: ReadonlyMap<string, readonly ClientOperation[]> }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
-  /** It was given up after so many steps. */
+  /** The search gave up after `steps` steps. */
   | { readonly kind: 'unknown'; readonly steps: number }
 
 const MAX_STEPS = 200_000
@@ -28,9 +28,9 @@ interface KeyStep extends RegisterOperation {
 }
 
 /**
- * Judges a whole history, key by key, in two ways of which either will do: keeping up with it, where many
- * operations at the same time are no difficulty, and searching, which finds an order. A history is linearizable if
- * what it has of each object is (Herlihy & Wing 1990, "Linearizability", Theorem 1). Every key is absent at first.
+ * Checks a complete history one key at a time, which suffices because linearizability is local (Herlihy &
+ * Wing 1990, Theorem 1). Either of two algorithms can decide a key: the just-in-time check, which handles
+ * high concurrency, or the Wing-Gong search, which also produces an order. Every key starts out absent.
  */
 export function checkLinearizabilityOffline(
   operations: readonly ClientOperation[],
@@ -75,12 +75,12 @@ function stepOf(operation: ClientOperation): KeyStep {
 
 const answeredAt = ({ answered }: ClientOperation): number => answered?.place ?? Infinity
 
-/** The first answer that nothing can explain. */
+/** Finds the first response that makes the history non-linearizable. */
 function findFirstFailure(ofKey: readonly ClientOperation[], maxSteps: number): Failure {
   const { states, wrong } = replayKeyOperations(ofKey, false)
   if (states.verdict.kind === 'no' && wrong !== null)
     return { ofKey, last: wrong, possible: states.verdict.possible }
-  // What is wrong stays wrong with every further answer, so the first that is wrong can be found by halving.
+  // Every extension of an invalid history is invalid, so binary search applies.
   const answers = ofKey.filter(({ answered }) => answered !== null)
   answers.sort((a, b) => answeredAt(a) - answeredAt(b))
   let low = 0
@@ -93,7 +93,7 @@ function findFirstFailure(ofKey: readonly ClientOperation[], maxSteps: number): 
   return { ofKey, last: answers[high] as ClientOperation, possible: [] }
 }
 
-/** Foresight goes no further than the operations given. */
+/** Whether this prefix of a history is proven to be non-linearizable. */
 function isWrong(known: readonly ClientOperation[], maxSteps: number): boolean {
   const verdict = replayKeyOperations(known, true).states.verdict.kind
   return (

@@ -24,7 +24,7 @@ const large = fc.oneof(small, between(0, 1_000_000))
 const goodLinks = links(40_000, small)
 const badLinks = links(2_000_000, large)
 
-/** No rule broken, and every safe way beyond §5, in every combination. */
+/** Every combination of the extensions beyond §5, with no rule broken. */
 const features = {
   ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as RuleArbitraries),
   noOp: fc.boolean(),
@@ -44,7 +44,7 @@ const features = {
   diskLatency: fc.oneof(fc.constant(0 as Micros), time(1, 30_000)),
 }
 
-/** Settings that a viewer might choose. */
+/** Settings that a user might choose. */
 const realistic = {
   ...features,
   electionTimeoutMin: time(100_000, 200_000),
@@ -60,7 +60,7 @@ const realistic = {
   clientPatience: time(500_000, 10_000_000),
 }
 
-/** Settings that only an adversary would choose: elections without end, heartbeats too late or too many. */
+/** Extreme settings, such as those that cause endless elections or floods of heartbeats. */
 const adversarial = {
   ...realistic,
   electionTimeoutMin: time(1, 300_000),
@@ -74,13 +74,13 @@ const adversarial = {
   clientPatience: time(1, 10_000_000),
 }
 
-/** What Raft does not allow, or leaves to those who know better: each of it beside the safe ways. */
+/** Membership settings that include the unsafe variants. */
 const unsafe = {
   membership: fc.constantFrom('single' as const, 'joint' as const, 'jump' as const, 'jump' as const),
   changeAfterOwnEntry: fc.boolean(),
 }
 
-/** Those, and every rule broken now and then. */
+/** The unsafe membership settings, plus a one-in-six chance of breaking each rule. */
 const broken = {
   ...unsafe,
   ...(Object.fromEntries(
@@ -90,7 +90,10 @@ const broken = {
 
 type Overrides = Partial<typeof unsafe & RuleArbitraries>
 
-/** Some settings, for a change, and all of them, for a start; `ways` in place of the safe ones. */
+/**
+ * Returns arbitraries for partial settings (`some`, for changes) and complete settings (`all`, for the
+ * start).
+ */
 function settingsWith(overrides: Overrides) {
   const some = fc.oneof(
     { weight: 3, arbitrary: fc.record({ ...realistic, ...overrides }, { requiredKeys: [] }) },
@@ -116,7 +119,7 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   fc.record({ kind: fc.constant('CompareAndSet' as const), key, expected: value, value }),
 )
 
-/** How often each kind of intervention is made; any other as often as most. */
+/** The relative frequency of each intervention. Unlisted kinds get `DEFAULT_WEIGHT`. */
 const WEIGHTS: Weights = {
   Command: 30,
   Transfer: 5,
@@ -183,9 +186,9 @@ function plansWith(overrides: Overrides, weights: Weights): fc.Arbitrary<FuzzPla
   })
 }
 
-/** Whatever Raft has to bear, with every safe setting. */
+/** Generates plans with only the faults and settings under which Raft's safety properties must hold. */
 export const safeFuzzPlans = plansWith({}, WEIGHTS)
-/** Few servers on slow disks, which crash again and again: they lose what they have told nobody. */
+/** Generates plans in which a small cluster with slow disks crashes often, losing its unwritten state. */
 export const crashFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
   const diskLatency = (20_000 + (plan.seed % 20_000)) as Micros
   const moves = plan.moves.slice(0, 60).map((move): FuzzMove => {
@@ -195,5 +198,7 @@ export const crashFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
   const settings = { ...plan.settings, diskLatency }
   return { ...plan, servers: Math.min(3, plan.servers), settings, before: 0, moves, after: 50 }
 })
+/** Generates plans that include disk failures and unsafe membership changes. */
 export const unsafeFuzzPlans = plansWith(unsafe, { ...WEIGHTS, RestartWithout: 8, ChangeMembers: 16 })
+/** Generates plans in which random Raft rules are broken. */
 export const brokenRuleFuzzPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })

@@ -15,7 +15,10 @@ import { World } from '../../simulation/world.ts'
 import { RunChecker } from '../judges.ts'
 import type { CheckerNote, SafetyViolation } from '../properties.ts'
 
-/** Something done to the cluster after `gap` more events; what exactly is settled when the time comes. */
+/**
+ * An intervention to apply after `gap` more events. The random numbers `a`, `b` and `c` pick its targets
+ * then.
+ */
 export interface FuzzMove {
   readonly gap: number
   readonly kind: Intervention['kind']
@@ -27,32 +30,36 @@ export interface FuzzMove {
   readonly link: LinkSettings | null
 }
 
+/** The input to one fuzz test run: a cluster and a sequence of random interventions. */
 export interface FuzzPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
-  /** For how many events an earlier run made the disks this one begins with; 0 for empty disks. */
+  /** The length, in events, of a preliminary run that produces the initial disks. 0 starts with empty disks. */
   readonly before: number
   readonly moves: readonly FuzzMove[]
   /** How many events to run after the last move. */
   readonly after: number
 }
 
-/** A run under a plan. The script grows as it goes, so that it can aim at what there is at the moment. */
+/**
+ * A checked simulation for fuzz tests. Interventions are added as it runs, so they can target the current
+ * state.
+ */
 export class FuzzRun {
   readonly setup: SimulationConfig
   readonly world: World
-  /** The first of Raft's promises that was broken. */
+  /** The first fatal violation, if any. */
   broken: SafetyViolation | null = null
   private readonly script: ScriptItem[] = []
   private readonly checker: RunChecker
   private readonly mayBreak: boolean
-  /** Without any rule broken, what clients see may be wrong. */
+  /** True once the run has used a feature that does not guarantee linearizability. */
   private mayBeNonLinearizable = false
   private leased = false
   private drifted = false
 
-  /** With `mayBreak` a promise may be broken, and the run goes on; only a program that fails makes the trial fail. */
+  /** With `mayBreak`, violations are recorded instead of thrown, and only an exception fails the run. */
   constructor({ seed, servers, settings, before }: FuzzPlan, mayBreak = false) {
     this.mayBreak = mayBreak
     const initial = before === 0 ? null : disksAfter(before, { seed: seed ^ 1, servers, settings })
@@ -84,8 +91,8 @@ export class FuzzRun {
   }
 
   /**
-   * What clients see takes sessions (§8, D 6.3), no reads of what a server has at hand (D 6.4), and for those by lease
-   * true clocks (D 6.4.1). It is wrong without sessions only once a command has been applied twice.
+   * Whether a note is expected. Linearizability is not guaranteed after a duplicate command without a session
+   * (§8), with local reads (Thesis §6.4), or with leases and drifting clocks (Thesis §6.4.1).
    */
   private isExcused(note: CheckerNote): boolean {
     if (note.kind === 'ExactlyOnce') {
@@ -100,12 +107,12 @@ export class FuzzRun {
     this.broken = violation
   }
 
-  /** Whether it ended because of too many messages, which is no violation. */
+  /** Whether the run halted because too many messages were in flight, which is not a violation. */
   hitMessageLimit(): boolean {
     return this.world.halted?.fact.kind === 'TooManyMessages'
   }
 
-  /** Puts an intervention into the script at the present moment, and carries it out. */
+  /** Appends an intervention to the script at the current position and executes it. */
   intervene(act: Intervention): void {
     if (this.world.halted !== null) return
     this.drifted ||= act.kind === 'SetClock' && act.rate !== 1000
@@ -122,7 +129,7 @@ function disksAfter(
   events: number,
   setup: Pick<SimulationConfig, 'seed' | 'servers' | 'settings'>,
 ): InitialServerState[] {
-  // What a scenario can start from is logs of commands.
+  // Initial logs can contain only client commands.
   const settings = { ...setup.settings, noOp: false, sessions: false, snapshotAt: 0 }
   const world = new World({ ...setup, settings, initial: null, script: [] })
   while (world.events < events && world.advance());
@@ -137,10 +144,14 @@ function disksAfter(
 
 interface FuzzOptions {
   readonly mayBreak?: boolean
-  /** Who watches what happens. */
+  /** Creates an observer to attach to the world. */
   readonly trace?: (world: World) => SimulationObserver
 }
 
+/**
+ * Executes a fuzz plan and returns the finished run.
+ * @throws Error on a safety violation, unless `mayBreak` is set. The message includes the reproducing script.
+ */
 export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOptions = {}): FuzzRun {
   const trial = new FuzzRun(plan, mayBreak)
   if (trace !== undefined) trial.world.observer = trace(trial.world)
@@ -181,7 +192,7 @@ function resolveMove(
   })
 }
 
-/** The servers that a change of members adds, and those that it removes. */
+/** Returns the servers to add and the servers to remove. */
 function membershipChange({ hosts }: World, servers: readonly ServerId[], c: number): ServerId[][] {
   const next = serverId(Math.min(9, hosts.length + 1))
   const some = [...new Set([...servers, next])]
@@ -195,7 +206,7 @@ function groupsOf({ hosts }: World, a: number): ServerId[][] {
   return groups
 }
 
-/** One that it makes sense for; else, half the time, the leader, who has most to lose. */
+/** Picks a server to which the intervention applies. If it applies to all, picks a leader half the time. */
 function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
   const fit = world.hosts.filter(({ up, paused, server }) => {
     if (kind === 'Restart') return !up
