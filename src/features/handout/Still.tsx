@@ -61,8 +61,8 @@ function MessageLayer({ layout }: { layout: StageLayout }) {
     const { now } = run.player
     const renderer = new StageRenderer(canvas.current)
     const palette = readStagePalette(canvas.current)
-    renderer.receive({ kind: 'arrange', layout, palette, ratio: PRINT_PIXEL_RATIO, calm: false })
-    renderer.receive({ kind: 'show', now, moment: packStageScene(run, frame, now) })
+    renderer.receive({ kind: 'configure', layout, palette, ratio: PRINT_PIXEL_RATIO, reducedMotion: false })
+    renderer.receive({ kind: 'show', now, scene: packStageScene(run, frame, now) })
     renderer.paint()
   }, [run, layout])
   return <canvas className="stage-flights" ref={canvas} />

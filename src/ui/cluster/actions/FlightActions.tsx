@@ -25,25 +25,30 @@ export const MessageActions = memo(function FlightActions({ message, showLabels 
     {
       label: 'Deliver now',
       icon: <FastForward />,
-      deed: () => addIntervention(run, { kind: 'Deliver', message: name }),
+      onClick: () => addIntervention(run, { kind: 'Deliver', message: name }),
     },
     {
       label: 'Delay by 50 ms',
       icon: <Hourglass />,
-      deed: () => addIntervention(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
+      onClick: () => addIntervention(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
     },
     {
       label: 'Double',
       icon: <CopyPlus />,
-      deed: () => addIntervention(run, { kind: 'Duplicate', message: name }),
+      onClick: () => addIntervention(run, { kind: 'Duplicate', message: name }),
     },
-    { label: 'Drop', icon: <Trash2 />, deed: () => addIntervention(run, { kind: 'Drop', message: name }) },
+    { label: 'Drop', icon: <Trash2 />, onClick: () => addIntervention(run, { kind: 'Drop', message: name }) },
   ]
   return (
     <span className={showLabels ? 'panel-actions' : 'next-actions'}>
-      {actions.map(({ label, icon, deed }) =>
+      {actions.map(({ label, icon, onClick }) =>
         showLabels ? (
-          <Button key={label} small singleClick={label === 'Drop' || label === 'Deliver now'} onClick={deed}>
+          <Button
+            key={label}
+            small
+            singleClick={label === 'Drop' || label === 'Deliver now'}
+            onClick={onClick}
+          >
             {icon}
             {label}
           </Button>
@@ -54,7 +59,7 @@ export const MessageActions = memo(function FlightActions({ message, showLabels 
             variant="quiet"
             label={label}
             singleClick={label === 'Drop' || label === 'Deliver now'}
-            onClick={deed}
+            onClick={onClick}
           >
             {icon}
           </Button>

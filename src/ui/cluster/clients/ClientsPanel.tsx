@@ -51,21 +51,21 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientFrame }) 
         </select>
       </label>
       <CommandBox id="command-box" name="Command for the cluster" server={server} />
-      <OperationList client={client} none="No command sent yet. Try put x 3." />
+      <OperationList client={client} emptyText="No command sent yet. Try put x 3." />
     </section>
   )
 }
 
 function SteadyClient({ frame, client }: { frame: Frame; client: ClientFrame }) {
   const rate = frame.settings.clientRate
-  const none = rate === 0 ? 'It is off. Set a rate to start it.' : 'Its first command is due soon.'
+  const emptyText = rate === 0 ? 'It is off. Set a rate to start it.' : 'Its first command is due soon.'
   return (
     <section>
       <h3>
         C2, a steady stream <KnownLeader client={client} />
       </h3>
       <RateSlider rate={rate} />
-      <OperationList client={client} none={none} />
+      <OperationList client={client} emptyText={emptyText} />
     </section>
   )
 }
@@ -76,9 +76,9 @@ function KnownLeader({ client: { leader } }: { client: ClientFrame }) {
   )
 }
 
-function OperationList({ client, none }: { client: ClientFrame; none: string }) {
+function OperationList({ client, emptyText }: { client: ClientFrame; emptyText: string }) {
   const { open, done } = client
-  if (open.length + done.length === 0) return <p className="clients-none">{none}</p>
+  if (open.length + done.length === 0) return <p className="clients-none">{emptyText}</p>
   return (
     <ol className="clients-operations" aria-label={`Commands of ${formatNodeName(client.id)}`}>
       {open.map((operation) => (

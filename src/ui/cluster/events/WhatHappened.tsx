@@ -84,12 +84,12 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
   const expandCurrent = !playing || (filter === 'all' && slow)
   /** Absolute index of the first fact shown while the user has scrolled away; `null` while auto-scrolling. */
-  const [pinnedAt, setHeld] = useState<number | null>(null)
+  const [pinnedAt, setPinnedAt] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
   const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.forgotten.facts)
   const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
-  const story = buildEventListWindow(
+  const list = buildEventListWindow(
     run.records.facts,
     upTo,
     frame,
@@ -99,15 +99,15 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     isLoading,
     pastRows,
   )
-  const atFrontier = upTo === run.records.facts.length && frame.end === null && !story.cut
-  if (story.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
+  const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.cut
+  if (list.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
   return (
     <ScrollingRows
-      list={story}
+      list={list}
       frame={frame}
       playing={playing}
       atFrontier={atFrontier}
-      setPinnedAt={setHeld}
+      setPinnedAt={setPinnedAt}
     />
   )
 }

@@ -13,10 +13,10 @@ export interface LogMatrixSizes {
 
 const NARROW_WIDTH_PX = 460
 /** The total height that rows share, and the limits on each row's height. */
-const ROWS = { height: 252, least: 28, most: 39 } as const
-const SHORT_SCREEN_ROWS = { height: 200, least: 24, most: 33 } as const
+const ROWS = { height: 252, min: 28, max: 39 } as const
+const SHORT_SCREEN_ROWS = { height: 200, min: 24, max: 33 } as const
 /** Base sizes for presentation mode, which fits six commands per row or the terms of Figure 7. */
-const LARGE = { width: 296, column: 38, names: 48, terms: 13, gap: 6, height: 0.72, most: 5.5 } as const
+const LARGE = { width: 296, column: 38, names: 48, terms: 13, gap: 6, height: 0.72, max: 5.5 } as const
 
 /** Number of log entries that fit in a row in presentation mode. */
 export const PRESENTATION_LOG_COLUMNS = 6
@@ -39,17 +39,17 @@ export function computeLogSizes(
   { large, terms = false, low = false }: SizeOptions,
 ): LogMatrixSizes {
   if (large) return largeSizes(width, servers, terms)
-  const { height, least, most } = low ? SHORT_SCREEN_ROWS : ROWS
-  const pitch = Math.max(least, Math.min(most, Math.floor(height / servers)))
+  const { height, min, max } = low ? SHORT_SCREEN_ROWS : ROWS
+  const pitch = Math.max(min, Math.min(max, Math.floor(height / servers)))
   const narrow = width < NARROW_WIDTH_PX
   return { column: narrow ? 40 : 47, names: narrow ? 46 : 52, pitch, cell: pitch - 8, scale: 1 }
 }
 
 function largeSizes(width: number, servers: number, terms: boolean): LogMatrixSizes {
-  const scale = Math.max(1, Math.min(LARGE.most, width / LARGE.width))
+  const scale = Math.max(1, Math.min(LARGE.max, width / LARGE.width))
   const scaled = (size: number) => Math.round(size * scale)
   const names = scaled(LARGE.names)
-  const pitch = Math.min(scaled(ROWS.most), Math.floor((LARGE.height * width) / servers))
+  const pitch = Math.min(scaled(ROWS.max), Math.floor((LARGE.height * width) / servers))
   const columns = terms ? LARGE.terms : Math.max(1, Math.floor((width - names) / scaled(LARGE.column)))
   return {
     column: Math.floor((width - names) / columns),
@@ -63,7 +63,7 @@ function largeSizes(width: number, servers: number, terms: boolean): LogMatrixSi
 /** The 12 columns of Figure 7, plus a free one. */
 const TERMS_ONLY_COLUMNS = 13
 /** Shorter rows leave room for the lesson text on a phone. */
-const PHONE_ROWS = { height: 140, least: 24, most: 28 } as const
+const PHONE_ROWS = { height: 140, min: 24, max: 28 } as const
 
 /**
  * Computes dimensions that fit a log of `longest` entries without scrolling. Sets `termsOnly` if the commands
@@ -77,8 +77,8 @@ export function computeFittedLogSizes(width: number, servers: number, longest: n
     ? Math.floor(available / Math.max(TERMS_ONLY_COLUMNS, longest + 1))
     : defaults.column
   if (width >= NARROW_WIDTH_PX) return { ...defaults, column, termsOnly }
-  const { height, least, most } = PHONE_ROWS
-  const pitch = Math.max(least, Math.min(most, Math.floor(height / servers)))
+  const { height, min, max } = PHONE_ROWS
+  const pitch = Math.max(min, Math.min(max, Math.floor(height / servers)))
   return { ...defaults, column, termsOnly, pitch, cell: pitch - 4 }
 }
 

@@ -85,10 +85,14 @@ describe('membership status', () => {
       .map((one) => Object.values(getMembershipStatus(servers, one)).filter(Boolean).join(' to '))
 
   test.for<[string, ServerView, readonly string[]]>([
-    ['as set up', server(1, 'leader', 1, first), ['voter', 'voter', 'voter', 'outside', 'outside']],
+    [
+      'in the initial configuration',
+      server(1, 'leader', 1, first),
+      ['voter', 'voter', 'voter', 'outside', 'outside'],
+    ],
     ['in joint consensus', server(1, 'leader', 1, joint), ['old', 'both', 'both', 'new', 'outside']],
     [
-      'while one learns',
+      'with a learner',
       server(1, 'leader', 1, first, { leaderState: { ...IDLE_LEADER_STATE, change } }),
       ['voter', 'voter', 'voter', 'outside', 'learner'],
     ],

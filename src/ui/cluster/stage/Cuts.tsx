@@ -3,14 +3,14 @@ import { healNetwork } from '../../../services/actions/servers.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** Shows how many links are cut, with a "Heal all" button if the run is editable. */
-export function CutLinksChip({ isOpen }: { isOpen: boolean }) {
+export function CutLinksChip({ isEditable }: { isEditable: boolean }) {
   const run = useRun()
   const text = useRunState(({ frame }) => (frame === null ? '' : describeCuts(frame)))
   if (text === '') return null
   return (
     <span className="chip cuts">
       {text}
-      {isOpen && (
+      {isEditable && (
         <button type="button" onClick={() => healNetwork(run)} title="Heal all links (H)">
           Heal all
         </button>

@@ -21,19 +21,19 @@ export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   return (
     <g className="links">
       {pairs.map(({ a, b, from, to }) => {
-        const there = cut.has(`${from}>${to}`)
-        const back = cut.has(`${to}>${from}`)
-        const state = there && back ? 'cut' : off.has(from) || off.has(to) ? 'off' : ''
+        const forward = cut.has(`${from}>${to}`)
+        const backward = cut.has(`${to}>${from}`)
+        const state = forward && backward ? 'cut' : off.has(from) || off.has(to) ? 'off' : ''
         return (
           <g key={`${from}-${to}`}>
             <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
-            {(there || back) && (
+            {(forward || backward) && (
               <CutMark
                 a={a}
                 b={b}
                 at={getCutMarkPosition(layout, from, to)}
-                there={there}
-                back={back}
+                forward={forward}
+                backward={backward}
                 scale={layout.scale}
               />
             )}
@@ -49,25 +49,25 @@ function CutMark({
   a,
   b,
   at,
-  there,
-  back,
+  forward,
+  backward,
   scale,
 }: {
   a: StagePoint
   b: StagePoint
   /** Position along the link, from 0 at `a` to 1 at `b`. */
   at: number
-  there: boolean
-  back: boolean
+  forward: boolean
+  backward: boolean
   scale: number
 }) {
   const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
-  const both = there && back
+  const both = forward && backward
   // Messages curve to their right, so those from a to b pass at positive y in the link's coordinates.
-  const low = both ? -cutMarkHalfLength(a, b) : there ? 2 : -26
-  const high = both ? cutMarkHalfLength(a, b) : there ? 26 : -2
-  const side = there ? 13 : -13
-  const head = there ? 'M-15 -4l6 4-6 4' : 'M15 -4l-6 4 6 4'
+  const low = both ? -cutMarkHalfLength(a, b) : forward ? 2 : -26
+  const high = both ? cutMarkHalfLength(a, b) : forward ? 26 : -2
+  const side = forward ? 13 : -13
+  const head = forward ? 'M-15 -4l6 4-6 4' : 'M15 -4l-6 4 6 4'
   return (
     <g
       transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutMarkScale(scale)})`}

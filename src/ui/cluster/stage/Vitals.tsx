@@ -97,7 +97,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
           </span>
         </button>
       )}
-      {hasCuts && <CutLinksChip isOpen={isEditable} />}
+      {hasCuts && <CutLinksChip isEditable={isEditable} />}
       {isUnsafe && <BrokenRulesChip />}
       {majority !== '' && (
         <span className="chip majority">

@@ -58,11 +58,11 @@ export class StageCanvas {
     if (layout === null) return
     const ratio = window.devicePixelRatio || 1
     this.renderer.send({
-      kind: 'arrange',
+      kind: 'configure',
       layout,
       palette: readStagePalette(),
       ratio,
-      calm: reducedMotion.matches,
+      reducedMotion: reducedMotion.matches,
     })
   }
 
@@ -75,7 +75,7 @@ export class StageCanvas {
     this.lastTime = now
     const scene = isSame ? null : packStageScene(this.run, frame, now)
     const buffers = scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((it) => it.buffer)
-    this.renderer.send({ kind: 'show', now, moment: scene }, buffers)
+    this.renderer.send({ kind: 'show', now, scene }, buffers)
   }
 }
 

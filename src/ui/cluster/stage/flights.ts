@@ -32,7 +32,7 @@ export const quantizeProgress = (progress: number): number =>
 export const MESSAGE_GLYPH_KINDS = [
   'vote',
   'append',
-  'beat',
+  'heartbeat',
   'accept',
   'refuse',
   'client',
@@ -62,7 +62,7 @@ export function getMessageGlyphKind({ message }: InFlightMessage): MessageGlyphK
     case 'TimeoutNow':
       return 'timeoutNow'
     case 'AppendEntries':
-      return message.entries.length === 0 ? 'beat' : 'append'
+      return message.entries.length === 0 ? 'heartbeat' : 'append'
     case 'AppendEntriesReply':
       return message.success ? 'accept' : 'refuse'
     case 'ClientRequest':
@@ -113,12 +113,12 @@ export function findMessageAtPoint(
   reducedMotion = false,
 ): InFlightMessage | null {
   const distanceOf = (flight: InFlightMessage) => {
-    const along = messageProgressAt(flight, now)
+    const progress = messageProgressAt(flight, now)
     const at = pointOnMessagePath(
       layout,
       flight.message.from,
       flight.message.to,
-      reducedMotion ? quantizeProgress(along) : along,
+      reducedMotion ? quantizeProgress(progress) : progress,
     )
     return Math.hypot(at.x - x, at.y - y)
   }

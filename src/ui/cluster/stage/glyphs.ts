@@ -20,7 +20,7 @@ export function drawMessageGlyph(
     case 'append':
       drawCapsule(context, palette, data)
       return
-    case 'beat':
+    case 'heartbeat':
       context.lineWidth = 2.5
       context.beginPath()
       context.arc(0, 0, 5.5, 0, 2 * Math.PI)

@@ -110,7 +110,7 @@ export function drawInFlightMessages(
 ): void {
   for (let i = 0; i < flights.length; i += PACKED_MESSAGE_STRIDE) {
     const [from, to] = [at(flights, i), at(flights, i + 1)]
-    const kind = MESSAGE_GLYPH_KINDS[at(flights, i + 2)] ?? 'beat'
+    const kind = MESSAGE_GLYPH_KINDS[at(flights, i + 2)] ?? 'heartbeat'
     const progress = interpolateMessageProgress(
       at(flights, i + 3),
       at(flights, i + 4),

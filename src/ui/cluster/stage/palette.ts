@@ -28,7 +28,7 @@ export function readStagePalette(element: Element = document.documentElement): S
   const glyphs = {
     vote,
     append,
-    beat: color('--msg-beat'),
+    heartbeat: color('--msg-beat'),
     accept,
     refuse,
     client: color('--msg-client'),

@@ -15,15 +15,15 @@ import { GlyphSpriteCache } from './sprites.ts'
 /** An update that the main thread sends to `StageRenderer`. */
 export type StageRenderCommand =
   | {
-      readonly kind: 'arrange'
+      readonly kind: 'configure'
       readonly layout: StageLayout
       readonly palette: StagePalette
       /** Device pixels per CSS pixel. */
       readonly ratio: number
-      readonly calm: boolean
+      readonly reducedMotion: boolean
     }
   /** Sets the simulated time in µs. A `null` scene keeps the previous one. */
-  | { readonly kind: 'show'; readonly now: number; readonly moment: PackedStageScene | null }
+  | { readonly kind: 'show'; readonly now: number; readonly scene: PackedStageScene | null }
 
 /** With more messages than this, trails clutter the stage and dominate the frame time. */
 const MAX_MESSAGES_WITH_TRAILS = 80
@@ -47,38 +47,43 @@ export class StageRenderer implements CanvasRenderer<StageRenderCommand> {
 
   receive(command: StageRenderCommand): void {
     switch (command.kind) {
-      case 'arrange':
-        this.arrange(command)
+      case 'configure':
+        this.configure(command)
         return
       case 'show':
         this.now = command.now
-        this.scene = command.moment ?? this.scene
+        this.scene = command.scene ?? this.scene
         return
       default:
         unreachable(command)
     }
   }
 
-  private arrange({ layout, palette, ratio, calm }: StageRenderCommand & { kind: 'arrange' }): void {
+  private configure({
+    layout,
+    palette,
+    ratio,
+    reducedMotion,
+  }: StageRenderCommand & { kind: 'configure' }): void {
     const { surface, context } = this
     if (context === null) return
     surface.width = Math.round(layout.width * ratio)
     surface.height = Math.round(layout.height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
     const sprites = new GlyphSpriteCache(palette, messageGlyphScale(layout), ratio)
-    this.stage = { context, palette, sprites, layout, ratio, trails: !calm, reducedMotion: calm }
+    this.stage = { context, palette, sprites, layout, ratio, trails: !reducedMotion, reducedMotion }
   }
 
   paint(): void {
-    const { stage: bare, scene, now } = this
-    if (bare === null || scene === null) return
-    const easel = {
-      ...bare,
-      trails: bare.trails && scene.flights.length <= MAX_MESSAGES_WITH_TRAILS * PACKED_MESSAGE_STRIDE,
+    const { stage: base, scene, now } = this
+    if (base === null || scene === null) return
+    const stage = {
+      ...base,
+      trails: base.trails && scene.flights.length <= MAX_MESSAGES_WITH_TRAILS * PACKED_MESSAGE_STRIDE,
     }
-    easel.context.clearRect(0, 0, easel.layout.width, easel.layout.height)
-    drawServerTimers(easel, scene, now)
-    drawInFlightMessages(easel, scene, now)
-    drawMessageLosses(easel, scene, now)
+    stage.context.clearRect(0, 0, stage.layout.width, stage.layout.height)
+    drawServerTimers(stage, scene, now)
+    drawInFlightMessages(stage, scene, now)
+    drawMessageLosses(stage, scene, now)
   }
 }

@@ -20,7 +20,7 @@ import { messageGlyphColor, type StagePalette } from './palette.ts'
 
 const insets = { top: 50, bottom: 78 }
 /** Minimum gap between a label and another server's disc, in pixels. */
-const APART = 6
+const MIN_GAP_PX = 6
 
 describe('layout interpolation', () => {
   const [five, six] = [computeStageLayout(5, 900, 600, insets), computeStageLayout(6, 900, 600, insets)]
@@ -68,15 +68,15 @@ test.for([
   [782, 376, 9],
   [782, 449, 9],
   [1024, 700, 9],
-] as const)('no server overlaps the label of the one above it: %i×%i', ([width, height, most]) => {
-  for (let count = 2; count <= most; count++) {
+] as const)('no server overlaps the label of the one above it: %i×%i', ([width, height, maxServers]) => {
+  for (let count = 2; count <= maxServers; count++) {
     const { servers, scale, radius } = computeStageLayout(count, width, height, defaultStageInsets(width))
     const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
     const halfLabel = 2.4 * size * scale // half the width of “Candidate”
     for (const { x, y } of servers) {
       const foot = y + (roleLabelBaseline(size) + 2) * scale
       const under = servers.filter((other) => other.y > y && Math.abs(other.x - x) < radius + halfLabel)
-      for (const other of under) expect(other.y - radius).toBeGreaterThanOrEqual(foot + APART)
+      for (const other of under) expect(other.y - radius).toBeGreaterThanOrEqual(foot + MIN_GAP_PX)
     }
   }
 })
@@ -113,17 +113,17 @@ const chunk = (offset: number, bytes: number): InstallSnapshot => ({
 })
 
 describe('message glyphs', () => {
-  const look = (message: Message) => getMessageGlyphKind({ message } as InFlightMessage)
+  const glyphKind = (message: Message) => getMessageGlyphKind({ message } as InFlightMessage)
   const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
 
   test('pre-votes and votes have different glyphs (Thesis §9.6)', () => {
     const asked = [
-      look({ ...answer, kind: 'PreVoteReply' }),
-      look({ ...answer, kind: 'PreVoteReply', voteGranted: false }),
+      glyphKind({ ...answer, kind: 'PreVoteReply' }),
+      glyphKind({ ...answer, kind: 'PreVoteReply', voteGranted: false }),
     ]
     expect(asked).toEqual(['preAccept', 'preRefuse'])
-    expect(look({ ...answer, kind: 'RequestVoteReply' })).toBe('accept')
-    expect(look({ ...envelope, kind: 'TimeoutNow' })).toBe('timeoutNow')
+    expect(glyphKind({ ...answer, kind: 'RequestVoteReply' })).toBe('accept')
+    expect(glyphKind({ ...envelope, kind: 'TimeoutNow' })).toBe('timeoutNow')
   })
 
   test('a snapshot glyph encodes its progress and last included term (§7)', () => {
@@ -142,9 +142,10 @@ describe('message glyphs', () => {
     expect(candidateOfVoteMessage({ ...vote, voteGranted: false })).toBeNull()
     const palette = {
       terms: ['teal', 'orange'],
-      looks: { accept: 'green', refuse: 'red' },
+      glyphs: { accept: 'green', refuse: 'red' },
     } as unknown as StagePalette
-    const color = (message: Message) => messageGlyphColor(palette, look(message), encodeGlyphData(message))
+    const color = (message: Message) =>
+      messageGlyphColor(palette, glyphKind(message), encodeGlyphData(message))
     expect(color(vote)).toBe('teal')
     expect(color({ ...vote, to: s2 })).toBe('orange')
     expect(color({ ...vote, voteGranted: false })).toBe('red')
@@ -198,7 +199,7 @@ describe('timers', () => {
       diskLatency: null,
       ...more,
     }) as ServerFrame
-  const told = (one: ServerFrame) => {
+  const timersOf = (one: ServerFrame) => {
     const packed = packServerTimers([one], { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) })
     return Array.from({ length: packed.length / PACKED_TIMER_STRIDE }, (_, i) => {
       const [which = 0, , , , from, to] = packed.subarray(
@@ -210,20 +211,20 @@ describe('timers', () => {
   }
 
   test('lease and CheckQuorum timers last for the minimum election timeout', () => {
-    expect(told(server({ leaderState }))).toEqual([
+    expect(timersOf(server({ leaderState }))).toEqual([
       ['lease', 250_000, 400_000],
       ['quorum', 300_000, 450_000],
     ])
   })
 
   test('timers last twice as long with a clock at half speed', () => {
-    expect(told(server({ leaderState, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
+    expect(timersOf(server({ leaderState, clockRate: 500 }))[0]).toEqual(['lease', 100_000, 400_000])
   })
 
   test('a write lasts for the disk latency and is omitted on a stopped server', () => {
-    expect(told(server({ writing }))).toEqual([['write', 290_000, 310_000]])
-    expect(told(server({ writing, diskLatency: micros(5000) }))).toEqual([['write', 305_000, 310_000]])
-    expect(told(server({ writing: { ...writing, until: NEVER } }))).toEqual([])
-    expect(told(server({ writing, state: 'down' }))).toEqual([])
+    expect(timersOf(server({ writing }))).toEqual([['write', 290_000, 310_000]])
+    expect(timersOf(server({ writing, diskLatency: micros(5000) }))).toEqual([['write', 305_000, 310_000]])
+    expect(timersOf(server({ writing: { ...writing, until: NEVER } }))).toEqual([])
+    expect(timersOf(server({ writing, state: 'down' }))).toEqual([])
   })
 })

@@ -34,7 +34,7 @@ const SAMPLES_PER_RUN = 20
 /** Each sample checks the status line, the chips, and one of these questions. */
 const QUESTIONS = [checkWinners, checkProgress, checkCommit, checkLoss]
 
-test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments`, () => {
+test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`, () => {
   const failures: string[] = []
   const checked = new Set<string>()
   for (let seed = 1, samples = 0; samples < RUNS * SAMPLES_PER_RUN; seed++)
@@ -57,7 +57,7 @@ test(`verdicts agree with the oracle at ${RUNS * SAMPLES_PER_RUN} random moments
   )
 })
 
-type Check = (claim: string, holds: boolean, said: string) => void
+type Check = (claim: string, holds: boolean, verdict: string) => void
 
 /** Returns the number of samples checked. A run can halt early after a disk has lost data. */
 function checkRun(seed: number, report: Check): number {
@@ -68,7 +68,7 @@ function checkRun(seed: number, report: Check): number {
     run.act(randomIntervention(run, seed % 5 === 0))
     run.play(random.below(random.pick([5, 40, 150, 500])))
     if (run.world.halted !== null) return i
-    const check: Check = (claim, holds, text) => report(claim, holds, `moment ${i}: ${text}`)
+    const check: Check = (claim, holds, text) => report(claim, holds, `sample ${i}: ${text}`)
     const members = checkChipsAndStatus(run, check)
     random.pick(QUESTIONS)(run, check, members)
   }

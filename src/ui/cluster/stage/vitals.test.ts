@@ -12,10 +12,10 @@ const server = (id: number, role: Role, currentTerm: number) => ({
 })
 
 test.for<[string, number, ReturnType<typeof server>[], string]>([
-  ['nobody leads', 2, [server(1, 'follower', 2), server(2, 'candidate', 2)], 'none'],
+  ['there is none', 2, [server(1, 'follower', 2), server(2, 'candidate', 2)], 'none'],
   ['one leads the latest term', 2, [server(1, 'follower', 2), server(2, 'leader', 2)], 'S2'],
   ['a candidate is a term ahead', 2, [server(1, 'leader', 1), server(5, 'candidate', 2)], 'S1 (term 1)'],
-  ['one was left behind', 3, [server(1, 'leader', 1), server(5, 'leader', 3)], 'S5, S1 (term 1)'],
+  ['one is stale', 3, [server(1, 'leader', 1), server(5, 'leader', 3)], 'S5, S1 (term 1)'],
 ])('formats the leaders when %s', ([, latest, servers, text]) => {
   expect(formatLeaders(servers, latest)).toBe(text)
 })

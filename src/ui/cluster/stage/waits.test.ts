@@ -10,17 +10,12 @@ const writing = { until: micros(5), durableIndex: logIndex(3), durableTerm: term
 
 test.for<[string, Partial<LeaderStateFrame>, typeof writing | null, string[]]>([
   ['nothing waits', {}, null, []],
+  ['a pending batch', { batchDue: micros(9), batchFrom: logIndex(4) }, null, ['batch of 2']],
+  ['one read', { reads: [read] }, null, ['1 read waits']],
+  ['several reads', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads wait']],
+  ['messages waiting for a disk write', {}, writing, ['2 held']],
   [
-    'commands that are collected, with those added since',
-    { batchDue: micros(9), batchFrom: logIndex(4) },
-    null,
-    ['batch of 2'],
-  ],
-  ['a get', { reads: [read] }, null, ['1 read waits']],
-  ['gets', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads wait']],
-  ['messages until the disk has what they promise', {}, writing, ['2 held']],
-  [
-    'all at once, leadership first',
+    'several kinds, leadership transfer first',
     { transfer, reads: [read] },
     writing,
     ['commands held', '1 read waits', '2 held'],

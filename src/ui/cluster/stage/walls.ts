@@ -21,12 +21,12 @@ const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
  * Chooses a position (0 to 1) for each link's cut mark that avoids the server labels, in the order of
  * `StageLayout.cutMarks`.
  */
-export function placeCutMarks(servers: readonly StagePoint[], scale: number, words: number): number[] {
-  const size = roleLabelFontSize(scale, words)
+export function placeCutMarks(servers: readonly StagePoint[], scale: number, minFontSize: number): number[] {
+  const size = roleLabelFontSize(scale, minFontSize)
   const boxes = LABEL_HALF_WIDTHS_EM.map((half) => servers.map((place) => labelBox(place, half, size, scale)))
   const placeMark = (a: StagePoint, b: StagePoint) => {
-    for (const words of boxes) {
-      const fraction = findClearPosition(a, b, scale, words)
+    for (const labels of boxes) {
+      const fraction = findClearPosition(a, b, scale, labels)
       if (fraction !== null) return fraction
     }
     return MIDDLE

@@ -39,9 +39,9 @@ export class StickyTermLabel {
   /** Used to skip redundant DOM updates. */
   private lastInputs: readonly unknown[] = []
 
-  constructor(element: HTMLElement, measuring: Context2D) {
+  constructor(element: HTMLElement, measureContext: Context2D) {
     this.element = element
-    this.measureContext = measuring
+    this.measureContext = measureContext
   }
 
   update(

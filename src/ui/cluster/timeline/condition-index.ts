@@ -6,7 +6,7 @@ export type LaneIconKind =
   | 'configuration'
   | 'rolledBack'
   | 'transfer'
-  | 'kept'
+  | 'transferAbandoned'
   | 'steppedDown'
   | 'caughtUp'
   | 'written'

@@ -23,17 +23,17 @@ export function drawInterventionMarks(
     .filter(
       (mark) => mark.at <= last && mark.at + (INTERVENTION_LABEL_INSET_PX + mark.width) * perPixel >= first,
     )
-    .map((mark) => ({ ...mark, x: (mark.at - start) / perPixel, foot: layout.labelRows[mark.row] }))
+    .map((mark) => ({ ...mark, x: (mark.at - start) / perPixel, baseline: layout.labelRows[mark.row] }))
   const colorOf = (isCommand: boolean) => (isCommand ? palette['msg-client'] : palette.bad)
   const [labels] = layout.labelRows
   const lanes = labels === undefined ? layout.bandTop : labels - layout.fontSize - 1.5
   context.lineWidth = 1.2
   context.setLineDash([3, 3])
-  for (const { x, foot, isCommand } of inView) {
+  for (const { x, baseline, isCommand } of inView) {
     context.strokeStyle = colorOf(isCommand)
     context.beginPath()
     context.moveTo(x, 4)
-    context.lineTo(x, foot ?? lanes)
+    context.lineTo(x, baseline ?? lanes)
     context.stroke()
   }
   context.setLineDash([])
@@ -41,10 +41,10 @@ export function drawInterventionMarks(
   context.strokeStyle = palette.surface
   context.lineWidth = LABEL_HALO_PX
   context.lineJoin = 'round'
-  for (const { x, foot, text, isCommand } of inView) {
-    if (foot === undefined) continue
-    context.strokeText(text, x + INTERVENTION_LABEL_INSET_PX, foot - 1)
+  for (const { x, baseline, text, isCommand } of inView) {
+    if (baseline === undefined) continue
+    context.strokeText(text, x + INTERVENTION_LABEL_INSET_PX, baseline - 1)
     context.fillStyle = colorOf(isCommand)
-    context.fillText(text, x + INTERVENTION_LABEL_INSET_PX, foot - 1)
+    context.fillText(text, x + INTERVENTION_LABEL_INSET_PX, baseline - 1)
   }
 }

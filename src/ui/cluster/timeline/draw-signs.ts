@@ -17,7 +17,7 @@ const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside:
   rolledBack: [RING, CROSS],
   caughtUp: [RING, 'M0 2.4V-2M-2 .2 0-2 2 .2'],
   transfer: [CROWN, ''],
-  kept: [CROWN, 'M-2.2-.4 2.2 3.2M2.2-.4-2.2 3.2'],
+  transferAbandoned: [CROWN, 'M-2.2-.4 2.2 3.2M2.2-.4-2.2 3.2'],
   steppedDown: [CROWN, 'M-6.5 5.5 6.5-5.5'],
   storageLost: ['M-4.8-4.8h9.6v9.6h-9.6z', CROSS],
   stale: ['M0-6 6 4.6H-6z', 'M0-2.4V.9M0 2.1v1'],

@@ -3,9 +3,9 @@ export interface TimelineGestureHandlers {
   hover(x: number, y: number): void
   leave(): void
   click(x: number, y: number): void
-  hold(): void
-  pull(x: number): void
-  letGo(): void
+  dragStart(): void
+  drag(x: number): void
+  dragEnd(): void
   pan(pixels: number): void
   zoom(factor: number, x: number): void
 }
@@ -37,7 +37,7 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     return { x: clientX - left, y: clientY - top }
   }
   const endDrag = () => {
-    if (isDragging) handlers.letGo()
+    if (isDragging) handlers.dragEnd()
     isDragging = false
     pressedAt = null
   }
@@ -58,9 +58,9 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     if (pressedAt === null) return
     if (!isDragging && Math.abs(point.x - pressedAt.x) >= DRAG_THRESHOLD_PX) {
       isDragging = true
-      handlers.hold()
+      handlers.dragStart()
     }
-    if (isDragging) handlers.pull(point.x)
+    if (isDragging) handlers.drag(point.x)
   }
   /** Zooms by the change in finger distance, anchored at their midpoint. */
   const pinch = (id: number, old: Point, point: Point) => {

@@ -7,8 +7,8 @@ import type { TimelineViewport } from './view.ts'
 
 /** The styles of message lines in drawing order, so that the most important end up on top. */
 export const MESSAGE_LINE_STYLES = [
-  'beat',
-  'beatAnswer',
+  'heartbeat',
+  'heartbeatReply',
   'client',
   'append',
   'snapshot',
@@ -39,11 +39,11 @@ const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> =
 }
 
 export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): MessageLineStyle {
-  if (tone === 'heartbeat') return 'beat'
+  if (tone === 'heartbeat') return 'heartbeat'
   if (tone === 'refused') return 'refuse'
   if (kind === 'ClientRequest' || kind === 'ClientReply') return 'client'
   if (kind === 'PreVoteReply') return 'preAccept'
-  if (tone === 'accepted') return routine ? 'beatAnswer' : 'accept'
+  if (tone === 'accepted') return routine ? 'heartbeatReply' : 'accept'
   return REQUEST_STYLES[kind] ?? 'append'
 }
 

@@ -75,41 +75,41 @@ export class TimelineCanvas {
     const shown = [start, end, playhead, hovered, selected]
     if (!isNew && !drew && shown.every((value, i) => value === this.shown[i])) return
     this.shown = shown
-    const stressed = [
+    const highlights = [
       ...this.highlight(hovered, HIGHLIGHT_WIDTH_PX.hovered),
       ...this.highlight(selected, HIGHLIGHT_WIDTH_PX.selected),
     ]
-    this.renderer.send({ kind: 'show', start, known: end, playhead, stressed })
+    this.renderer.send({ kind: 'show', start, known: end, playhead, highlights })
   }
 
-  private configure(look: TimelineRenderConfig): boolean {
-    if (this.config !== null && isSameConfig(look, this.config)) return false
-    this.config = look
-    this.canvas.style.width = `${look.width}px`
-    this.canvas.style.height = `${look.height}px`
-    this.messageTiles.clear(look.perPixel)
-    this.laneTiles.clear(look.perPixel)
-    this.renderer.send({ kind: 'look', look })
+  private configure(config: TimelineRenderConfig): boolean {
+    if (this.config !== null && isSameConfig(config, this.config)) return false
+    this.config = config
+    this.canvas.style.width = `${config.width}px`
+    this.canvas.style.height = `${config.height}px`
+    this.messageTiles.clear(config.perPixel)
+    this.laneTiles.clear(config.perPixel)
+    this.renderer.send({ kind: 'configure', config })
     return true
   }
 
   private drawTiles(layout: TimelineLayout, time: number): boolean {
     const { start, perPixel, width } = timelineCamera
-    const viewOf = (place: number): TimelineViewport => {
-      return { start: place * TILE_WIDTH_PX * perPixel, perPixel, width: TILE_WIDTH_PX }
+    const viewOf = (index: number): TimelineViewport => {
+      return { start: index * TILE_WIDTH_PX * perPixel, perPixel, width: TILE_WIDTH_PX }
     }
     const messages = this.messageTiles.takeDue(start, width, time)
-    for (const place of messages) {
-      const lines = packMessageLines(this.messages, layout, viewOf(place))
-      this.renderer.send({ kind: 'messages', place, lines }, [lines.buffer])
+    for (const index of messages) {
+      const lines = packMessageLines(this.messages, layout, viewOf(index))
+      this.renderer.send({ kind: 'messages', index, lines }, [lines.buffer])
     }
     const lanes = this.laneTiles.takeDue(start, width, time)
-    for (const place of lanes) {
-      const from = viewOf(place).start
+    for (const index of lanes) {
+      const from = viewOf(index).start
       const to = from + TILE_WIDTH_PX * perPixel
       const signs = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
       const part = { ...this.statuses.within(from, to, layout.servers), signs }
-      this.renderer.send({ kind: 'lanes', place, part })
+      this.renderer.send({ kind: 'lanes', index, part })
     }
     if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
     return messages.length + lanes.length > 0

@@ -63,14 +63,14 @@ export class TimelineController {
   /** The inputs from which `marks` was computed. */
   private markInputs: readonly unknown[] = []
 
-  constructor(run: Run, parts: TimelineElements) {
-    this.elements = parts
+  constructor(run: Run, elements: TimelineElements) {
+    this.elements = elements
     this.run = run
-    this.canvas = new TimelineCanvas(run, parts.canvas)
-    this.playhead = new PlayheadSlider(run, parts.playhead)
-    this.term = new StickyTermLabel(parts.term, this.measureContext)
+    this.canvas = new TimelineCanvas(run, elements.canvas)
+    this.playhead = new PlayheadSlider(run, elements.playhead)
+    this.term = new StickyTermLabel(elements.term, this.measureContext)
     const observer = new ResizeObserver(() => this.measure())
-    observer.observe(parts.plot)
+    observer.observe(elements.plot)
     this.measure()
     const repaint = () => {
       this.palette = readTimelinePalette()
@@ -84,7 +84,7 @@ export class TimelineController {
       () => resolution.removeEventListener('change', repaint),
       () => observer.disconnect(),
       onThemeChange(repaint),
-      attachTimelineGestures(parts.plot, this.gestureHandlers()),
+      attachTimelineGestures(elements.plot, this.gestureHandlers()),
       this.run.player.onTick((now, frame, elapsedMs) => this.tick(now, frame, elapsedMs)),
       () => this.canvas.dispose(),
     ]
@@ -112,14 +112,14 @@ export class TimelineController {
         requestRedraw()
       },
       click: (x: number, y: number) => this.click(x, y),
-      hold: () => this.startScrubbing(),
-      pull: (x: number) => {
+      dragStart: () => this.startScrubbing(),
+      drag: (x: number) => {
         this.dragX = x
         this.pointer = null
         requestRedraw()
         seekToTime(this.run, timelineCamera.timeAt(x))
       },
-      letGo: () => {
+      dragEnd: () => {
         this.dragX = null
         timelineCamera.isScrubbing = false
         timelineCamera.follow(true)

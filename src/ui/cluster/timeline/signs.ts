@@ -14,7 +14,7 @@ function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
     case 'TransferStarted':
       return 'transfer'
     case 'TransferAbandoned':
-      return 'kept'
+      return 'transferAbandoned'
     case 'SteppedDown':
       return 'steppedDown'
     case 'CatchUpRoundDone':

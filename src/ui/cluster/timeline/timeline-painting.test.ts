@@ -7,20 +7,20 @@ import { type TimelineRenderConfig, TimelineRenderer } from './timeline-painting
 afterEach(() => vi.unstubAllGlobals())
 
 /** Stubs OffscreenCanvas and counts its instances. */
-function countSheets(): { made: number } {
+function countCanvases(): { made: number } {
   const count = { made: 0 }
-  const pen = new Proxy({}, { get: () => () => undefined, set: () => true })
-  class Sheet {
+  const context = new Proxy({}, { get: () => () => undefined, set: () => true })
+  class FakeCanvas {
     constructor() {
       count.made++
     }
-    getContext = () => pen
+    getContext = () => context
   }
-  vi.stubGlobal('OffscreenCanvas', Sheet)
+  vi.stubGlobal('OffscreenCanvas', FakeCanvas)
   return count
 }
 
-const look: TimelineRenderConfig = {
+const config: TimelineRenderConfig = {
   width: 2 * TILE_WIDTH_PX,
   height: 200,
   ratio: 1,
@@ -31,26 +31,26 @@ const look: TimelineRenderConfig = {
 }
 
 test('scrolling and zooming reuse the same tile canvases', () => {
-  const sheets = countSheets()
-  const painting = new TimelineRenderer({ getContext: () => null } as never)
-  painting.receive({ kind: 'look', look })
-  const goTo = (place: number) => {
-    painting.receive({
+  const canvases = countCanvases()
+  const renderer = new TimelineRenderer({ getContext: () => null } as never)
+  renderer.receive({ kind: 'configure', config })
+  const goTo = (index: number) => {
+    renderer.receive({
       kind: 'show',
-      start: place * TILE_WIDTH_PX * 100,
+      start: index * TILE_WIDTH_PX * 100,
       known: 0,
       playhead: 0,
-      stressed: [],
+      highlights: [],
     })
-    for (const one of [place, place + 1, place + 2])
-      painting.receive({ kind: 'messages', place: one, lines: new Float32Array() })
+    for (const one of [index, index + 1, index + 2])
+      renderer.receive({ kind: 'messages', index: one, lines: new Float32Array() })
   }
   goTo(0)
   goTo(1000)
-  const { made } = sheets
+  const { made } = canvases
   expect(made).toBeGreaterThan(0)
-  for (let place = 2000; place < 50_000; place += 1000) goTo(place)
-  painting.receive({ kind: 'look', look: { ...look, perPixel: 50 } })
+  for (let index = 2000; index < 50_000; index += 1000) goTo(index)
+  renderer.receive({ kind: 'configure', config: { ...config, perPixel: 50 } })
   goTo(1)
-  expect(sheets.made).toBe(made)
+  expect(canvases.made).toBe(made)
 })

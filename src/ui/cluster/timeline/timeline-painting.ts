@@ -39,10 +39,10 @@ export type HighlightedMessageLine = TimelineMessageLine & { readonly width: num
 /** An update that the main thread sends to `TimelineRenderer`. */
 export type TimelineRenderCommand =
   /** Replaces the configuration and discards all tiles. */
-  | { readonly kind: 'look'; readonly look: TimelineRenderConfig }
+  | { readonly kind: 'configure'; readonly config: TimelineRenderConfig }
   /** Redraws one layer of a tile. */
-  | { readonly kind: 'messages'; readonly place: number; readonly lines: PackedMessageLines }
-  | { readonly kind: 'lanes'; readonly place: number; readonly part: TimelineLaneSlice }
+  | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
+  | { readonly kind: 'lanes'; readonly index: number; readonly part: TimelineLaneSlice }
   /** Shows the viewport that begins at `start`, with lanes clipped at `known` (both in µs). */
   | {
       readonly kind: 'show'
@@ -50,7 +50,7 @@ export type TimelineRenderCommand =
       readonly known: number
       /** In CSS pixels from the left edge. */
       readonly playhead: number
-      readonly stressed: readonly HighlightedMessageLine[]
+      readonly highlights: readonly HighlightedMessageLine[]
     }
 
 interface Tile {
@@ -71,13 +71,13 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   private readonly tiles = new Map<number, Tile>()
   /** Tiles available for reuse. Browsers take seconds to free a discarded canvas. */
   private pool: Tile[] = []
-  private look: TimelineRenderConfig | null = null
+  private config: TimelineRenderConfig | null = null
   private shown: TimelineRenderCommand & { kind: 'show' } = {
     kind: 'show',
     start: 0,
     known: 0,
     playhead: 0,
-    stressed: [],
+    highlights: [],
   }
 
   constructor(surface: AnyCanvas) {
@@ -87,19 +87,19 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
 
   receive(command: TimelineRenderCommand): void {
     switch (command.kind) {
-      case 'look':
-        this.configure(command.look)
+      case 'configure':
+        this.configure(command.config)
         return
       case 'messages':
-        this.draw(command.place, 'messages', (pen, { layout, palette }) =>
-          drawMessageLines(pen, command.lines, layout, palette),
+        this.draw(command.index, 'messages', (context, { layout, palette }) =>
+          drawMessageLines(context, command.lines, layout, palette),
         )
         return
       case 'lanes':
-        this.draw(command.place, 'lanes', (pen, { layout, palette }, view) => {
-          drawServerLanes(pen, command.part, layout, palette, view)
-          drawTermBand(pen, command.part, layout, palette, view)
-          drawLaneIcons(pen, command.part.signs, layout, palette, view)
+        this.draw(command.index, 'lanes', (context, { layout, palette }, view) => {
+          drawServerLanes(context, command.part, layout, palette, view)
+          drawTermBand(context, command.part, layout, palette, view)
+          drawLaneIcons(context, command.part.signs, layout, palette, view)
         })
         return
       case 'show':
@@ -111,90 +111,90 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     }
   }
 
-  private configure(look: TimelineRenderConfig): void {
+  private configure(config: TimelineRenderConfig): void {
     const { surface } = this
-    const isSameSize = this.look?.height === look.height && this.look.ratio === look.ratio
+    const isSameSize = this.config?.height === config.height && this.config.ratio === config.ratio
     this.pool = isSameSize ? [...this.pool, ...this.tiles.values()] : []
     this.tiles.clear()
-    this.look = look
-    surface.width = Math.round(look.width * look.ratio)
-    surface.height = Math.round(look.height * look.ratio)
+    this.config = config
+    surface.width = Math.round(config.width * config.ratio)
+    surface.height = Math.round(config.height * config.ratio)
   }
 
   /** Clears and redraws one layer of a tile, in CSS pixels. */
   private draw(
-    place: number,
-    part: keyof Tile,
-    drawing: (pen: Context2D, look: TimelineRenderConfig, view: TimelineViewport) => void,
+    index: number,
+    layer: keyof Tile,
+    drawing: (context: Context2D, config: TimelineRenderConfig, view: TimelineViewport) => void,
   ): void {
-    const { look } = this
-    if (look === null) return
-    const pen = getContext2D(this.tile(place, look)[part])
-    if (pen === null) return
-    pen.clearRect(0, 0, TILE_WIDTH_PX, look.height)
-    drawing(pen, look, {
-      start: place * TILE_WIDTH_PX * look.perPixel,
-      perPixel: look.perPixel,
+    const { config } = this
+    if (config === null) return
+    const context = getContext2D(this.tile(index, config)[layer])
+    if (context === null) return
+    context.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+    drawing(context, config, {
+      start: index * TILE_WIDTH_PX * config.perPixel,
+      perPixel: config.perPixel,
       width: TILE_WIDTH_PX,
     })
   }
 
-  private tile(place: number, look: TimelineRenderConfig): Tile {
-    const found = this.tiles.get(place)
+  private tile(index: number, config: TimelineRenderConfig): Tile {
+    const found = this.tiles.get(index)
     if (found !== undefined) return found
-    const tile = this.pool.pop() ?? blankTile(look)
+    const tile = this.pool.pop() ?? blankTile(config)
     for (const surface of Object.values(tile))
-      getContext2D(surface)?.clearRect(0, 0, TILE_WIDTH_PX, look.height)
-    this.tiles.set(place, tile)
-    this.draw(place, 'signs', (pen, { layout, palette, marks }, view) => {
-      drawLaneGuides(pen, layout, palette, view)
-      drawInterventionMarks(pen, marks, layout, palette, view)
-      drawTimeAxis(pen, layout, palette, view)
+      getContext2D(surface)?.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+    this.tiles.set(index, tile)
+    this.draw(index, 'annotations', (context, { layout, palette, marks }, view) => {
+      drawLaneGuides(context, layout, palette, view)
+      drawInterventionMarks(context, marks, layout, palette, view)
+      drawTimeAxis(context, layout, palette, view)
     })
     return tile
   }
 
   private recycleTiles(): void {
-    const { look, shown } = this
-    if (look === null) return
-    const [first, last] = visibleTileRange(shown.start, look.width, look.perPixel)
-    for (const [place, tile] of this.tiles) {
-      if (shouldRetainTile(place, first, last)) continue
-      this.tiles.delete(place)
+    const { config, shown } = this
+    if (config === null) return
+    const [first, last] = visibleTileRange(shown.start, config.width, config.perPixel)
+    for (const [index, tile] of this.tiles) {
+      if (shouldRetainTile(index, first, last)) continue
+      this.tiles.delete(index)
       this.pool.push(tile)
     }
   }
 
   paint(): void {
-    const { context, look, shown } = this
-    if (context === null || look === null) return
-    const { width, height, ratio, perPixel, palette } = look
+    const { context, config, shown } = this
+    if (context === null || config === null) return
+    const { width, height, ratio, perPixel, palette } = config
     context.setTransform(1, 0, 0, 1, 0, 0)
     context.clearRect(0, 0, this.surface.width, this.surface.height)
-    this.copyLayer(context, 'messages', look)
+    this.copyLayer(context, 'messages', config)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    for (const { t1, y1, t2, y2, width: stroke } of shown.stressed) {
+    for (const { t1, y1, t2, y2, width: stroke } of shown.highlights) {
       const [x1, x2] = [(t1 - shown.start) / perPixel, (t2 - shown.start) / perPixel]
       drawHighlightedLine(context, { x1, y1, x2, y2 }, palette, stroke)
     }
     context.setTransform(1, 0, 0, 1, 0, 0)
-    this.copyLayer(context, 'signs', look)
+    this.copyLayer(context, 'annotations', config)
     const known = Math.max(0, Math.min(width, (shown.known - shown.start) / perPixel))
     context.save()
     context.beginPath()
     context.rect(0, 0, Math.round(known * ratio), Math.round(height * ratio))
     context.clip()
-    this.copyLayer(context, 'lanes', look)
+    this.copyLayer(context, 'lanes', config)
     context.restore()
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    drawPlayhead(context, shown.playhead, width, look.layout, palette)
+    drawPlayhead(context, shown.playhead, width, config.layout, palette)
   }
 
   /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
-  private copyLayer(pen: Context2D, part: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
-    for (const [place, tile] of this.tiles) {
-      const x = Math.round((place * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
-      if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) pen.drawImage(tile[part], x, 0)
+  private copyLayer(context: Context2D, layer: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
+    for (const [index, tile] of this.tiles) {
+      const x = Math.round((index * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
+      if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) context.drawImage(tile[layer], x, 0)
     }
   }
 }

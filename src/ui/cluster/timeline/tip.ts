@@ -13,7 +13,7 @@ const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
   configuration: 'counts other members',
   rolledBack: 'counts the former members again',
   transfer: 'hands leadership over',
-  kept: 'keeps leadership after all',
+  transferAbandoned: 'keeps leadership after all',
   steppedDown: 'stepped down by itself',
   caughtUp: 'was brought up to date',
   written: 'wrote to its disk',
