@@ -3,32 +3,32 @@ import type { Log } from '../../core/raft/log.ts'
 import type { Role } from '../../core/raft/server.ts'
 import type { TraceEventKind, TraceMessage } from './recorded.ts'
 
-/** One event of a trace, with the whole state of its server before and after it. */
+/** One event of a trace, with its server's complete state before and after. */
 export interface TraceEvent {
-  /** Counts the lines of the file from 1. */
+  /** The line number, starting at 1. */
   readonly line: number
-  /** The server's place in `Recording.names`. */
+  /** The server's index in `ParsedTrace.names`. */
   readonly node: number
   readonly kind: TraceEventKind
-  /** The server has started, or was down and goes on: then the line of its start is missing. */
+  /** True for a start event, or for the first event after a crash if the start line is missing. */
   readonly starts: boolean
-  /** In microseconds by the server's own clock. */
+  /** Microseconds on the server's own clock. */
   readonly at: number
   readonly before: TraceServerState
   readonly after: TraceServerState
-  /** The message had not been handled yet when the line was written. */
+  /** Whether the line was logged before the message was handled. */
   readonly early: boolean
-  /** For `send` and `recv`: the other server; −1 for none. */
+  /** The other server's index for `send` and `recv`, otherwise -1. */
   readonly peer: number
   readonly message: TraceMessage | null
   readonly reply: TraceMessage | null
   readonly id: string | null
-  /** For `apply` and `propose`. */
+  /** The log index, for `apply` and `propose`. */
   readonly index: number | null
   readonly command: string | null
 }
 
-/** What a trace says about a server. Never changed, so events share it. */
+/** A server's Raft state as reconstructed from a trace. It is immutable, so events can share it. */
 export interface TraceServerState {
   readonly term: Term
   readonly vote: TraceVote
@@ -37,12 +37,10 @@ export interface TraceServerState {
   readonly log: Log
 }
 
+/** A server's votedFor as reconstructed from a trace. */
 export interface TraceVote {
-  /** The name as recorded; `null` for nobody. */
+  /** The candidate's name in the trace, or `null` for no vote. */
   readonly to: string | null
-  /**
-   * Whether it was given in the present term. The trace may not say: some servers keep an old vote beside the term that
-   * it belongs to.
-   */
+  /** Whether the vote is known to be from the current term. Some implementations keep logging an older vote. */
   readonly isSure: boolean
 }

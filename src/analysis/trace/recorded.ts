@@ -1,10 +1,10 @@
 import type { Role } from '../../core/raft/server.ts'
 
-/** What one line of a trace says, whatever its format. Servers have the names that the trace gives them. */
+/** One trace line in a format-independent form. Servers are identified by their names in the trace. */
 export interface ParsedTraceLine {
   readonly node: string
   readonly event: TraceEventKind
-  /** In microseconds since any fixed moment; `null` if the line has no time. */
+  /** Microseconds since an arbitrary epoch, or `null` if the line has no timestamp. */
   readonly at: number | null
   readonly state: RecordedServerState
   /** The line shows the state from before the message was handled. */
@@ -21,6 +21,7 @@ export interface ParsedTraceLine {
   readonly command: string | null
 }
 
+/** The type of event that a trace line records. `state` is a state change with no stated cause. */
 export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | 'propose' | 'apply' | 'state'
 
 /** The server's state after the event. An absent field is unchanged. */
@@ -34,24 +35,27 @@ export interface RecordedServerState {
   readonly snapshot?: RecordedEntryId
 }
 
+/** The log entries on a trace line: either the whole log or a changed suffix. */
 export interface RecordedLog {
   /** The index of the first of these entries. Those before it are unchanged; `null` if this is all of the log. */
   readonly from: number | null
   readonly entries: readonly RecordedLogEntry[]
 }
 
+/** A log entry as written in a trace. */
 export interface RecordedLogEntry {
   readonly term: number
   /** `null` if the trace has only terms. */
   readonly command: string | null
 }
 
+/** The index and term that identify a log entry in a trace. */
 export interface RecordedEntryId {
   readonly index: number
   readonly term: number
 }
 
-/** A message, as far as Raft's rules depend on it. `null` marks a field that the trace does not have. */
+/** A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. */
 export type TraceMessage =
   | Candidacy<'RequestVote'>
   | Candidacy<'PreVote'>
@@ -76,13 +80,13 @@ interface Candidacy<Kind extends string> {
   readonly last: RecordedEntryId | null
 }
 
-/** Whether a message answers another one. */
+/** Whether a message is an RPC reply. */
 export const isReplyMessage = ({ kind }: TraceMessage): boolean => kind.endsWith('Reply')
 
-/** A line that a format cannot read, with a sentence that says why. */
+/** The user-facing reason why a trace line could not be parsed. */
 export interface LineParseError {
   readonly why: string
 }
 
-/** `null` for a line that says nothing about Raft, such as other lines of a log file. */
+/** A parsed line, a parse error, or `null` for a line unrelated to Raft. */
 export type LineParseResult = ParsedTraceLine | LineParseError | null

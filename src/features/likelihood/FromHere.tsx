@@ -4,7 +4,7 @@ import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'
 import { useLikelihoodState } from './use-likely.ts'
 
-/** The share at the moment on the screen, in words; where it was not tried, at the last one before that was. */
+/** Describes the estimate at the playhead, or at the last sampled point before it. */
 export function CurrentEstimate() {
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)

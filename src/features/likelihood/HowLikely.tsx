@@ -19,10 +19,13 @@ import { useLikelihoodState } from './use-likely.ts'
 import './likely.css'
 
 const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
-/** While the viewer steps through moments, not each of them is tried. */
+/** How long the playhead must stay in place before its position is sampled. */
 const SAMPLE_DEBOUNCE_MS = 250
 
-/** Asks what else could have become of the scenario on the screen, with other luck. */
+/**
+ * The "How likely?" panel, which estimates an outcome's probability by rerunning the scenario with other
+ * seeds.
+ */
 export function LikelihoodPanel() {
   const run = useRun()
   const outcome = useLikelihoodState((state) => state.outcome)
@@ -102,7 +105,6 @@ const PHASE_ANNOUNCEMENTS: Readonly<Record<LikelihoodState['phase'], string>> = 
   outdated: 'The scenario has changed.',
 }
 
-/** How far it has come. */
 function EstimationProgress() {
   const tried = useLikelihoodState((state) => state.tried)
   const seconds = useLikelihoodState((state) => state.seconds)
@@ -117,7 +119,7 @@ function EstimationProgress() {
   )
 }
 
-/** When the viewer stays at a moment, that moment is tried as well. */
+/** Adds a sample point wherever the user pauses. */
 function useSampleAtPlayhead(): void {
   const run = useRun()
   const events = useThrottledRunState(({ frame, playing }) =>

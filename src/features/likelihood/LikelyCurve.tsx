@@ -12,7 +12,7 @@ import './likely-curve.css'
 
 const AXIS_TICKS = [1, 0.5, 0]
 
-/** How likely an outcome is, over the timeline and moving with it: a point for each moment that was tried. */
+/** Plots the estimated probability of the selected outcome above the timeline, on the same time axis. */
 export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
   const outcome = useLikelihoodState((state) => state.outcome)
   return (
@@ -51,7 +51,7 @@ function Plot() {
       renderer.current?.stop()
     }
   }, [run])
-  // After each rendering, since the marks are made by it.
+  // Runs after every render, because any render may create markers that need positioning.
   useEffect(() => renderer.current?.setPoints(points))
 
   const tabStop = Math.min(focused, points.length - 1)

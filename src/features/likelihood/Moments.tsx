@@ -5,7 +5,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { wilsonInterval } from './interval.ts'
 import { useLikelihoodState } from './use-likely.ts'
 
-/** The curve as a table. */
+/** Lists the points of the curve as an accessible table. */
 export function EstimateTable() {
   const run = useRun()
   const points = useLikelihoodState((state) => state.points)

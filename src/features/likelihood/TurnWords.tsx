@@ -8,7 +8,9 @@ import { SentenceText } from '../../ui/components/Telling.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useLikelihoodState } from './use-likely.ts'
 
-/** Where it became unavoidable, or likelier by most, and what happened there. */
+/**
+ * Reports where the outcome became unavoidable, or where its probability rose most, and what happened there.
+ */
 export function TurningPointSummary() {
   const run = useRun()
   const turn = useLikelihoodState((state) => state.turn)
@@ -44,7 +46,7 @@ export function TurningPointSummary() {
   )
 }
 
-/** What is routine is told only where there is nothing else to tell. */
+/** Describes the notable facts, or the first fact if all are routine. */
 function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
   const sentences = facts.map(describeFact)
   const notable = sentences.filter(({ weight }) => weight !== 'quiet')

@@ -5,9 +5,9 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { wilsonInterval } from './interval.ts'
 
-/** Left free before a point that is brought into view, as a share of the width. */
+/** Space to the left of a point that is scrolled into view, as a fraction of the plot's width. */
 const SCROLL_MARGIN_RATIO = 0.3
-/** A mark nearer than this to the right edge has its words to the left. */
+/** A marker closer than this to the right edge has its label on the left. */
 const LABEL_WIDTH_PX = 110
 
 interface Sample {
@@ -17,14 +17,14 @@ interface Sample {
   readonly high: number
 }
 
-/** Puts the parts of the curve where the timeline's camera has their times, whenever it or they have changed. */
+/** Positions the curve and its markers directly in the DOM, so that they follow the timeline's pan and zoom. */
 export class CurveRenderer {
   private readonly run: Run
   private readonly plot: HTMLElement
   private readonly observer: ResizeObserver
   private samples: readonly Sample[] = []
   private height = 0
-  /** What everything was last placed by. */
+  /** The inputs of the last layout, used to skip redundant redraws. */
   private lastInputs: readonly unknown[] = []
 
   constructor(run: Run, plot: HTMLElement) {
@@ -50,7 +50,7 @@ export class CurveRenderer {
     requestRedraw()
   }
 
-  /** Brings a point into view, and gives it the keyboard. */
+  /** Scrolls point `i` into view and focuses it. */
   focus(i: number): void {
     const x = timelineCamera.xOf(this.samples[i]?.at ?? 0)
     if (x < 0 || x > timelineCamera.width)
@@ -80,7 +80,7 @@ export class CurveRenderer {
       const y = this.yOf(Number(mark.dataset['share'] ?? 0.5))
       mark.style.transform = `translate(${x}px, ${y}px)`
       mark.toggleAttribute('data-left', x > timelineCamera.width - LABEL_WIDTH_PX)
-      // What is out of sight is still to be reached by keyboard.
+      // Use opacity so that off-screen points remain focusable.
       mark.style.opacity = x < -8 || x > timelineCamera.width + 8 ? '0' : ''
     }
   }
@@ -97,7 +97,7 @@ export class CurveRenderer {
     this.plot.querySelector(selector)?.setAttribute('d', path ?? '')
   }
 
-  /** What is certain stays so, as far as the history is known. */
+  /** Once the outcome has occurred, extends the curve at 100% to the end of the simulated history. */
   private extendedSamples(): readonly Sample[] {
     const last = this.samples.at(-1)
     if (last === undefined || last.low < 1 || this.run.records.knownTo <= last.at) return this.samples

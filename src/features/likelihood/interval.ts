@@ -1,7 +1,7 @@
-/** The 97.5 % point of the normal distribution: an interval with 95 % confidence. */
+/** The z-score of a two-sided 95% confidence interval. */
 const Z_95 = 1.96
 
-/** The share of which `hits` of `tried` is a sample, as far as that tells (Wilson's score interval). */
+/** Returns the 95% Wilson score interval for `hits` successes in `tried` trials. Both bounds are in [0, 1]. */
 export function wilsonInterval(hits: number, tried: number): { readonly low: number; readonly high: number } {
   if (tried === 0) return { low: 0, high: 1 }
   const share = hits / tried

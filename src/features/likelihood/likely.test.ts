@@ -23,7 +23,7 @@ const run = new Run()
 
 const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario as Scenario
 
-/** Answers at once: from event 23 on all futures come to the outcome, until then one in four. */
+/** Reports a probability of 25% before event 23, and 100% from then on. */
 const stubSession = {
   do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     const at = (events: number) => (events * 10_000) as Micros
@@ -67,7 +67,7 @@ function answerNextJob(port: FuturesPort): boolean {
   return true
 }
 
-/** All of them do one job. False if there was none. */
+/** Has every live worker answer one job. Returns false if none had a job. */
 const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(answerNextJob).length > 0
 const runToCompletion = () => {
   while (round());
@@ -75,7 +75,7 @@ const runToCompletion = () => {
 }
 const state = () => getLikelihoodStore(run).getState()
 
-test('a crew tries futures until each moment has enough of them', () => {
+test('the worker pool runs trials until every point has enough', () => {
   session = undefined
   startLikelihoodEstimate(run)
   expect(ports).toHaveLength(2)
@@ -91,7 +91,7 @@ test('a crew tries futures until each moment has enough of them', () => {
   expect(turn?.after.facts).not.toEqual([])
 })
 
-test('what is found does not depend on who is quicker', () => {
+test('the results do not depend on worker speed', () => {
   startLikelihoodEstimate(run)
   runToCompletion()
   const { points, turn } = state()
@@ -104,7 +104,7 @@ test('what is found does not depend on who is quicker', () => {
   expect(state().points).toEqual(points)
 })
 
-test('one that is stopped leaves what it has found', () => {
+test('stopping keeps the partial results', () => {
   startLikelihoodEstimate(run)
   for (let i = 0; i < 10; i++) round()
   stopLikelihoodEstimate(run)
@@ -118,7 +118,7 @@ test('one that is stopped leaves what it has found', () => {
   expect(run.state.getState().showsProbabilityCurve).toBe(false)
 })
 
-test('an edit of the scenario drops all that was found, and a new name does not', () => {
+test('editing the script discards the results, but renaming the scenario does not', () => {
   startLikelihoodEstimate(run)
   runToCompletion()
   run.state.setState({ scenario: { ...scenario, name: 'Another name' } })
@@ -129,7 +129,7 @@ test('an edit of the scenario drops all that was found, and a new name does not'
   expect(ports.every(({ isTerminated }) => isTerminated)).toBe(true)
 })
 
-test('a moment that is looked at is tried as well, but none after it has come about', () => {
+test('a requested position is sampled unless the outcome has already occurred', () => {
   startLikelihoodEstimate(run)
   runToCompletion()
   const { points } = state()
@@ -142,7 +142,7 @@ test('a moment that is looked at is tried as well, but none after it has come ab
   expect(round()).toBe(false)
 })
 
-test('a worker that dies leaves its share to the others, and the last one says that it is over', () => {
+test("a crashed worker's batch is reassigned, and the estimate fails when no worker is left", () => {
   startLikelihoodEstimate(run)
   for (let i = 0; i < 5; i++) round()
   ports[0]?.crash('planted')
@@ -155,7 +155,7 @@ test('a worker that dies leaves its share to the others, and the last one says t
   expect(state().failure).toContain('planted')
 })
 
-test('to ask of something else begins anew', () => {
+test('changing the outcome restarts the estimate', () => {
   startLikelihoodEstimate(run)
   runToCompletion()
   setLikelihoodOutcome(run, 'violation')
@@ -172,7 +172,7 @@ test.for([
   [261, 300, 0.8271, 0.9034],
   [1, 2, 0.0945, 0.9055],
   [0, 0, 0, 1],
-] as const)('%i of %i are between %f and %f', ([hits, tried, low, high]) => {
+] as const)('the Wilson interval for %i of %i is %f to %f', ([hits, tried, low, high]) => {
   const interval = wilsonInterval(hits, tried)
   expect(interval.low).toBeCloseTo(low, 3)
   expect(interval.high).toBeCloseTo(high, 3)

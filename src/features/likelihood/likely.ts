@@ -13,19 +13,19 @@ import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
 import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/futures-session.ts'
 
-/** What is known of how likely an outcome is, moment by moment. */
+/** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
 export interface LikelihoodState {
   readonly outcome: SampledOutcome
-  /** `outdated`: the scenario was edited, and what was found is gone. */
+  /** `outdated` means that the results were discarded because the scenario was edited. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
   readonly points: readonly LikelihoodPoint[]
   readonly turn: LikelihoodTurningPoint | null
-  /** How many futures have been tried, and for how long, in real time. */
+  /** The number of trials so far. `seconds` is the wall-clock time they took. */
   readonly tried: number
   readonly seconds: number
-  /** Up to when each future is followed. */
+  /** The simulated time at which each trial ends. */
   readonly horizon: Micros
-  /** What workers that were lost said last. */
+  /** The most recent worker error, if any. */
   readonly failure: string | null
 }
 
@@ -38,7 +38,7 @@ const NO_RESULTS = {
   failure: null,
 } as const
 
-/** What is tried and known of a run's futures. */
+/** Holds a run's store and current estimation, and discards the results when the scenario changes. */
 class LikelihoodController {
   readonly state = createStore<LikelihoodState>()(() => ({
     outcome: 'violation',
@@ -57,14 +57,14 @@ class LikelihoodController {
 
 const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
 
+/** Returns the store that holds the likelihood estimate for `run`, creating it on first use. */
 export const getLikelihoodStore = (run: Run) => controllerOf(run).state
 
-/** A history that nobody has looked at yet is looked at so far, in µs. */
+/** At least this much of the run is sampled, even if playback has not reached it yet. */
 const MIN_HISTORY_MICROS = 1_000_000
-/** How far apart the page is told what was found, in ms. */
 const PUBLISH_INTERVAL_MS = 100
 
-/** The futures that are being tried just now, and by whom. */
+/** One estimation: distributes batches of trials over a worker pool and publishes the results to the store. */
 class Estimation {
   private readonly setup: Scenario
   private readonly store: ReturnType<typeof getLikelihoodStore>
@@ -173,7 +173,7 @@ class Estimation {
   }
 }
 
-/** Begins to try futures of the scenario on the screen. */
+/** Starts estimating the selected outcome's probability for the run's scenario, discarding earlier results. */
 export function startLikelihoodEstimate(run: Run): void {
   const { scenario } = run.state.getState()
   const controller = controllerOf(run)
@@ -184,7 +184,7 @@ export function startLikelihoodEstimate(run: Run): void {
   controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
 }
 
-/** Leaves it at what was found so far. */
+/** Stops the workers and keeps the partial results. */
 export function stopLikelihoodEstimate(run: Run): void {
   const { estimation } = controllerOf(run)
   estimation?.publish()
@@ -195,7 +195,7 @@ export function stopLikelihoodEstimate(run: Run): void {
   else getLikelihoodStore(run).setState({ phase: 'stopped' })
 }
 
-/** Takes the curve off the timeline. */
+/** Stops the workers, discards the results and hides the curve. */
 export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
   const controller = controllerOf(run)
   controller.estimation?.stop()
@@ -204,7 +204,7 @@ export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = '
   run.state.setState({ showsProbabilityCurve: false })
 }
 
-/** Asks of something else. What was found of the other is gone; while it is being looked for, this is instead. */
+/** Selects the outcome to estimate. A running or finished estimate restarts; any other is discarded. */
 export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
   const { phase } = getLikelihoodStore(run).getState()
   getLikelihoodStore(run).setState({ outcome })
@@ -212,7 +212,7 @@ export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
   else if (phase !== 'none') clearLikelihoodEstimate(run)
 }
 
-/** Has one more moment tried, if futures are being tried at all. */
+/** Adds a sample point to a running or finished estimate. Does nothing in other phases. */
 export function estimateLikelihoodAt(run: Run, forkPoint: SamplePosition): void {
   const { phase } = getLikelihoodStore(run).getState()
   if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(forkPoint)

@@ -20,21 +20,21 @@ import { withBoardHistoryTour } from './story.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
 
 interface Props {
-  /** `null` until the first answer is there. */
+  /** `null` until the worker first responds. */
   readonly analysis: AnalyzedBoard | null
-  /** The answers are about the logs before the last change. */
+  /** Whether the analysis predates the latest edit. */
   readonly isStale: boolean
-  /** The entry that is asked about. */
+  /** The entry whose safety is explained. */
   readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
   readonly onLose: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
 }
 
-/** What follows from the logs. */
+/** Shows whether the logs are reachable, who can win an election, and whether the selected entry is safe. */
 export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: Props) {
   if (analysis === null) return <p className="board-wait">Looking at the logs…</p>
   const { board, answer, losses } = analysis
-  // An entry that has just been added is not answered yet.
+  // A newly added entry is not in the analysis yet.
   const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
   const asked = isThere ? cell : findMostInstructiveEntry(analysis)
   return (

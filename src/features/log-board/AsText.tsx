@@ -5,12 +5,12 @@ import type { BoardChangeHandler } from './use-board.ts'
 
 interface TextDraft {
   readonly text: string
-  /** The board that it belongs to: with any other, it is out of date. */
+  /** The draft is stale once the current board is no longer this one. */
   readonly board: LogBoardState
   readonly problem: string | null
 }
 
-/** The same logs as text, a line a server: to type, to paste, and to copy. */
+/** Edits the logs as text, one line per server, and shows parse errors. */
 export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
   const id = useId()
   const [draft, setDraft] = useState<TextDraft | null>(null)

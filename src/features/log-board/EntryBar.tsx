@@ -17,7 +17,7 @@ interface Props {
 const MAX_TERM_CHOICES = 7
 const MIN_TERM_CHOICES = 5
 
-/** What can be done to the selected entry by a click or a tap. */
+/** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
@@ -60,7 +60,10 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   )
 }
 
-/** The terms on the board, and the next one; of many, those around the present one. */
+/**
+ * Returns the terms to offer: 1 to the highest term plus one, or a window around `term` if there are too
+ * many.
+ */
 function termChoices(board: LogBoardState, term: number): readonly number[] {
   const latest = Math.min(
     MAX_BOARD_TERM,

@@ -21,13 +21,13 @@ const COMMIT_STATUS_LABELS = {
   no: 'not committed',
 } as const
 
-/** The logs, a row for each server: a cell is one entry, and the one after the last begins a new one. */
+/** An editable table with a row per server and a cell per log entry. Each row ends with a cell that appends. */
 export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
   const grid = useRef<HTMLTableElement>(null)
   const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
   const impossible = analysis?.board === board && analysis.answer.kind === 'impossible'
   useEffect(() => {
-    // The keyboard leads from cell to cell.
+    // If the focus is in the grid, it follows the selection.
     if (selected === null || !document.activeElement?.matches('[data-cell]')) return
     grid.current?.querySelector<HTMLElement>(`[data-cell="${cellId(selected)}"]`)?.focus()
   }, [selected])
@@ -152,13 +152,13 @@ function cellAt(target: EventTarget): LogBoardCell | null {
   return server === undefined || index === undefined ? null : { server: serverId(server), index }
 }
 
-/** The two cells that show why the logs are impossible. Index 0 is the server itself. */
+/** Returns the cells that prove the logs unreachable. Index 0 stands for the server itself. */
 function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
   if (analysis?.board !== board || analysis.answer.kind !== 'impossible') return []
   return analysis.answer.why.cells
 }
 
-/** What is known of an entry, also for the moment in which the answer is about the logs before. */
+/** Returns an entry's commit status. A stale analysis is still used if the entry's term has not changed. */
 function commitStatusOf(
   analysis: AnalyzedBoard | null,
   { server, index }: LogBoardCell,

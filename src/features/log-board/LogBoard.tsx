@@ -40,19 +40,22 @@ import './log-board.css'
 
 const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 
+/**
+ * The log board page, where users enter any Raft logs and see them analyzed, or solve a puzzle about given
+ * logs.
+ */
 export function LogBoardPage({ route }: { route: RouteOf<'board'> }) {
   const { logs } = route
   if (!logs?.startsWith(PUZZLE_ROUTE_PREFIX)) return <EditableBoard route={route} />
   return <LogPuzzlePage key={logs} logs={logs.slice(PUZZLE_ROUTE_PREFIX.length)} />
 }
 
-/** Any logs, and what follows from them. */
 function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   const { board, selected, change, select, undo } = useBoardEditor(route)
   const open = useOpenInWorkspace()
   const [isExportOpen, setExportOpen] = useState(false)
   const { answered, lose } = useBoardAnalysis(board, open)
-  // Before an entry is selected, the board asks about the most telling one.
+  // Until the user selects an entry, default to the most instructive one.
   const asked =
     selected ??
     (answered === null || answered.answer.kind === 'impossible' ? null : findMostInstructiveEntry(answered))

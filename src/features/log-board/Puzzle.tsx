@@ -25,7 +25,7 @@ import {
   type PuzzleGuess,
 } from './verdict.ts'
 
-/** Logs with questions: the answers stay hidden until the reader has given theirs. */
+/** A quiz about `logs`, given in their URL encoding. The analysis stays hidden until the user has answered. */
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
@@ -126,10 +126,12 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
   )
 }
 
-/** What was clicked is gone, and on a phone the answer may be out of sight. */
+/** Moves the focus to the result: the clicked button is gone, and on a phone the result may be off screen. */
 const focusOn = (heading: HTMLElement | null) => heading?.focus()
 
-/** The entry that is asked about: impossible logs have none, but that must not show. */
+/**
+ * Picks the entry to ask about. Unreachable logs get one too, so that the form does not give away the answer.
+ */
 function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
   const found = analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
   return (

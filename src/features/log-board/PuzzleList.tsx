@@ -4,7 +4,7 @@ import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 
-/** The puzzles, and how far the reader has come. */
+/** Links to all puzzles and marks the solved ones. */
 export function PuzzleList() {
   const done = useStore(courseProgressStore, (state) => state.done)
   const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))

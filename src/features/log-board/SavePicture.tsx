@@ -5,7 +5,7 @@ import { renderBoardImage } from './picture.ts'
 import { loadFontAsBase64, saveAsPng, saveAsSvg, svgDataUrl } from './save-picture.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
 
-/** The logs as a picture for a sheet or slides, with or without the answers. */
+/** Previews the logs as an image, with or without the answers, and downloads it as SVG or PNG. */
 export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null }) {
   const [font, setFont] = useState<string | null>(null)
   const [colored, setColored] = useState(true)

@@ -4,7 +4,7 @@ import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.t
 import { withCurrentTerm, withVotedFor } from './change.ts'
 import type { BoardChangeHandler } from './use-board.ts'
 
-/** What else a server keeps on disk. Most questions leave it open. */
+/** Edits each server's currentTerm and votedFor. Both may be left unspecified. */
 export function TermAndVoteEditor({
   board,
   onChange,
@@ -14,7 +14,7 @@ export function TermAndVoteEditor({
 }) {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
   const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
-  // From then on it is as the viewer leaves it.
+  // Only the initial state: afterward the user controls the disclosure.
   const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
   return (
     <details className="board-votes" open={isOpen}>

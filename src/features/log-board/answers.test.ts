@@ -24,18 +24,18 @@ test.for([
   ['112.112.112.11.1', { server: 1, index: 3 }, 'the last one that a majority has'],
   ['1.2.3', null, 'no entry is on a majority'],
   ['0.0.0', null, 'there is no entry'],
-] as const)('%s: the board asks about %o: %s', ([address, cell]) => {
+] as const)('the most instructive entry of %s is %o: %s', ([address, cell]) => {
   expect(findMostInstructiveEntry(answersFor(address))).toEqual(cell)
 })
 
-test('servers have an entry only with all that comes before it', () => {
+test('a server holds an entry only if all preceding entries match', () => {
   expect(findServersWithEntry(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([
     1, 2,
   ])
 })
 
 test.for(LOG_BOARD_EXAMPLES)(
-  '$name can be watched from its start to the very logs, or cannot occur',
+  '$name is either unreachable or has a tour that ends at its logs',
   ({ name, logs }) => {
     const { answer } = answersFor(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
@@ -50,7 +50,7 @@ test.for(LOG_BOARD_EXAMPLES)(
   },
 )
 
-test('empty logs are a story of one stop', () => {
+test('empty logs give a tour with one step', () => {
   const { answer } = answersFor('0.0.0')
   expect(
     answer.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)).stops,

@@ -43,7 +43,7 @@ test.for([
   expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(address)
 })
 
-test('a vote goes with its term, and with the server it was for', () => {
+test('a vote is cleared when its term or its candidate is removed', () => {
   const voted = withVotedFor(
     withCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)),
     serverId(1),
@@ -54,7 +54,7 @@ test('a vote goes with its term, and with the server it was for', () => {
   expect(encodeBoardForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
 })
 
-test('a log is typed entry by entry, and taken back', () => {
+test('entries can be typed in sequence and deleted', () => {
   let now = { board: boardAt('0.0.0'), cell: at(2, 1) }
   const press = (keys: string[]) => {
     for (const key of keys) now = applyLogGridKey(key, now.board, now.cell) ?? now
@@ -70,6 +70,6 @@ test.for([
   ['ArrowDown', at(3, 1)],
   ['ArrowLeft', at(2, 1)],
   ['End', at(2, 3)],
-] as const)('%s leads to another cell, never beside the logs', ([key, cell]) => {
+] as const)('%s moves the selection within the logs', ([key, cell]) => {
   expect(applyLogGridKey(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
 })

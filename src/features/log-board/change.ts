@@ -2,7 +2,7 @@ import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis
 import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { type ServerId, type Term, term } from '../../core/base/ids.ts'
 
-// What the viewer does to the logs. Each gives a new board, or the same one if it cannot be done.
+// Immutable edits of a log board, and their keyboard bindings.
 
 const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
@@ -12,7 +12,10 @@ const withServer = (
   change: (one: LogBoardServer) => LogBoardServer,
 ): LogBoardState => board.map((one, s) => (s === server - 1 ? change(one) : one))
 
-/** Sets an entry's term. The cell after the last entry begins a new one. */
+/**
+ * Sets an entry's term, or appends an entry if the cell follows the log's end. Returns `board` if out of
+ * range.
+ */
 export function withEntryTerm(
   board: LogBoardState,
   { server, index }: LogBoardCell,
@@ -28,21 +31,21 @@ export function withEntryTerm(
   })
 }
 
-/** Takes an entry away; the cell after the last entry stands for the last one. */
+/** Removes a log entry. A cell beyond the end of the log removes the last entry. */
 export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (one) => ({
     ...one,
     log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
   }))
 
-/** The term that a new entry most likely has: that of the entry before it. */
+/** Returns the term of the server's last entry, or 1 if its log is empty. */
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
 export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (one) => ({ ...one, up }))
 
-/** A vote belongs to a term, so it goes with it. */
+/** Sets a server's currentTerm. A term of `null` (unspecified) or 0 also clears its vote. */
 export const withCurrentTerm = (
   board: LogBoardState,
   server: ServerId,
@@ -60,7 +63,7 @@ export const withVotedFor = (
   votedFor: LogBoardServer['votedFor'],
 ): LogBoardState => withServer(board, server, (one) => ({ ...one, votedFor }))
 
-/** New servers have empty logs. Votes for a server that goes are left open. */
+/** Resizes the cluster. New servers have empty logs, and votes for removed servers become unspecified. */
 export function withServerCount(board: LogBoardState, servers: number): LogBoardState {
   const kept = board.slice(0, servers).map((one) => {
     const isGone = typeof one.votedFor === 'number' && one.votedFor > servers

@@ -18,7 +18,7 @@ function createClient() {
   return { desk, workers, reported }
 }
 
-test('while logs are typed, only the last ones wait for an answer', () => {
+test('only the latest request is queued while the worker is busy', () => {
   const { desk, workers, reported } = createClient()
   for (const entries of [1, 2, 3]) desk.request(jobOf(entries))
   expect(workers[0]?.requests).toEqual([jobOf(1)])
@@ -29,7 +29,7 @@ test('while logs are typed, only the last ones wait for an answer', () => {
   expect(workers).toHaveLength(1)
 })
 
-test('a long answer is given up for the next question, and not before there is one', () => {
+test('a slow request is abandoned only when a newer one arrives', () => {
   const { desk, workers, reported } = createClient()
   desk.request(jobOf(1))
   vi.advanceTimersByTime(10_000)

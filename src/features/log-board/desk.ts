@@ -1,7 +1,7 @@
 import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
 import type { BoardWorkerRequest, BoardWorkerResponse } from './worker/board-messages.ts'
 
-/** A question that takes longer than this is given up as soon as there is another. */
+/** A request that has run this long is abandoned as soon as a newer one is queued. */
 const SUPERSEDE_AFTER_MS = 1000
 
 type BoardPort = WorkerPort<BoardWorkerRequest, BoardWorkerResponse>
@@ -11,7 +11,10 @@ interface Options {
   readonly onFail: () => void
 }
 
-/** Where questions about logs are answered. Of those that wait, only the last counts: it is about what is typed by now. */
+/**
+ * Sends requests to the log board's worker one at a time. While the worker is busy, only the latest is
+ * queued.
+ */
 export class BoardWorkerClient {
   private readonly options: Options
   private worker: BoardPort

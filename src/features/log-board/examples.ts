@@ -1,4 +1,4 @@
-/** Logs to begin with, as `board/address.ts` writes them. */
+/** Example logs in their URL encoding, mostly from the figures of the Raft paper. */
 export const LOG_BOARD_EXAMPLES = [
   { name: 'Exam question', about: 'Three of five have an entry. Is it safe?', logs: '1124.112.112.11.113d' },
   {

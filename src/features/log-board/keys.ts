@@ -2,7 +2,9 @@ import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board
 import { serverId } from '../../core/base/ids.ts'
 import { withEntryTerm, withoutLogEntry } from './change.ts'
 
-/** What a key does at a cell: it changes the logs, or leads to another cell. `null` if it means nothing here. */
+/**
+ * Returns the board and the selected cell after `key` is pressed on `cell`, or `null` if the key is unbound.
+ */
 export function applyLogGridKey(
   key: string,
   board: LogBoardState,
@@ -13,7 +15,7 @@ export function applyLogGridKey(
   const term = log[index - 1]
   if (/^[1-9]$/.test(key)) {
     const next = withEntryTerm(board, cell, Number(key))
-    // Logs can be typed entry by entry.
+    // Advance after appending, so that a whole log can be typed digit by digit.
     return { board: next, cell: term === undefined && next !== board ? { server, index: index + 1 } : cell }
   }
   if (key === '+' || key === '-')
@@ -33,7 +35,7 @@ function cellAfterKey(
   board: LogBoardState,
   { server, index }: LogBoardCell,
 ): LogBoardCell | null {
-  // The cell after the last entry counts.
+  // The "append" cell after the last entry is selectable too.
   const clampedCell = (row: number, column: number): LogBoardCell | null => {
     const log = board[row - 1]?.log
     if (log === undefined) return null

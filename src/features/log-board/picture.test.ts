@@ -12,13 +12,13 @@ function figure8() {
   return { board: read.board, solution: analyzeLogBoard(read.board) }
 }
 
-test('the picture has the colours of the page', () => {
+test("the image uses the light theme's term colors", () => {
   const css = readFileSync('src/app/tokens.css', 'utf8')
   const light = LIGHT_THEME_TERM_COLORS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
   expect(LIGHT_THEME_TERM_COLORS).toEqual(light)
 })
 
-test('without the solution it tells nothing', () => {
+test('an image without the solution reveals no answers', () => {
   const { svg } = renderBoardImage(figure8().board, { colored: true, solution: null, font })
   expect(
     svg
@@ -29,7 +29,7 @@ test('without the solution it tells nothing', () => {
   expect(svg).not.toContain('stroke-dasharray')
 })
 
-test('with the solution it says who can win, in black if wanted', () => {
+test('a monochrome image with the solution shows who can win', () => {
   const { board, solution } = figure8()
   const { svg } = renderBoardImage(board, { colored: false, solution, font })
   expect(svg).toContain('wins with S2, S3 and S4')

@@ -5,15 +5,15 @@ import { describeBoardCandidate, explainUnreachableLogs } from '../../content/na
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 
 export interface BoardImageOptions {
-  /** Terms have the colours that they have on the page in its light theme; else all is black on white. */
+  /** Whether to color entries by term. Otherwise the image is black on white. */
   readonly colored: boolean
-  /** `null` for the logs alone. */
+  /** The answers to include, or `null` to draw only the logs. */
   readonly solution: LogBoardAnalysis | null
-  /** The page's font as base64, so that the picture looks the same everywhere. */
+  /** A base64-encoded WOFF2 font, embedded so that the image looks the same everywhere. */
   readonly font: string
 }
 
-/** The page's colours of terms 1 to 8 in its light theme. */
+/** The colors of terms 1 to 8. They must match the light theme's `--term-N` CSS variables. */
 export const LIGHT_THEME_TERM_COLORS = [
   '#0a7694',
   '#b0520a',
@@ -31,13 +31,17 @@ const LEFT_PX = 96
 const TOP_PX = 44
 const MARGIN_PX = 20
 
+/** A standalone SVG document and its size in pixels. */
 export interface BoardImage {
   readonly svg: string
   readonly width: number
   readonly height: number
 }
 
-/** Logs drawn as in Figure 7: a row for each server, a column for each index, and the terms in the cells. */
+/**
+ * Renders the logs as SVG in the style of Raft Figure 7: a row per server, a column per index, terms in the
+ * cells.
+ */
 export function renderBoardImage(
   board: LogBoardState,
   { colored, solution, font }: BoardImageOptions,
@@ -100,7 +104,7 @@ export function renderBoardImage(
   return { svg, width, height }
 }
 
-/** As on the page: certainly committed entries are filled, others by half or not at all. Without a solution all look alike. */
+/** Committed entries are filled, possibly committed ones half filled, and uncommitted ones dashed. */
 function renderCell(x: number, y: number, term: number, color: string, status: CommitStatus | null): string {
   const box = `x="${x + 1.5}" y="${y + 1.5}" width="${CELL_PX - 3}" height="${CELL_PX - 3}"`
   const [left, top, right, bottom] = [x + 1.5, y + 1.5, x + CELL_PX - 1.5, y + CELL_PX - 1.5]
@@ -135,12 +139,12 @@ function describeReachability(answer: LogBoardAnalysis): string[] {
   if (answer.kind === 'possible') return ['A correct cluster can get here.']
   if (answer.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
   const { text: why, rule } = explainUnreachableLogs(answer.why)
-  // A sentence a line.
+  // One sentence per line.
   return ['A correct cluster cannot get here.', ...why.split(/(?<=\.) /), rule]
 }
 
 const renderText = (x: number, y: number, words: string, attributes: string): string =>
   `<text x="${x}" y="${y}" ${attributes}>${words.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`
 
-/** At 14 px, on the safe side. */
+/** Returns a generous estimate, in pixels, for a 14 px font. */
 const estimateTextWidth = (words: string): number => words.length * 7.4

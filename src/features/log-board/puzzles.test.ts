@@ -18,14 +18,14 @@ function answersTo(logs: string) {
   return { board, answer: analyzeLogBoard(board), losses }
 }
 
-test('the puzzles are as the machine makes them, and none is easier than the one before', () => {
+test("the puzzles match the generator's output and are sorted by difficulty", () => {
   expect(LOG_PUZZLES).toEqual(generateLogPuzzles())
   const points = LOG_PUZZLES.map((logs) => ratePuzzleDifficulty(answersTo(logs).board)?.points ?? 0)
   expect(points).toEqual(points.toSorted((a, b) => a - b))
   expect(new Set(LOG_PUZZLES).size).toBe(20)
 })
 
-test.for(LOG_PUZZLES)('%s: nothing speaks against the right answers, and a reason against others', (logs) => {
+test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained', (logs) => {
   const answered = answersTo(logs)
   const { answer } = answered
   if (answer.kind === 'undecided') throw new Error('it is not decided')

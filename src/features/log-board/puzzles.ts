@@ -1,4 +1,4 @@
-/** Logs that ask something, the easiest first. `board/puzzle-kit.ts` makes them, and a test compares. */
+/** The puzzles' logs in their URL encoding, easiest first. A test checks them against `generateLogPuzzles`. */
 export const LOG_PUZZLES: readonly string[] = [
   '112.111.1',
   '3.44.4',
@@ -22,8 +22,8 @@ export const LOG_PUZZLES: readonly string[] = [
   '24.35d.336',
 ]
 
-/** Logs whose answers are hidden at first, as part of an address: `#/board/ask/112.11.1`. */
+/** Marks a log board route as a puzzle, as in `#/board/ask/112.11.1`. */
 export const PUZZLE_ROUTE_PREFIX = 'ask/'
 
-/** What the browser remembers of a puzzle that was solved. */
+/** Returns the ID under which a solved puzzle is saved in the user's progress. */
 export const puzzleProgressId = (logs: string): string => `board/${logs}`

@@ -2,7 +2,7 @@ import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
 
-/** The servers that have an entry, with all that comes before it. */
+/** Returns the servers whose logs contain the given entry and all entries before it. */
 export function findServersWithEntry(
   board: LogBoardState,
   { server, index }: LogBoardCell,
@@ -12,8 +12,8 @@ export function findServersWithEntry(
 }
 
 /**
- * The entry most worth asking about: one that a majority has and that can be lost all the same, as in Figure 8. Else the
- * last one that a majority has; else none.
+ * Returns the last entry that is stored on a majority and can still be lost (Raft Figure 8). Falls back to
+ * the last entry on a majority, or `null` if there is none.
  */
 export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogBoardCell | null {
   const cells = board.flatMap(({ log }, s) =>

@@ -2,7 +2,6 @@ import { downloadFile } from '../../services/persistence/files.ts'
 import FONT from '../../ui/fonts/inter.woff2?url'
 import type { BoardImage } from './picture.ts'
 
-/** The page's font, as text that can be put into a picture. */
 export async function loadFontAsBase64(): Promise<string> {
   const bytes = new Uint8Array(await (await fetch(FONT)).arrayBuffer())
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
@@ -10,7 +9,7 @@ export async function loadFontAsBase64(): Promise<string> {
 
 export const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
 
-/** Sharp enough to be printed. */
+/** Gives enough resolution for printing. */
 const PNG_SCALE = 3
 
 export async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {

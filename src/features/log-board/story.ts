@@ -5,7 +5,7 @@ import type { TourStep } from '../../core/scenario/stops.ts'
 const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
-/** The run that leads to the logs, told from its start: it opens at rest, and its last stop is at the logs. */
+/** Rewinds a scenario that produces the board's logs, and adds tour steps at its start and at those logs. */
 export function withBoardHistoryTour(run: Scenario): Scenario {
   const first: TourStep = {
     ...START,
@@ -18,7 +18,7 @@ export function withBoardHistoryTour(run: Scenario): Scenario {
     ...STEP_DEFAULTS,
     text: '**These are your logs.**',
   }
-  // What the last leader does may end just there.
+  // If a step already exists at the final time, append the closing text to it.
   const leaderSteps = run.stops.map((stop) =>
     stop.at === last.at ? { ...stop, text: `${stop.text} ${last.text}` } : stop,
   )

@@ -6,12 +6,16 @@ import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import { BoardWorkerClient } from './desk.ts'
 import type { BoardAnalysisResult } from './worker/board-messages.ts'
 
-/** Some logs, and what is known of them. */
+/** A log board together with the worker's analysis of it. */
 export interface AnalyzedBoard extends BoardAnalysisResult {
   readonly board: LogBoardState
 }
 
-/** The last answers: those about the board, or, for a moment, about the one before it. */
+/**
+ * Analyzes `board` in a worker. Returns the latest `analysis`, which is `null` at first and lags briefly
+ * behind edits, and `requestLoss`, which builds a scenario in which an entry is lost and passes it to
+ * `onLost`.
+ */
 export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) => void) {
   const [answered, setAnalysis] = useState<AnalyzedBoard | null>(null)
   const client = useRef<BoardWorkerClient | null>(null)

@@ -10,13 +10,14 @@ interface State {
   readonly route: Route
   readonly board: LogBoardState
   readonly selected: LogBoardCell | null
-  /** What it was before each change, the latest last. */
+  /** Earlier boards, most recent last. */
   readonly undoStack: readonly LogBoardState[]
 }
 
+/** Receives an edited board and the cell to select. Omit `selected` to keep the selection. */
 export type BoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
-/** The logs on the board. The address has them too, so that it can be shared, and Back leads to those before. */
+/** Holds the edited board, its selection and its undo stack, and mirrors the board in the URL fragment. */
 export function useBoardEditor(route: RouteOf<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
@@ -57,7 +58,7 @@ function findParseError(logs: string | null): string | null {
   return read === null || read.ok ? null : read.sentence
 }
 
-/** Logs can be pasted anywhere on the page. */
+/** Replaces the board with logs that are pasted anywhere outside a text field. */
 export function usePasteLogs(change: BoardChangeHandler): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {

@@ -3,7 +3,9 @@ import { setPlaying } from '../../services/actions/navigate.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useOpenInSimulator } from '../../ui/tour/use-explore.ts'
 
-/** Opens a run in the viewer's own cluster: a story at rest, anything else playing. */
+/**
+ * Returns a function that opens a scenario in the workspace: paused if it has a tour, and playing otherwise.
+ */
 export function useOpenInWorkspace(): (scenario: Scenario) => void {
   const run = useRun()
   const explore = useOpenInSimulator()

@@ -11,7 +11,7 @@ import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { findServersWithEntry } from './question.ts'
 import type { AnalyzedBoard } from './use-answers.ts'
 
-/** What the reader says about the logs of a puzzle; `null` for what is still open. */
+/** The user's answers to a log puzzle. `null` marks an unanswered question. */
 export interface PuzzleGuess {
   readonly can: boolean | null
   readonly winners: readonly ServerId[]
@@ -20,11 +20,11 @@ export interface PuzzleGuess {
 
 export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { can: null, winners: [], fate: null }
 
-/** If the logs are impossible, the rest needs no answer. */
+/** Whether all required questions are answered. Declaring the logs unreachable needs no further answers. */
 export const isPuzzleGuessComplete = ({ can, fate }: PuzzleGuess, cell: LogBoardCell | null): boolean =>
   can === false || (can === true && (fate !== null || cell === null))
 
-/** Where the logs say something else than the reader, each with its reason. Nothing is left if all of it is right. */
+/** Returns an explanation for each wrong answer in a guess, or an empty array if all are correct. */
 export function explainPuzzleMistakes(
   { can, winners, fate }: PuzzleGuess,
   analysis: AnalyzedBoard,

@@ -12,11 +12,11 @@ import { useNextButtonLabel } from '../../ui/tour/Ways.tsx'
 import { openSpeakerWindow } from './speaker/host.ts'
 
 interface FooterProps {
-  /** A number on its way to a stop. */
+  /** The digits typed so far for "go to step". */
   readonly typedStep: string
 }
 
-/** How far the run has come, and where in the lecture that is. The buttons are for the lecturer alone. */
+/** Shows the term strip, the presenter's controls and the position in the lecture. */
 export function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)

@@ -21,7 +21,10 @@ import '../../ui/presentation/hall.css'
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 
-/** A run before an audience: the ring, the logs, and what there is to say, all to be read from the back row. */
+/**
+ * Presentation mode: the cluster, its logs and a caption, sized for a projector. `onward` is offered after
+ * the tour.
+ */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
   const typed = usePresentationCommands(endAction)
   const hasSpeaker = useSpeakerConnection()
@@ -29,7 +32,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const isBlank = useUiState(isScreenBlank)
   const curve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
-  // What is tried may be a command.
+  // Show the logs during a detour from the tour, since the presenter may send a client command.
   const isAway = useIsTourSuspended()
   const hasTimeline = curve || shows.includes('timeline')
   return (
@@ -71,8 +74,9 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
 }
 
 /**
- * What the present stop shows beside the ring; '' where the story does not say so, as those of the library: they have the
- * logs there. A lesson, whose scenes have no names, always says it.
+ * Returns the panels that the current step shows, separated by spaces, or 'nothing'. Returns '' if the tour
+ * does not specify panels, in which case the logs are shown. Lessons, recognized by their unnamed scenes,
+ * always specify them.
  */
 function visiblePanels({ entries, scenes, index }: Tour): string {
   const here = entries[index]

@@ -11,7 +11,7 @@ import { TourStepContent } from '../../ui/tour/StopWords.tsx'
 import type { TourEndAction } from '../../ui/tour/Ways.tsx'
 import '../../ui/presentation/hall-words.css'
 
-/** What there is to say, in large type: the words of the stop with its question, or what has just happened. */
+/** Shows the current step's text and question in large type or, between steps, the latest event. */
 export function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
   const hasSteps = useTour(({ entries }) => entries.length > 0)
@@ -22,7 +22,7 @@ export function PresentationCaption({ endAction }: { endAction: TourEndAction | 
   useShrinkTextToFit(box)
   return (
     <section className="hall-words" aria-label={hasSteps ? 'Story' : 'What happened'}>
-      {/* What happens on the way could not be listened to. */}
+      {/* Between steps, captions change too fast for a screen reader. */}
       <div className="hall-fit" ref={box} aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}>
         {isAway ? (
           <DetourCaption />
@@ -62,7 +62,7 @@ function StepCaption() {
   )
 }
 
-/** Somebody asked "what if …?", and the cluster answers. */
+/** Shown while the presenter has left the tour to experiment. */
 function DetourCaption() {
   const run = useRun()
   return (

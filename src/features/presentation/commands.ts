@@ -19,7 +19,7 @@ import type { TourEndAction } from '../../ui/tour/Ways.tsx'
 
 const group = 'Present mode'
 
-/** Present mode's rows of the command table. Each view that can be presented binds those without `run`. */
+/** The commands of presentation mode. Each presentable view supplies handlers for those without `run`. */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.toggle',
@@ -49,14 +49,14 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
-/** Binds the commands for presenting a simulation. Returns the digits of the stop number typed so far. */
+/** Binds the commands for presenting a simulation. Returns the digits of the step number typed so far. */
 export function usePresentationCommands(endAction: TourEndAction | null): string {
   const run = useRun()
   const [typed, setTyped] = useState('')
   useEffect(() => {
     if (typed === '') return
     const timer = setTimeout(() => setTyped(''), STEP_NUMBER_TIMEOUT_MS)
-    // Any key but a digit ends the number. Enter and Escape belong to it, whatever has the focus.
+    // Any non-digit key ends the number. Enter and Escape are consumed here, regardless of focus.
     const onKeyDown = (event: KeyboardEvent) => {
       if (/^\d$/.test(event.key)) return
       setTyped('')
@@ -86,7 +86,7 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
         enabled: hasSteps,
         run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-2)),
       },
-      // On a clicked button, Enter reaches the table before the listener above.
+      // When a clicked button has the focus, the command handler sees Enter before the listener above does.
       {
         id: 'presentation.goToStop',
         keys: ['Enter'],

@@ -3,7 +3,7 @@ import { PRESENTATION_COMMANDS } from './commands.ts'
 import { PresentationView } from './Hall.tsx'
 import { SpeakerWindowConnection } from './speaker/use-host.ts'
 
-/** Present mode and its connection to the speaker window. */
+/** Presentation mode and its connection to the speaker window. */
 export const presentationFeature: Feature = {
   commands: PRESENTATION_COMMANDS,
   slots: { presentationView: PresentationView, remoteControl: SpeakerWindowConnection },

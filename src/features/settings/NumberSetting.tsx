@@ -14,13 +14,13 @@ interface Props {
   readonly aboutId: string
   readonly value: number
   readonly disabled: boolean
-  /** While it is being dragged or typed. */
+  /** Called continuously while the user drags or types. */
   readonly onDraft: (value: number) => void
-  /** When that is over. */
+  /** Called when the user finishes dragging or typing. */
   readonly onCommit: (value: number) => void
 }
 
-/** A slider for round values and a field for exact ones. */
+/** Edits a numeric setting with a slider for round values and a text field for exact ones. */
 export function NumberSettingInput(props: Props) {
   const { row, value, disabled, onDraft, onCommit } = props
   const values = useMemo(() => listSliderValues(row), [row])
@@ -49,7 +49,7 @@ export function NumberSettingInput(props: Props) {
 }
 
 function NumberField({ row, aboutId, value, disabled, onDraft, onCommit }: Props) {
-  /** What is being typed; `null` while nothing is. */
+  /** The uncommitted input, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const isInvalid = text !== null && parseSettingInput(row, text) === null
   const draft = (next: string) => {

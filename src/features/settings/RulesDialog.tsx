@@ -1,7 +1,7 @@
 import { RAFT_RULE_SECTIONS } from '../../services/actions/settings.ts'
 import { SettingsSheet } from './SettingsSheet.tsx'
 
-/** Which rules of the paper and the dissertation hold, beyond §5. */
+/** Edits the protocol rules: extensions beyond Raft §5, and safety rules that can be broken on purpose. */
 export function RulesDialog() {
   return (
     <SettingsSheet

@@ -12,20 +12,19 @@ interface Props {
   readonly row: SettingDefinition
   readonly value: Settings[keyof Settings]
   readonly defaultValue: Settings[keyof Settings]
-  /** Nothing can be changed here. */
   readonly disabled: boolean
-  /** As it is, Raft does not keep what it promises. */
+  /** Whether the current value can cause a safety violation. */
   readonly unsafe: boolean
-  /** Has to do with a warning. */
+  /** Whether any warning involves this setting. */
   readonly warned: boolean
-  /** The warnings that stand here, one a line. */
+  /** The warnings to display below this field, separated by newlines. */
   readonly warning: string
-  /** While it is being dragged or typed. */
+  /** Called continuously while the user drags or types. */
   readonly onDraft: (settings: Partial<Settings>) => void
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-/** One setting: its name, its value, what it is for, what is usual, and what is doubtful about it. */
+/** Renders one setting with its label, input, description, reset button and warnings. */
 export const SettingField = memo(function SettingField(props: Props) {
   const { row, value, defaultValue, disabled, unsafe, warned, warning, onDraft, onCommit } = props
   const id = useId()
@@ -75,7 +74,7 @@ export const SettingField = memo(function SettingField(props: Props) {
   )
 })
 
-/** What a setting is for, and where it is written about. */
+/** A setting's help text, with a reference to the paper or the thesis. */
 export function SettingDescription({
   id,
   about,

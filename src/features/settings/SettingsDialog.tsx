@@ -1,7 +1,7 @@
 import { ENVIRONMENT_SETTING_SECTIONS } from '../../services/actions/settings.ts'
 import { SettingsSheet } from './SettingsSheet.tsx'
 
-/** How fast the servers, the network and the clients are, and how much goes wrong. */
+/** Edits the timing and fault rates of the servers, the network and the clients. */
 export function SettingsDialog() {
   return (
     <SettingsSheet

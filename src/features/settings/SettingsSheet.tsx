@@ -23,7 +23,6 @@ import './settings-dialog.css'
 interface Props {
   readonly which: Sheet
   readonly groups: readonly SettingsSection[]
-  /** Said where there is no warning. */
   readonly noWarningsText: string
 }
 
@@ -38,7 +37,7 @@ const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
   { which: 'settings', title: 'Network and timing' },
 ]
 
-/** Settings of the whole cluster at the moment on the screen; a change to them is an intervention there. */
+/** Shows the cluster settings at the playhead. A change is recorded as an intervention at that time. */
 export function SettingsSheet({ which, groups, noWarningsText }: Props) {
   const { wanted, draft, commit, fixed } = useDraftSettings()
   const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
@@ -108,7 +107,7 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
 
 const classOf = (name: string) => (name === BREAKABLE_GROUP ? 'settings-group breakable' : 'settings-group')
 
-/** Who opens the sheet while a rule is broken finds that rule, once the sheet is in its place. */
+/** Scrolls to the first broken rule once the sheet has been laid out. */
 function ScrollToFirstUnsafe() {
   useEffect(() => {
     const frameId = requestAnimationFrame(() =>
@@ -119,7 +118,7 @@ function ScrollToFirstUnsafe() {
   return null
 }
 
-/** Both sheets are settings of the cluster: from either it is one step to the other. */
+/** Switches between the rules dialog and the settings dialog. */
 function SheetTabs({ which }: { which: Sheet }) {
   return (
     <nav className="segments settings-ways" aria-label="Settings">
@@ -137,7 +136,10 @@ function SheetTabs({ which }: { which: Sheet }) {
   )
 }
 
-/** What the settings would be with what is being dragged or typed, which is not yet done. */
+/**
+ * Returns the settings at the playhead overlaid with uncommitted input, and functions to draft and commit
+ * changes.
+ */
 function useDraftSettings() {
   const run = useRun()
   const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
@@ -145,7 +147,7 @@ function useDraftSettings() {
   const [drafted, setDrafted] = useState<Partial<Settings>>({})
   const [seen, setSeen] = useState(text)
   if (seen !== text) {
-    // The wish has come true, or the moment is another one.
+    // Either the change was applied or the playhead moved, so the draft is obsolete.
     setSeen(text)
     setDrafted({})
   }
@@ -169,8 +171,8 @@ const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].f
 )
 
 /**
- * The setting that a warning stands under: the last of those that it is about, so that it pushes away no slider that is
- * being dragged.
+ * Returns the setting below which a warning appears. It is the last one involved, so that the warning never
+ * shifts a slider during a drag.
  */
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
   SETTING_ORDER.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'

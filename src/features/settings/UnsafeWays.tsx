@@ -8,13 +8,16 @@ import { SettingDescription } from './SettingField.tsx'
 interface UnsafeOptionFieldsProps {
   readonly settings: Settings
   readonly clocks: readonly number[]
-  /** The settings among them that break what Raft promises. */
+  /** The settings whose current values can cause a safety violation. */
   readonly unsafe: readonly (keyof Settings)[]
   readonly disabled: boolean
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-/** The unsafe ways that are one value of a setting further up, so that the list of rules to break is whole. */
+/**
+ * Shows unsafe values of ordinary settings as extra switches, so that the list of breakable rules is
+ * complete.
+ */
 export function UnsafeOptionFields({
   settings,
   clocks,

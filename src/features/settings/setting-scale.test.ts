@@ -18,7 +18,7 @@ const latency = getSettingDefinition('latencyMin') as NumericSettingDefinition
 const loss = getSettingDefinition('loss') as NumericSettingDefinition
 
 test.for(rows.map((row) => [row.key, row] as const))(
-  '%s slides from end to end, and stops at what is usual',
+  'the slider for %s covers its whole range and includes the default',
   ([key, row]) => {
     const all = listSliderValues(row)
     expect([all[0], all.at(-1)]).toEqual([row.min, row.max])
@@ -40,11 +40,11 @@ test.for([
   ['1e3', null],
   ['', null],
   ['soon', null],
-] as const)('a latency typed as %j is %s µs', ([text, value]) => {
+] as const)('latency input %j parses to %s µs', ([text, value]) => {
   expect(parseSettingInput(latency, text)).toBe(value)
 })
 
-test('values have their units', () => {
+test('values are formatted with their units', () => {
   expect([
     formatSettingWithUnit(latency, 1_500),
     formatSettingWithUnit(loss, 50_000),
@@ -60,7 +60,7 @@ test('arrow keys stay within the bounds', () => {
   ]).toEqual([0, 10_000, 1_000_000])
 })
 
-test('the slider stands at the nearest stop', () => {
+test('the slider snaps to the nearest value', () => {
   expect(nearestSliderIndex([0, 10, 100], 54)).toBe(1)
   expect(nearestSliderIndex([0, 10, 100], 56)).toBe(2)
 })

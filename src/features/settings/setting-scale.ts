@@ -1,20 +1,21 @@
 import { minIndex } from 'd3'
 import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
 
-/** Settings with numbers, as people read, type and slide them. */
+/** The definition of a setting whose value is a duration, a probability or a count. */
 export type NumericSettingDefinition = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>
 
+/** Stored units per displayed unit: µs per ms, and parts per million per percent. */
 const SCALES = { time: 1000, chance: 10_000, count: 1 } as const
 
-/** The value in the unit that is written beside it. */
+/** Formats a stored value in the setting's display unit, without a suffix: 1500 µs becomes "1.5". */
 export const formatSettingNumber = (row: NumericSettingDefinition, value: number): string =>
   `${value / SCALES[row.kind]}`
 
-/** `50 ms`, `0 %`, `10 entries` */
+/** Formats a stored value with its display unit, such as "50 ms" or "10 entries". */
 export const formatSettingWithUnit = (row: NumericSettingDefinition, value: number): string =>
   `${Number(formatSettingNumber(row, value)).toLocaleString('en')} ${row.unit}`
 
-/** A typed text as a value; `null` if this setting cannot have it. */
+/** Parses text in the display unit into a stored value. Returns `null` if it is malformed or out of range. */
 export function parseSettingInput(row: NumericSettingDefinition, text: string): number | null {
   const plain = text.trim().replace(',', '.')
   if (!/^\d+(\.\d*)?$/.test(plain)) return null
@@ -22,16 +23,16 @@ export function parseSettingInput(row: NumericSettingDefinition, text: string): 
   return value >= row.min && value <= row.max ? value : null
 }
 
-/** One press of an arrow key; stays within what the setting can have. */
+/** Moves a value one step up or down, clamped to the setting's range. */
 export const stepSettingValue = (row: NumericSettingDefinition, value: number, by: 1 | -1): number =>
   Math.max(row.min, Math.min(row.max, value + by * row.step))
 
-/** Round numbers, ten to each power of ten. */
+/** Ten round numbers per decade. */
 const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
 
 /**
- * The values that a slider stops at: round ones, evenly spaced to the eye from a millisecond to an hour. Sliders are
- * for finding out; what lies between can be typed.
+ * Returns the values that a setting's slider snaps to, ascending: round numbers on a roughly logarithmic
+ * scale.
  */
 export function listSliderValues(row: NumericSettingDefinition): number[] {
   const scale = SCALES[row.kind]
@@ -44,6 +45,6 @@ export function listSliderValues(row: NumericSettingDefinition): number[] {
   return [...found].filter((v) => v >= row.min && v <= row.max && v % granularity === 0).sort((a, b) => a - b)
 }
 
-/** The place of the stop that is nearest. */
+/** Returns the index of the slider value closest to `value`. */
 export const nearestSliderIndex = (values: readonly number[], value: number): number =>
   minIndex(values, (stop) => Math.abs(stop - value))

@@ -6,7 +6,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { initialStepContent } from './first-words.ts'
 import { requestStepEditorFocus } from './focus.ts'
 
-/** Adds a stop at the moment on the screen, and opens it to be written. */
+/** Adds a tour step at the playhead and opens it in the editor. */
 export function AddTourStepButton() {
   const run = useRun()
   const add = () => {

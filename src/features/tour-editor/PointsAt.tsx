@@ -9,7 +9,7 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { requestStepEditorFocus } from './focus.ts'
 import { formatTarget } from './stop-names.ts'
 
-/** What the stop rings on the stage and in the logs. It is clicked there; servers and links can be chosen here, too. */
+/** Edits what a step highlights. Targets are clicked on the stage or in the logs, or chosen from a list. */
 export function StepTargetsField({ step }: { step: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)

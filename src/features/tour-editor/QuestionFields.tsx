@@ -23,12 +23,12 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
   { kind: 'number', name: 'Say a number' },
 ]
 
-/** It begins with something that the cluster can do at this moment. */
+/** Not in `KINDS`, because its default question depends on the current cluster state. */
 const WHAT_IF = 'what if'
 
 type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void
 
-/** What the audience is asked at a stop, before it sees the answer. */
+/** Edits the optional question that a tour step asks the audience. */
 export function StepQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
   const run = useRun()
   const change: QuestionChangeHandler = (question, coalesce) =>

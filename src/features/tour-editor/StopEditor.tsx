@@ -23,11 +23,11 @@ import { AutosaveTextField } from './Typed.tsx'
 interface Props {
   readonly index: number
   readonly step: TourStep
-  /** How many stops the story has. */
+  /** The number of steps in the tour. */
   readonly count: number
 }
 
-/** One stop with all that can be written of it. The audience’s view of it is in the bar below the stage. */
+/** The form for one tour step: its text, highlighted targets, question, speaker notes, panels and position. */
 export function TourStepEditor({ index, step, count }: Props) {
   const run = useRun()
   const write = (field: 'text' | 'notes') => (text: string, coalesce: boolean) =>
@@ -64,7 +64,7 @@ const OPTIONAL_PANELS: readonly { readonly what: TourPanelId; readonly name: str
   { what: 'timeline', name: 'Timeline' },
 ]
 
-/** What is shown beside the servers. */
+/** Selects the panels that the step shows in presentation mode. */
 function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['shows'] }) {
   const run = useRun()
   return (
@@ -88,7 +88,7 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
   )
 }
 
-/** Where the stop is in the story and in time. */
+/** Buttons that reorder the step, move it to the playhead or delete it. */
 function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
   const isAtStop = useIsAtTourStep()

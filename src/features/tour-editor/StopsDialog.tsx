@@ -7,7 +7,7 @@ import { TourStepEditor } from './StopEditor.tsx'
 import { formatTourStepLabel } from './stop-names.ts'
 import './stops.css'
 
-/** Where the viewer writes the story of a scenario: its stops in order, and the open one with all that it has. */
+/** Lists the steps of the scenario's tour, with the current step expanded for editing. */
 export function TourEditorDialog() {
   const run = useRun()
   const steps = useRunState(({ scenario }) => scenario.stops)
@@ -15,7 +15,7 @@ export function TourEditorDialog() {
   const shown = useTour((tour) => tour.entries[tour.index]?.step)
   const isPointing = useRunState(({ tool }) => tool === 'point')
   const open = shown !== undefined && steps[index] === shown ? index : -1
-  // What it points at is clicked on the stage and in the logs, which this covers.
+  // Hide while the user picks targets, because the dialog would cover the stage and the logs.
   if (isPointing) return null
   return (
     <DialogFrame title="Your story" shape="side" initialFocus={focusedElementInList}>
@@ -43,7 +43,7 @@ export function TourEditorDialog() {
   )
 }
 
-/** The wish has come true by then. */
+/** Lets the dialog preserve the focus that `applyPendingFocus` has already set. */
 const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
   return focused instanceof HTMLElement && focused.closest('.stops-list') !== null ? focused : null

@@ -5,21 +5,17 @@ interface Props {
   readonly label: string
   readonly value: string
   readonly maxLength: number
-  /** How high it is; a field of one line has none. */
+  /** The height of the textarea. Omit it for a single-line input. */
   readonly rows?: number
   readonly help?: string
   readonly placeholder?: string
-  /** `goesOn`: it is the same typing as the last time. */
+  /** `coalesce` is true after the first save of an edit, so that all its saves form one undo step. */
   readonly onSave: (text: string, coalesce: boolean) => void
 }
 
-/** How long somebody rests before what they typed is kept. */
 const SAVE_DEBOUNCE_MS = 500
 
-/**
- * A text that is kept while it is typed, but not letter by letter: at each pause, when the field is left, and when the page
- * is.
- */
+/** A labeled text field that saves after a pause in typing, on blur, on unmount and when the page is left. */
 export function AutosaveTextField({ label, value, maxLength, rows, help, placeholder, onSave }: Props) {
   const id = useId()
   const [draft, setDraft] = useState<string | null>(null)
@@ -55,7 +51,7 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
   )
 }
 
-/** Keeps a draft at each pause; returns how to keep it now. */
+/** Saves `draft` after a debounce delay. Returns a function that saves it immediately. */
 function useAutosave(draft: string | null, write: Props['onSave']): () => void {
   const latest = useRef({ draft, write })
   const hasBegun = useRef(false)

@@ -12,17 +12,16 @@ import { useRunState } from '../../ui/hooks/run-context.ts'
 
 type WhatIfStepQuestion = Extract<TourQuestion, { kind: 'what if' }>
 
-/** For how long the two runs are shown, in ms. */
 const COMPARISON_DURATIONS = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
 
 interface WhatIfFieldsProps {
-  /** When the stop is. */
+  /** The simulated time of the tour step. */
   readonly at: Micros
   readonly question: WhatIfStepQuestion
   readonly change: (question: TourQuestion) => void
 }
 
-/** What is done in the run beside the story's, and up to when both are shown. */
+/** Edits a what-if question: the intervention in the second run, and how long the comparison plays. */
 export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const { act, until } = question
   const groupsJson = useRunState(({ frame }) =>
@@ -32,7 +31,7 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const selected = JSON.stringify(act)
   const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === selected))
   const put = (next: Intervention) =>
-    // Words of the author stay.
+    // Regenerate the question text only if the author has not edited it.
     change({
       ...question,
       act: next,
@@ -84,7 +83,10 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   )
 }
 
-/** The question that most ask first: what if the leader crashes? */
+/**
+ * Returns "What if the leader crashes?", using the first server if there is no leader, or `null` without
+ * servers.
+ */
 export function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
   const servers = run.state.getState().frame?.servers ?? []
   const server = currentLeader(servers) ?? servers[0]
@@ -106,7 +108,7 @@ interface InterventionGroup {
   readonly options: readonly (readonly [string, Intervention])[]
 }
 
-/** What can be tried at a moment. */
+/** Lists the interventions available in a frame, grouped for a select menu. */
 function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
   const messages = flights.map(
     ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [

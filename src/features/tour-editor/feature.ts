@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 import { AddTourStepButton } from './AddStop.tsx'
 import { TourEditorDialog } from './StopsDialog.tsx'
 
-/** Edits the stops and questions of a guided tour. */
+/** Edits the steps and questions of a guided tour. */
 export const tourEditorFeature: Feature = {
   commands: [createDialogCommand('stops', 'Write the story')],
   dialogs: { stops: TourEditorDialog },

@@ -3,7 +3,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { TourStepDraft } from '../../services/tour/stops.ts'
 import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
 
-/** A new stop begins with the sentence that the page has in view: often little is left to write. */
+/** Prefills a new step's text and targets from the current caption. */
 export function initialStepContent(run: Run): TourStepDraft {
   const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }

@@ -1,11 +1,11 @@
-/** What the viewer wants to do next, once the sheet with the stops is there: write a new one, or go on after pointing. */
 let pendingFocus: 'write' | 'point' | null = null
 
+/** Makes the step editor's next render focus its text field ('write') or its target button ('point'). */
 export function requestStepEditorFocus(next: 'write' | 'point'): void {
   pendingFocus = next
 }
 
-/** Puts the focus where it was wished for; of a new stop, typing replaces the words. */
+/** Applies the requested focus. The text is also selected, so that typing replaces it. */
 export function applyPendingFocus(): void {
   if (pendingFocus === null) return
   const text = document.querySelector<HTMLTextAreaElement>('.stop-editor textarea')

@@ -1,13 +1,12 @@
 import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 
-/** What a stop is called in a list: how its words begin. */
+/** Returns the first line of a step's text, or of its question if it has no text. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
   const words = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
   return words.split('\n', 1)[0] ?? words
 }
 
-/** What a stop points at, in a few words. */
 export function formatTarget(target: HighlightTarget): string {
   switch (target.kind) {
     case 'server':

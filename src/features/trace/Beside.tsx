@@ -11,7 +11,10 @@ import { stopReferenceRun } from './state/correct-raft.ts'
 const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
 const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
 
-/** The run in the trace, and what a correct Raft makes of the same faults and commands. `own` is the viewer's cluster. */
+/**
+ * Shows the trace next to the built-in Raft under the same faults and commands. `own` is the main workspace's
+ * run.
+ */
 export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
   useEffect(() => {
     correct.player.start()

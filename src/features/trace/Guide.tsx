@@ -3,15 +3,16 @@ import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-/** A part of a file in `docs`, under its heading. */
+/** A heading and its content, extracted from a Markdown file at build time. */
 export interface MarkdownSection {
   readonly title: string
   readonly parts: readonly MarkdownBlock[]
 }
 
+/** Either rendered HTML or the source text of a code block. */
 export type MarkdownBlock = { readonly html: string } | { readonly code: string }
 
-/** What a section says. Its code has a button that copies it. */
+/** Renders a Markdown section, with a copy button on each code block. */
 export const DocSectionBody = ({ section }: { section: MarkdownSection }) =>
   section.parts.map((part) =>
     'code' in part ? (

@@ -5,10 +5,10 @@ import { Button } from '../../ui/components/Button.tsx'
 import { DocSectionBody } from './Guide.tsx'
 
 const [INTRODUCTION, CALLS, ...LANGUAGES] = guide
-/** The page itself says what comes before. */
+/** Skips the introduction, which the page already covers. */
 const FORMAT_SECTIONS = format.slice(1)
 
-/** For people who have no trace yet. */
+/** Explains how to make a Raft implementation write a trace, with sample code in several languages. */
 export function TraceFormatGuide() {
   const [chosen, choose] = useState(LANGUAGES[0])
   return (

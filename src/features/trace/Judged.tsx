@@ -6,12 +6,12 @@ import { ProblemCard } from './Problem.tsx'
 import { UnreadableLineList } from './Unreadable.tsx'
 import type { TraceCheckResult } from './worker/trace-messages.ts'
 
-/** What was found in a trace: the first problem first. */
+/** Lists the problems found in a trace, earliest first. Used for traces that cannot be played back. */
 export function TraceCheckResults({ name, result }: { name: string; result: TraceCheckResult }) {
   const { servers, events, problems, texts } = result
   const [first, ...others] = problems
   const about = useRef<HTMLParagraphElement>(null)
-  // What was used to open the trace is gone. The result is read out, and Tab goes on from it.
+  // The control that opened the trace is gone, so move the focus here for screen reader and keyboard users.
   useEffect(() => about.current?.focus({ preventScroll: true }), [])
   return (
     <>

@@ -6,7 +6,7 @@ import { useTraceFilePicker } from './use-trace-file.tsx'
 
 const EXAMPLE_TRACE_NAME = 'Example'
 
-/** The ways to open a trace. Files are also dropped onto the page. */
+/** Buttons that open a trace from a file, the clipboard or the built-in example. */
 export function TracePicker({ isFirst }: { isFirst: boolean }) {
   const { input, choose } = useTraceFilePicker()
   return (

@@ -7,14 +7,14 @@ import { formatLineNumbers } from './report/lines.ts'
 interface ProblemCardProps {
   readonly problem: ReportedTraceProblem
   readonly texts: ReadonlyMap<number, string>
-  /** The one to look at first is larger. */
+  /** The first problem is displayed larger. */
   readonly isFirst: boolean
 }
 
-/** A mistake of a program: where it shows, where to look in the code, and what it led to. */
+/** Shows one problem with its trace excerpt, a debugging hint and its consequences. */
 export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
   const { line, detail, hint, again, then } = problem
-  // Only what it led to first comes with its lines.
+  // The worker sends line texts only for the first few consequences.
   const shown = then.filter((other) => texts.has(other.line))
   const more = then.length - shown.length
   const Heading = isFirst ? 'h2' : 'h3'

@@ -7,7 +7,7 @@ import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { TraceProblemCaption } from './ProblemWords.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 
-/** What has just happened, or which rule is broken there; and the way to the next problem. */
+/** Describes the current event or rule violation, with a button that seeks to the next problem. */
 export function TraceProblemBar() {
   const run = useRun()
   const { result } = useTrace()
@@ -38,7 +38,7 @@ export function TraceProblemBar() {
 
 function showInPanel(selector: string): void {
   showPanel('trace')
-  // Another panel may have been open.
+  // Wait a frame, since the trace panel may not be mounted yet.
   requestAnimationFrame(() =>
     smoothScrollIntoView(document.querySelector(`.trace-panel ${selector}`), 'nearest'),
   )

@@ -6,16 +6,15 @@ import { formatLineNumbers } from './report/lines.ts'
 import type { LocatedTraceLine, LocatedTraceProblem } from './worker/trace-messages.ts'
 import '../../ui/cluster/safety/safety.css'
 
-/** Of what a mistake led to, the first few show enough. */
 const MAX_CONSEQUENCES = 5
 
 interface ProblemDetailsProps {
   readonly problem: LocatedTraceProblem
-  /** How many events are over on the screen. */
+  /** The number of events up to the playhead. */
   readonly events: number
 }
 
-/** Where in the program to look, how it came to the mistake, and what that led to. */
+/** Shows a problem's debugging hint, consequences and causes. */
 export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   const { hint, again, consequences } = problem
   return (
@@ -42,7 +41,7 @@ export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   )
 }
 
-/** What lines of the trace show. A click on one goes to its event. */
+/** Lists findings by line number. Clicking one seeks to its event. */
 export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   const run = useRun()
   return (

@@ -7,7 +7,7 @@ import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import '../../ui/cluster/timeline/broken-marks.css'
 import { useTraceProblems } from './trace-context.ts'
 
-/** Where the program broke a rule: a line over the lanes, and a ring on the lane of the server that did. */
+/** Marks each problem on the timeline with a vertical line and a ring on the offending server's lane. */
 export function TraceProblemMarkers() {
   const run = useRun()
   const problems = useTraceProblems()

@@ -3,7 +3,7 @@ import { PaperSectionLink } from '../../ui/components/Section.tsx'
 import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 
-/** Which rule the server on the screen has just broken, and the values that say so. */
+/** States which Raft rule the current event violates, with the values that prove it. */
 export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem

@@ -2,7 +2,7 @@ import { formatNodeName } from '../../core/base/ids.ts'
 import { selectServer } from '../../services/selection/selection.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 
-/** What a trace says of its servers. Timers, disks, and what a leader knows of the others are not in it. */
+/** Tabulates the servers' recorded state. Traces contain no timers, disk state or replication progress. */
 export function ServerTable() {
   const run = useRun()
   const servers = useThrottledRunState(({ frame }) => frame?.servers ?? [])

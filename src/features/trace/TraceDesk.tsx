@@ -30,11 +30,11 @@ const PANELS: SidePanelTabs = [
   SAFETY_PANEL,
 ]
 
-/** The run in a trace, as any run is looked at, with the lines of the trace beside it. */
+/** Plays back a trace with the regular stage and timeline, next to the trace's source lines. */
 export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   const own = useRun()
   const { run, read } = trace.playback
-  // Before anything is drawn: every name on the page is the trace's.
+  // Set during render, so that the children use the trace's server names from their first render.
   setServerNames(read.names)
   useEffect(() => {
     setServerNames(read.names)
@@ -54,7 +54,7 @@ export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   )
 }
 
-/** On the viewer's desk, or before an audience. */
+/** Switches between the workspace and presentation mode. */
 function ActiveView({ own }: { own: Run }) {
   const presenting = useUiState(isPresenting)
   if (!presenting) return <WorkspaceLayout own={own} />
@@ -95,10 +95,10 @@ function WorkspaceLayout({ own }: { own: Run }) {
   )
 }
 
-/** How wide a message is on the timeline, in CSS pixels. */
+/** The width of a typical message on the timeline. */
 const MESSAGE_WIDTH_PX = 12
 
-/** Programs differ in how fast their messages are: the timeline shows them as long as those of a simulated run. */
+/** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */
 function useZoomToLatency(latencyMicros: number): void {
   useEffect(() => {
     const { perPixel, start } = timelineCamera

@@ -21,7 +21,7 @@ import '../../ui/presentation/hall.css'
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-words.css'
 
-/** The run in a trace before an audience: a clicker leads along its main events, and stops at each problem. */
+/** Presentation mode for a trace. Next and Back step through its notable events and problems. */
 export function TracePresentationView() {
   const run = useRun()
   const { name } = useTrace()

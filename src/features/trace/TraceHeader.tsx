@@ -12,7 +12,7 @@ import '../../ui/workspace/header.css'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 import { useTraceFilePicker } from './use-trace-file.tsx'
 
-/** Which trace this is, and the ways to others. */
+/** Shows the trace's name and size, with actions to open, compare, present, close and save a report. */
 export function TraceHeader() {
   const run = useRun()
   const trace = useTrace()

@@ -15,7 +15,7 @@ import './trace.css'
 
 const PAGE_TITLE = 'Check your own Raft'
 
-/** Takes a trace of somebody's own Raft, and names the rules that it breaks. */
+/** The page on which users open a trace from their own Raft implementation and see which rules it violates. */
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
   useFocusRecovery()

@@ -10,12 +10,14 @@ import { CheckSummary } from './Verdict.tsx'
 
 const CONTEXT_LINES = 3
 
-/** The lines of the trace around the present event, and what was found there. A click on a line goes to its event. */
+/**
+ * Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event.
+ */
 export function TracePanel() {
   const run = useRun()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const problem = useCurrentTraceProblem()
-  // It stays while the viewer walks along what led to it.
+  // Keep showing the last problem while the user steps back through its causes.
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
   const followed = problem ?? (last !== null && events < last.events ? last : null)

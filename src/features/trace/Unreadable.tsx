@@ -1,7 +1,7 @@
 import { formatCount, formatInteger } from '../../ui/components/format.ts'
 import type { TraceCheckResult } from './worker/trace-messages.ts'
 
-/** The lines that could not be read, each with the reason. */
+/** Lists the trace lines that could not be parsed, each with the reason. */
 export function UnreadableLineList({
   result: { unreadable, unreadableLines },
 }: {

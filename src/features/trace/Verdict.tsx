@@ -4,7 +4,7 @@ import { useTrace } from './trace-context.ts'
 import { UnreadableLineList } from './Unreadable.tsx'
 import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 
-/** What was found in the whole trace: other problems than the one in view, or none, and the lines that could not be read. */
+/** Summarizes the whole check: problems other than `here`, inconclusive findings and unreadable lines. */
 export function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null

@@ -1,4 +1,4 @@
-/** A file of `docs`, as src/tooling/vite/markdown.ts has taken it apart. */
+/** The Vite Markdown plugin splits imported Markdown files into sections. */
 declare module '*.md' {
   export const sections: readonly import('./Guide.tsx').MarkdownSection[]
 }

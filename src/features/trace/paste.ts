@@ -9,7 +9,7 @@ function checkText(text: string): void {
   else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
 }
 
-/** Checks what was copied, if the browser allows to read it. */
+/** Checks the clipboard's text as a trace, or shows a toast if the browser denies access. */
 export async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
@@ -17,7 +17,7 @@ export async function checkClipboard(): Promise<void> {
   else checkText(text)
 }
 
-/** Lines, or a copied file, can be pasted anywhere on the page. */
+/** Checks text or a file that is pasted anywhere on the page. */
 export function usePasteTrace(): void {
   useEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {

@@ -3,11 +3,16 @@ import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/trace-messages.ts'
 
+/** A loaded trace that has a run for playback. */
 export type PlayableTrace = LoadedTrace & { readonly shown: NonNullable<LoadedTrace['playback']> }
 
-/** The trace whose run is on the page. */
+/** Provides the trace that is being played back. */
 export const TraceContext = createContext<PlayableTrace | null>(null)
 
+/**
+ * Returns the trace that is being played back.
+ * @throws Error outside a `TraceContext` provider.
+ */
 export function useTrace(): PlayableTrace {
   const trace = useContext(TraceContext)
   if (trace === null) throw new Error('no trace is shown here')
@@ -16,11 +21,11 @@ export function useTrace(): PlayableTrace {
 
 const NO_PROBLEMS: readonly LocatedTraceProblem[] = []
 
-/** The problems, the first one first; none while the trace is judged. */
+/** Returns the trace's problems, earliest first, or an empty list while the check is running. */
 export const useTraceProblems = (): readonly LocatedTraceProblem[] =>
   useTrace().result?.problems ?? NO_PROBLEMS
 
-/** The problem that the last event shows. */
+/** Returns the problem found at the current event, or `null` if there is none. */
 export function useCurrentTraceProblem(): LocatedTraceProblem | null {
   const problems = useTraceProblems()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)

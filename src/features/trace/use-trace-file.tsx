@@ -1,7 +1,10 @@
 import { type ReactNode, useRef } from 'react'
 import { startTraceCheck } from './state/trace-check.ts'
 
-/** Lets the viewer choose the file of a trace, which is then checked. `input` has to stand somewhere, and is not seen. */
+/**
+ * Returns a hidden file `input`, which the caller must render, and `choose`, which prompts for a trace to
+ * check.
+ */
 export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
   const ref = useRef<HTMLInputElement>(null)
   const input = (
@@ -13,7 +16,7 @@ export function useTraceFilePicker(): { readonly input: ReactNode; readonly choo
       onChange={({ currentTarget }) => {
         const file = currentTarget.files?.[0]
         if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
-        // The same file can be chosen again once the program has written a new one.
+        // Reset so that choosing the same file again fires another change event.
         currentTarget.value = ''
       }}
     />

@@ -9,10 +9,9 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { rescheduleIntervention } from './state/move.ts'
 import { useScenarioDiff } from './use-change.ts'
 
-/** How far an arrow key moves it, in µs. */
 const KEY_STEP_MICROS = 1000
 
-/** What is tried, as handles on the timeline: pulled to another time, the run changes at once. */
+/** Timeline handles for dragging the what-if interventions to other times. The run updates during the drag. */
 export function InterventionDragHandles() {
   const { interventions } = useScenarioDiff()
   const box = useRef<HTMLDivElement>(null)
@@ -55,7 +54,10 @@ function Handle({ item }: { item: ScriptItem }) {
   )
 }
 
-/** Tells where on the timeline an element is pulled to, and whether that goes on with what it told before. */
+/**
+ * Calls `onDrag` with the pointer's x offset in the parent element. `coalesce` is false on a drag's first
+ * move.
+ */
 function useDrag(
   handle: RefObject<HTMLElement | null>,
   onDrag: (x: number, coalesce: boolean) => void,
@@ -69,7 +71,7 @@ function useDrag(
     if (element === null) return
     const stop = new AbortController()
     let hasMoved = false
-    // None of it is for the timeline around it, which would move its playhead.
+    // Both listeners stop propagation, or the timeline would move its playhead too.
     const on = (kind: 'pointerdown' | 'pointermove', listener: (event: PointerEvent) => void) =>
       element.addEventListener(kind, listener, { signal: stop.signal })
     on('pointerdown', (event) => {

@@ -13,7 +13,7 @@ interface Props {
   readonly side: 0 | 1
 }
 
-/** What this run has and the other has not: other servers, entries, messages and cut links. */
+/** Marks the servers, log entries, messages and links on the stage that differ from the other run. */
 export function StageDifferenceMarkers({ layout, side }: Props) {
   const difference = useRunDifferences(({ now }) => now)
   return (
@@ -30,7 +30,7 @@ export function StageDifferenceMarkers({ layout, side }: Props) {
   )
 }
 
-/** ≠ beside the server; in what it differs, a pointer that rests there is told. */
+/** A ≠ sign next to a server, with a tooltip that lists the differences. */
 function ServerMark({
   id,
   aspects,
@@ -51,7 +51,7 @@ function ServerMark({
   )
 }
 
-/** How far from where a link is cut its ≠ stands, in px. */
+/** The distance between a link's cut mark and its ≠ sign. */
 const LINK_MARK_OFFSET_PX = 21
 
 function LinkMark({ from, to, layout }: { from: number; to: number; layout: StageLayout }) {
@@ -79,7 +79,7 @@ const NotEqualSign = ({ title }: { title: string }) => (
   </g>
 )
 
-/** A line below the entries that the other run has not, or has otherwise. */
+/** Underlines the log entries that are missing or different in the other run. */
 function EntryMarks({ layout, entries }: { layout: StageLayout; entries: ClusterStateDiff['entries'] }) {
   const servers = useRunState(({ frame }) => frame?.servers)
   return servers?.map(({ id, tail, lastIndex, snapshot }) => {
@@ -102,7 +102,7 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Cluster
   })
 }
 
-/** Rings around messages that are in flight here alone, while time stands still. */
+/** While paused, circles the messages that are in flight only in this run. */
 function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))

@@ -11,7 +11,7 @@ import { hasRunEnded } from './state/pair.ts'
 import '../../ui/cluster/playback/Transport.css'
 import { useRunComparison, useRunDifferences } from './use-pair.ts'
 
-/** One clock for both runs, and the ways to where they differ. */
+/** The playback controls shared by both runs. */
 export function ComparisonFooter() {
   const pair = useRunComparison()
   const { original } = pair
@@ -50,7 +50,7 @@ export function ComparisonFooter() {
   )
 }
 
-/** The first difference, and from there on always the next. */
+/** Buttons that seek to the first and the next difference. */
 function DifferenceButtons() {
   const pair = useRunComparison()
   const times = useRunDifferences((compared) => compared.times)

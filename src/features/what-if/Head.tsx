@@ -10,7 +10,7 @@ import { useScenarioDiff } from './use-change.ts'
 import { useRunComparison } from './use-pair.ts'
 import '../../ui/workspace/header.css'
 
-/** What is asked here, and the way back. */
+/** Shows the what-if question, with buttons to leave, present and share. */
 export function ComparisonHeader() {
   const pair = useRunComparison()
   const { question } = useScenarioDiff()

@@ -10,10 +10,10 @@ import { useElementSize } from '../../ui/hooks/use-element-size.ts'
 import { findDivergentIntervals } from './state/lanes.ts'
 import { useBothRunsSelector, useRunComparison } from './use-pair.ts'
 
-/** The width of the ≠, in px: a shorter stretch has no room for it. */
+/** Intervals narrower than this get no ≠ sign. */
 const SIGN_WIDTH_PX = 13
 
-/** On the timeline, ≠ and a line below each lane for as long as the server is in another condition on the other side. */
+/** Underlines each server's timeline lane wherever its status differs between the two runs. */
 export function TimelineDifferenceMarkers() {
   const pair = useRunComparison()
   const run = useRun()
@@ -44,7 +44,7 @@ export function TimelineDifferenceMarkers() {
   )
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)
-  // A server that only the other run has, has no lane here.
+  // A server that exists only in the other run has no lane here.
   const stretches = (JSON.parse(text) as readonly StatusDiffInterval[]).filter(
     ({ server }) => server <= servers,
   )

@@ -16,7 +16,9 @@ import { useScenarioDiff } from './use-change.ts'
 import { useOutcomeDescription } from './use-outcome.ts'
 import { useRunComparison } from './use-pair.ts'
 
-/** One of the two runs: its cluster, its timeline, and what became of it. */
+/**
+ * Shows the stage, timeline and outcome of one compared run. Side 0 is the original, and side 1 the variant.
+ */
 export function ComparisonPane({
   side,
   onExplore,
@@ -70,7 +72,7 @@ export function ComparisonPane({
       <div className="what-if-stage">
         <ClusterStage beside={beside} />
       </div>
-      {/* Where there is little room, the one in which the change can be moved is enough. */}
+      {/* Narrow screens show only the variant's timeline, which has the drag handles. */}
       {(isOther || !isNarrow) && (
         <div className="what-if-time">
           <PanelErrorBoundary name="The timeline">
@@ -86,13 +88,12 @@ export function ComparisonPane({
   )
 }
 
-/** While nothing is tried, there is nothing to tell. */
+/** The caption for each side until the user makes a change. */
 const PLACEHOLDERS = [
   ['This side stays as it is.', ''],
   ['Try something here.', 'Click a server, a message, or a tool above.'],
 ] as const
 
-/** What the change led to on this side. */
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
   const outcome = useOutcomeDescription(side)
   const { text } = useScenarioDiff()

@@ -2,7 +2,7 @@ import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 
-/** What can be tried here beside what is done to single servers and messages. */
+/** Buttons for undo and for cluster-wide interventions in the variant run. */
 export function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (

@@ -9,17 +9,17 @@ import { ComparisonFooter } from './Foot.tsx'
 import { ComparisonHeader } from './Head.tsx'
 import { ComparisonPane } from './Side.tsx'
 import { RunComparisonContext, useRunComparison, useStartRunComparison } from './use-pair.ts'
-// Before an audience, words are as large here as in the hall.
+// The presentation stylesheets are needed because this view can be presented too.
 import '../../ui/presentation/hall-stage.css'
 import '../../ui/presentation/hall-dialogs.css'
 import './what-if.css'
 
 type Props = FeatureSlotProps['comparisonView']
 
-/** A cluster as it is, and beside it the same one in which something is tried: both on one clock. */
+/** Shows the current run next to a variant that the user can change, both on the same clock. */
 export function WhatIfView({ whatIf, onExplore }: Props) {
   const pair = useStartRunComparison(whatIf)
-  // It is there before the next frame is drawn.
+  // An effect starts the comparison, so this placeholder is replaced almost immediately.
   if (pair === null) return <div className="what-if" aria-busy="true" />
   return (
     <RunComparisonContext value={pair}>

@@ -7,7 +7,7 @@ import { cancelComparison } from './state/keep.ts'
 import type { RunComparison } from './state/pair.ts'
 import { stepBothRuns } from './state/step.ts'
 
-/** Sends time commands to the main run, which owns the shared clock. All others act on the second run. */
+/** Sends playback commands to the original run, which owns the shared clock. All others act on the variant. */
 export const comparisonBindings = (pair: RunComparison): CommandBinding[] => [
   ...createPresenterBindings(
     () => goToNextDifference(pair),

@@ -10,17 +10,17 @@ import { diffScenarios } from './state/change.ts'
 import { useRunComparison } from './use-pair.ts'
 
 interface DiffDescription {
-  /** `What if S1 crashes?` */
+  /** For example, "What if S1 crashes?" */
   readonly question: string
-  /** `S1 crashes at 300.0 ms`; empty while nothing is tried. */
+  /** For example, "S1 crashes at 300.0 ms". Empty if nothing has changed. */
   readonly text: string
-  /** How it is otherwise: `PreVote off`. */
+  /** The original values of the changed settings, such as "PreVote off". */
   readonly originalText: string
-  /** What is done in the other run alone. */
+  /** The script items that only the variant has. */
   readonly interventions: readonly ScriptItem[]
 }
 
-/** How the two scenarios differ. */
+/** Describes how the variant scenario differs from the original. */
 export function useScenarioDiff(): DiffDescription {
   const { original, variant } = useRunComparison()
   const here = useStore(original.state, ({ scenario }) => scenario)

@@ -2,7 +2,7 @@ import { describeMinorDifference } from '../../content/narration/what-if.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { useBothRunsSelector, useRunComparison, useRunDifferences } from './use-pair.ts'
 
-/** What became of one side up to the moment on the screen. */
+/** Returns `[headline, detail]` for the outcome of one run up to the playhead. */
 export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((compared) => compared.lags)

@@ -10,25 +10,29 @@ import { autosaveComparison } from './state/remember.ts'
 
 export const RunComparisonContext = createContext<RunComparison | null>(null)
 
-/** The two runs that are compared here. */
+/**
+ * Returns the active comparison.
+ * @throws Error outside a `RunComparisonContext` provider.
+ */
 export function useRunComparison(): RunComparison {
   const pair = useContext(RunComparisonContext)
   if (pair === null) throw new Error('nothing is compared here')
   return pair
 }
 
+/** Subscribes to a slice of the differences between the two compared runs. */
 export function useRunDifferences<T>(selector: (compared: DifferenceState) => T): T {
   return useStore(useRunComparison().compared, selector)
 }
 
-/** Something told of both runs, in words or as text: it is looked at anew when either has changed. */
+/** Returns the result of `selector`, reevaluated at a throttled rate whenever either run changes. */
 export function useBothRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, selector)
   return useStore(getThrottledRunStores(variant).throttled, selector)
 }
 
-/** Starts another run beside the viewer's. It ends with the view. */
+/** Runs a comparison for as long as the component is mounted. Returns `null` until it has started. */
 export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
   const own = useRun()
   const [pair, setPair] = useState<RunComparison | null>(null)

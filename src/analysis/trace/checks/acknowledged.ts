@@ -13,8 +13,9 @@ interface Promised {
 }
 
 /**
- * The last entry that each server has told a leader that it stores. Leaders count on it, so neither a crash nor a late
- * message may take it. Other entries can be lost in a crash whose lines are missing.
+ * Tracks the last entry that each server has acknowledged to a leader. Leaders rely on such entries, so
+ * neither a crash nor a delayed message may remove them. Unacknowledged entries may be lost in an unlogged
+ * crash.
  */
 export class AcknowledgedEntryTracker {
   private readonly last: (Promised | null)[] = []

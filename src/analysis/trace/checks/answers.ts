@@ -12,7 +12,7 @@ import { checkInstallSnapshot } from './snapshots.ts'
 import { UnloggedVoteChecker } from './unseen-votes.ts'
 import { checkGrantedVote, checkVoteRecorded } from './votes.ts'
 
-/** Judges what servers do with requests: the answers that they give, and what becomes of their state. */
+/** Checks how servers handle RPC requests: both their replies and the resulting state changes. */
 export class RpcReplyChecker {
   private readonly names: readonly string[]
   private readonly hasGaps: boolean

@@ -11,8 +11,8 @@ import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 type Append = TraceMessage & { kind: 'AppendEntries' }
 
 /**
- * §5.3: a server answered that its log now agrees with the leader's. Raft leaves a refusal free. If the log has the
- * entry before the new ones afterwards, it had it in time, whatever the lines before say.
+ * Checks a successful AppendEntries reply (Raft §5.3): the request must be acceptable in one of the server's
+ * possible `states`, and its entries must be in the log afterward. Returns the violation, or `null`.
  */
 export function checkAcceptedAppend(
   moment: TraceCheckContext,
@@ -34,7 +34,10 @@ export function checkAcceptedAppend(
   return finding
 }
 
-/** Figure 2, AppendEntries 3: a conflict erases the entry and all that follow it; nothing else erases any. */
+/**
+ * Checks that AppendEntries truncates the log if and only if an entry conflicts (Raft Figure 2, AppendEntries
+ * rule 3). Returns the violation, or `null`.
+ */
 export function checkLogTruncation(
   moment: TraceCheckContext,
   request: Append,

@@ -17,7 +17,7 @@ interface Suspicion {
   readonly isSure: boolean
 }
 
-/** §5.3; Figure 2: servers apply committed entries, in the order of the log, and all of them the same ones. */
+/** Checks that servers apply only committed entries, in log order, and agree on each command (Raft §5.3). */
 export class AppliedEntryChecker {
   /** The last entry that each server has applied since it started. */
   private readonly last: number[] = []

@@ -8,7 +8,7 @@ import { copyServer, type Server } from '../../../core/raft/server.ts'
 import { BASIC_RAFT_SETTINGS } from '../../../core/raft/settings.ts'
 import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 
-/** What the core does in a server's place. */
+/** The new state, facts and outgoing messages from one step of the built-in Raft implementation. */
 export interface ReferenceStepResult {
   readonly server: Server
   readonly facts: readonly RaftFact[]
@@ -16,8 +16,8 @@ export interface ReferenceStepResult {
 }
 
 /**
- * Gives the core the recorded state and the recorded input. `null` where the core would not go on: then the state is one
- * that Raft rules out already, and there is nothing to compare.
+ * Runs one step of the built-in Raft on a copy of a recorded server state. Returns `null` if the step hits an
+ * invariant violation, which means that the recorded state was already invalid.
  */
 export function stepReferenceRaft(state: Server, input: ServerInput): ReferenceStepResult | null {
   const server = copyServer(state)
@@ -42,6 +42,7 @@ export function stepReferenceRaft(state: Server, input: ServerInput): ReferenceS
   return { server, facts, sent }
 }
 
+/** Returns the first fact of the given kind that the step emitted, if any. */
 export function findReferenceFact<Kind extends RaftFact['kind']>(
   { facts }: ReferenceStepResult,
   kind: Kind,

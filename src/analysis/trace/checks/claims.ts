@@ -5,7 +5,9 @@ import type { RecordedEntryId, TraceMessage } from '../recorded.ts'
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 
-/** Figure 2, "Arguments": what candidates and leaders say about their own logs is true. */
+/**
+ * Checks that RequestVote and AppendEntries arguments match the sender's log and commitIndex (Raft Figure 2).
+ */
 export class RpcArgumentChecker {
   /** What is a problem unless the server's next line shows more of its log: few programs write a line for each entry. */
   private readonly suspected: ({ readonly problem: TraceProblem; readonly message: TraceMessage } | null)[] =

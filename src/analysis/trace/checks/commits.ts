@@ -6,8 +6,8 @@ import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 
 /**
- * §5.4.2: a leader's commitIndex rose to an entry of an earlier term. The core is asked whether it would commit that
- * entry if every server had it.
+ * Reports a leader that commits an entry of an earlier term by counting replicas (Raft §5.4.2), or returns
+ * `null`.
  */
 export function checkLeaderCommit(moment: TraceCheckContext): TraceRuleViolation | null {
   const { before, after } = moment.event
@@ -28,7 +28,10 @@ export function checkLeaderCommit(moment: TraceCheckContext): TraceRuleViolation
   return fact === undefined ? null : { kind: 'CommittedByCounting', fact }
 }
 
-/** Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". */
+/**
+ * Reports a follower whose commitIndex rises above `allowed`, which is min(leaderCommit, index of last new
+ * entry) (Raft Figure 2, AppendEntries rule 5). Otherwise returns `null`.
+ */
 export function checkFollowerCommit(
   moment: TraceCheckContext,
   request: TraceMessage & { kind: 'AppendEntries' },

@@ -2,7 +2,9 @@ import { logIndex } from '../../../core/base/ids.ts'
 import type { TraceEvent } from '../event.ts'
 import type { TraceRuleViolation } from './problem.ts'
 
-/** §5.3, Figure 3: a server that runs never loses an entry that it has taken for committed. */
+/**
+ * Reports a running server that removes an entry at or below its commitIndex (Raft §5.3), or returns `null`.
+ */
 export function checkCommittedEntriesRetained({ before, after }: TraceEvent): TraceRuleViolation | null {
   const { commit: commitIndex } = before
   if (before.log === after.log || commitIndex > before.log.length) return null

@@ -6,8 +6,8 @@ import type { SendReceivePairing } from './pairs.ts'
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 
 /**
- * Where lines hold only what has changed, a lost line takes its change with it, and the server's state is wrong from there
- * on. Tells which problems may come only from that. The loss may show long after them.
+ * Returns a predicate for problems that missing lines could explain. In a trace that logs only changed
+ * fields, one lost line makes the server's reconstructed state wrong from then on.
  */
 export function createInconclusivePredicate(
   recording: ParsedTrace,

@@ -1,15 +1,15 @@
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 
-/** A mistake in a program: where it shows first, and what else comes from it. */
+/** One bug in the traced implementation: its first occurrence, its repeats and its consequences. */
 export interface TraceProblemGroup {
   readonly first: TraceProblem
-  /** The same mistake in later lines. */
+  /** Later occurrences of the same bug. */
   readonly again: readonly TraceProblem[]
-  /** Promises that were broken after it. */
+  /** Safety violations that followed it. */
   readonly led: readonly TraceProblem[]
 }
 
-/** Groups problems that are in the order in which they happened. The first one is the one to look at first. */
+/** Groups chronologically ordered problems by their likely bug. Groups are ordered by first occurrence. */
 export function groupTraceProblems(problems: readonly TraceProblem[]): TraceProblemGroup[] {
   const groups: { first: TraceProblem; again: TraceProblem[]; led: TraceProblem[] }[] = []
   for (const problem of problems) {

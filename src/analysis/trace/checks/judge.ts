@@ -21,7 +21,7 @@ import { splitTraceIntoRuns } from './runs.ts'
 import { checkLogCompaction } from './snapshots.ts'
 import { TermAdoptionChecker } from './terms.ts'
 
-/** All that Raft forbids in a trace, in the order in which it happened. */
+/** Checks a trace against Raft's rules and safety properties. Returns all problems in chronological order. */
 export function findTraceProblems(recording: ParsedTrace): TraceProblem[] {
   const judging = findTraceProblemsIncrementally(recording)
   for (;;) {
@@ -30,7 +30,7 @@ export function findTraceProblems(recording: ParsedTrace): TraceProblem[] {
   }
 }
 
-/** The same, with a rest after so many events: a long trace takes seconds, and its reader wants to see it meanwhile. */
+/** Like `findTraceProblems`, but yields every 1,000 events so that the caller can stay responsive. */
 export function* findTraceProblemsIncrementally(recording: ParsedTrace): Generator<void, TraceProblem[]> {
   const problems: TraceProblem[] = []
   for (const events of splitTraceIntoRuns(recording.events))

@@ -1,11 +1,13 @@
 import type { TraceEvent } from '../event.ts'
 import { isReplyMessage } from '../recorded.ts'
 
-/** How many lines are missing for sure, as far as the other lines of the same server show it. */
+/**
+ * Estimates how many lines a trace is missing, from replies without requests and gaps in the applied entries.
+ */
 export const countMissingTraceLines = (events: readonly TraceEvent[]): number =>
   countRepliesWithoutRequest(events) + skippedEntries(events)
 
-/** A request that a server answers had reached it. */
+/** Counts the replies that a server sent without a logged receipt of the request. */
 export function countRepliesWithoutRequest(events: readonly TraceEvent[]): number {
   /** How many requests each server has not answered yet, by server, asker and kind of answer. */
   const asked = new Map<string, number>()

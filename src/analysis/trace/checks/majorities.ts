@@ -8,7 +8,7 @@ import type { SendReceivePairing } from './pairs.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { logMatchesAt, nodeIndexToServerId, type RecordedCluster } from './recorded-cluster.ts'
 
-/** §5.2, §5.3: elections and commits need a majority. */
+/** Checks that every election win and every commit is backed by a majority (Raft §5.2, §5.3). */
 export class MajorityChecker {
   private readonly members: InferredMembership
   /** Who has voted for whom, by term and candidate. */

@@ -1,21 +1,22 @@
 import type { TraceEvent } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
 
-/** A trace does not say who the members are, but its messages show it. */
+/** Cluster membership as inferred from message traffic, since traces do not record configurations. */
 export interface InferredMembership {
-  /** Whether the members never change, as far as anybody can see. */
+  /** Whether membership can safely be treated as constant. */
   readonly areFixed: boolean
   /** Whether a server seems to be added or removed. */
   readonly seemToChange: boolean
-  /** The candidate of an election, and those that it asked. `null` if the trace does not show it. */
+  /** Returns the candidate and the nodes it asked for votes, or `null` if the trace shows no requests. */
   electorate(term: number, candidate: number): ReadonlySet<number> | null
   /**
-   * Whether a leader tells another server what it has committed. One that is removed may still get older messages, which
-   * had waited for a disk.
+   * Whether the event's leader ever sends its new commitIndex to `peer`, which shows that `peer` is still a
+   * member.
    */
   isTold(event: TraceEvent, peer: number): boolean
 }
 
+/** Infers membership from which servers the candidates and leaders send messages to. */
 export function inferMembership({ names, events }: ParsedTrace): InferredMembership {
   const asked = askedIn(events)
   const told = toldIn(events)

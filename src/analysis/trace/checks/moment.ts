@@ -3,14 +3,14 @@ import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { TraceLogBuilder } from '../reading/log-builder.ts'
 import { nodeIndexToServerId, type RecordedCluster } from './recorded-cluster.ts'
 
-/** An event to be judged, and what is known about the cluster at that time. */
+/** The trace event being checked, with the cluster state reconstructed up to that event. */
 export interface TraceCheckContext {
   readonly cluster: RecordedCluster
   readonly event: TraceEvent
   readonly logs: TraceLogBuilder
 }
 
-/** The core's server with a recorded state, ready to take a request. */
+/** Builds a follower with the given recorded state, as input for the built-in Raft implementation. */
 export function createServerFromTraceState(
   { cluster, event }: TraceCheckContext,
   state: TraceServerState,
@@ -27,7 +27,7 @@ export function createServerFromTraceState(
   }
 }
 
-/** What every message between two servers has. */
+/** Returns the header fields of a message from node index `from` to the current event's server. */
 export const createMessageEnvelope = ({ event }: TraceCheckContext, from: number, term: number) => ({
   from: nodeIndexToServerId(from),
   to: nodeIndexToServerId(event.node),

@@ -5,7 +5,10 @@ import type { SendReceivePairing } from './pairs.ts'
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 
-/** §5.1, §5.2: each election needs a new term, and each leader a new election. Leaders add entries of their term. */
+/**
+ * Checks that candidates increment their term, that leaders step down on seeing a higher term, and that
+ * leaders append only entries of their own term (Raft §5.1, §5.2).
+ */
 export class RoleTransitionChecker {
   /** For each server, where it became a candidate without a new term. Asking for votes then is a problem. */
   private readonly suspected: (TraceProblem | null)[] = []

@@ -2,8 +2,8 @@ import type { TraceEvent } from '../event.ts'
 import type { SendReceivePairing } from './pairs.ts'
 
 /**
- * The order in which the events happened, as their places in `events`. A trace may hold one server after the other, and
- * their clocks may differ, but no message arrives before it was sent.
+ * Returns the indexes of `events` in chronological order, with each send before its receive. Handles files
+ * that are grouped by server or have skewed clocks.
  */
 export function computeCausalOrder(
   events: readonly TraceEvent[],

@@ -1,30 +1,30 @@
 import type { TraceEvent } from '../event.ts'
 import type { TraceMessage } from '../recorded.ts'
 
-/** Which event sent the message of which. */
+/** Maps each receive event of a trace to its send event, and rates how ordered and complete the trace is. */
 export interface SendReceivePairing {
-  /** For each event, the place of the event that sent its message; −1 if the trace does not show it. */
+  /** For each event, the index of the event that sent its message, or -1 if there is none. */
   readonly senders: Int32Array
-  /** Whether the file has the events in the order in which they happened. */
+  /** Whether the file is in chronological order, allowing for a few mispaired messages. */
   readonly isInOrder: boolean
-  /** Whether no message contradicts that order. */
+  /** Whether the file is in order and no message is received before it is sent. */
   readonly isUndisputed: boolean
-  /** Whether so many messages show that order that no clock can be wrong. */
+  /** Whether enough messages confirm the order to rule out clock skew. */
   readonly isOrderSure: boolean
-  /** Whether so many messages have a line for their sending that no line of the trace seems to be missing. */
+  /** Whether there is enough evidence that no lines are missing. */
   readonly isComplete: boolean
-  /** How many messages arrive whose line of sending is missing, though the trace has such lines. */
+  /** The number of receives that lack a send line, among message types whose sends are logged. */
   readonly lostLines: number
   readonly equals: readonly IdenticalMessageGroup[]
 }
 
-/** The events that sent and received equal messages from one server to another, in their order. */
+/** The indexes of the events that sent and received identical messages on one link, in file order. */
 export interface IdenticalMessageGroup {
   readonly sent: number[]
   readonly received: number[]
 }
 
-/** Messages pair by their `id`, or by sender, receiver and content. One that arrives twice has one sender. */
+/** Pairs sends and receives by `id`, or else by sender, receiver and content. Duplicates can share one send. */
 export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceivePairing {
   const equals = equalMessages(events)
   const isInOrder = isByTime(events) && isCausal(equals)

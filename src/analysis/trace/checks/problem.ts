@@ -2,13 +2,13 @@ import type { LogIndex, ServerId, Term } from '../../../core/base/ids.ts'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { RaftFact } from '../../../core/raft/facts.ts'
 
-/** Something in a trace that Raft forbids. */
+/** A violation of Raft's rules, attributed to a server and a line of the trace. */
 export interface TraceProblem {
-  /** The line that shows it. */
+  /** The line number, starting at 1. */
   readonly line: number
   readonly server: ServerId
   readonly what: TraceRuleViolation
-  /** A line that is missing may explain it: then it is not held against the server. */
+  /** True if a missing line could explain the problem, so that it is not reported as a bug. */
   readonly isInconclusive?: boolean
 }
 
@@ -20,7 +20,10 @@ interface Last {
 
 type Of<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>
 
-/** Where a server did something else than the core, `fact` says what the core did instead, and why. */
+/**
+ * The kind and details of a rule violation. Where present, `fact` is what the built-in Raft did in the same
+ * state.
+ */
 export type TraceRuleViolation =
   | { readonly kind: 'VotedAgainstRule'; readonly fact: Of<'VoteRefused'> }
   | { readonly kind: 'AcceptedAgainstRule'; readonly fact: Of<'AppendRefused'> }

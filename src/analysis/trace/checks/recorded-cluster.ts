@@ -5,7 +5,9 @@ import { createHost, type Host, idleDiskWriteState } from '../../../core/simulat
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
 
-/** The servers of a trace as they are after each event, in the form that the judges of a simulated run know. */
+/**
+ * Reconstructs the cluster state from trace events, in the shape that the simulator's safety checker expects.
+ */
 export class RecordedCluster implements CheckableWorld {
   readonly hosts: readonly Host[]
   readonly ids: readonly ServerId[]
@@ -97,9 +99,12 @@ export class RecordedCluster implements CheckableWorld {
   }
 }
 
+/** Converts a 0-based index into `ParsedTrace.names` to a 1-based server ID. */
 export const nodeIndexToServerId = (node: number): ServerId => serverId(node + 1)
 
-/** Whether the log has an entry of this term at an index, as far as it is known. */
+/**
+ * Whether the log has an entry of `term` at `index`. Compacted entries of unknown term are assumed to match.
+ */
 export function logMatchesAt(log: TraceServerState['log'], index: number, term: number): boolean {
   if (index < log.base || index === 0) return true
   if (index === log.base) return log.baseTerm === term || log.baseTerm === 0

@@ -22,6 +22,10 @@ interface Told {
   readonly leaderCommit: number
 }
 
+/**
+ * Checks a reply to `request`, given the states the server may have decided in. Returns the violation, or
+ * `null`.
+ */
 export type RpcReplyCheck = (
   moment: TraceCheckContext,
   request: TraceMessage,
@@ -39,7 +43,9 @@ interface Queue {
 /** With more open requests than this, the trace has no answers, or only some. */
 const MOST_OPEN = 32
 
-/** What each server was asked and told, as far as later lines depend on it. */
+/**
+ * Tracks each server's unanswered requests, so that replies logged on separate lines can be matched to them.
+ */
 export class PendingRequestTracker {
   private readonly open = new Map<string, Queue>()
   private readonly told: Told[] = []
@@ -134,6 +140,7 @@ export class PendingRequestTracker {
   }
 }
 
+/** Returns the index of the last entry in an AppendEntries request, or prevLogIndex if it has none. */
 export const lastAppendedIndex = ({ prev, entries }: Append): number => (prev?.index ?? 0) + entries.length
 
 /** Whether a log has grown by something else than what a leader sent. */

@@ -1,8 +1,8 @@
 import type { TraceEvent, TraceServerState } from '../event.ts'
 
 /**
- * The tests of a program often write one run after the other into the same file. A new one begins where servers start
- * with nothing, and no other server goes on after that.
+ * Splits a trace into independent cluster runs, since test suites often log several to one file. A run begins
+ * where servers start with empty state and no earlier server continues.
  */
 export function splitTraceIntoRuns(events: readonly TraceEvent[]): (readonly TraceEvent[])[] {
   const runs: (readonly TraceEvent[])[] = []

@@ -10,7 +10,10 @@ import { createMessageEnvelope, createServerFromTraceState, type TraceCheckConte
 import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 
-/** §7; Figure 13: a snapshot must not take back what is committed, and ends the log where the two disagree. */
+/**
+ * Checks a server's handling of InstallSnapshot (Raft §7, Figure 13): it must reject stale terms, keep
+ * committed entries and discard a conflicting log. Returns the violation, or `null`.
+ */
 export function checkInstallSnapshot(
   moment: TraceCheckContext,
   request: TraceMessage & { kind: 'InstallSnapshot' },
@@ -44,7 +47,7 @@ export function checkInstallSnapshot(
   return { kind: 'KeptAfterSnapshot', leader, index, mine, theirs }
 }
 
-/** §7: a server takes a snapshot only of entries that it has applied. */
+/** Reports a server that compacts entries beyond its commitIndex (Raft §7), or returns `null`. */
 export function checkLogCompaction({ before, after, message }: TraceEvent): TraceRuleViolation | null {
   const { log, commit: commitIndex } = after
   if (log.base <= before.log.base || commitIndex >= log.base || message?.kind === 'InstallSnapshot')

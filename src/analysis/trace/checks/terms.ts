@@ -6,7 +6,7 @@ import { createMessageEnvelope, createServerFromTraceState, type TraceCheckConte
 import type { TraceProblem } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 
-/** Messages whose higher term every server must adopt. A RequestVote may be disregarded (D 4.2.3). */
+/** Messages whose higher term every server must adopt. A RequestVote may be disregarded (Thesis §4.2.3). */
 const BINDING: ReadonlySet<TraceMessage['kind']> = new Set([
   'AppendEntries',
   'InstallSnapshot',
@@ -15,7 +15,7 @@ const BINDING: ReadonlySet<TraceMessage['kind']> = new Set([
   'InstallSnapshotReply',
 ])
 
-/** §5.1: a server that hears of a higher term adopts it. */
+/** Checks that a server adopts the term of a message with a higher term (Raft §5.1). */
 export class TermAdoptionChecker {
   /** For each server, what is a problem unless its next line has the higher term. */
   private readonly suspected: (TraceProblem | null)[] = []

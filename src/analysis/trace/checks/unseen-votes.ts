@@ -6,8 +6,8 @@ import { nodeIndexToServerId } from './recorded-cluster.ts'
 import { checkGrantedVote } from './votes.ts'
 
 /**
- * Some traces show a vote only where it arrives. It was given where the voter was asked, perhaps in a later line if the clocks
- * differ: so all of this is judged in the end.
+ * Checks votes that only the receiving candidate logged. With clock skew, the voter's line for the request
+ * may come later, so these votes are checked at the end of the trace.
  */
 export class UnloggedVoteChecker {
   /** What each voter would have done wrong with a vote, by term, voter and candidate; `null` where it was right. */

@@ -6,7 +6,7 @@ import { createMessageEnvelope, createServerFromTraceState, type TraceCheckConte
 import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 
-/** §5.2: a vote belongs to the candidate for the rest of the term, so the server has to keep it. */
+/** Reports a server that grants a vote without storing it in votedFor (Raft §5.2), or returns `null`. */
 export function checkVoteRecorded(
   { cluster, event }: TraceCheckContext,
   answer: TraceMessage | null,
@@ -22,8 +22,8 @@ export function checkVoteRecorded(
 }
 
 /**
- * §5.2, §5.4.1: a server granted its vote. Raft leaves a refusal free. The vote is a problem if the core refuses it in
- * each of the states in which the server may have decided.
+ * Reports a granted vote that the built-in Raft refuses in all of the voter's possible `states` (Raft §5.2,
+ * §5.4.1). Otherwise returns `null`.
  */
 export function checkGrantedVote(
   moment: TraceCheckContext,

@@ -4,7 +4,10 @@ import { LogReconstructor } from './followed-logs.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
 import { parseRaftRole } from './own.ts'
 
-/** The `raft_trace` lines of CCF, the Confidential Consortium Framework. It calls a term a view. */
+/**
+ * Parses the `raft_trace` lines of CCF, the Confidential Consortium Framework, in which a term is called a
+ * view.
+ */
 export const CCF_TRACE_FORMAT: TraceFormat = {
   name: 'CCF',
   create: () => new CcfReader(),

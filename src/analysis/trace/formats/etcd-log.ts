@@ -10,7 +10,10 @@ import { coerceToNumber, coerceToString } from './fields.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
 import { parseRaftRole } from './own.ts'
 
-/** What etcd/raft logs in plain text: `1->2 MsgApp Term:1 Log:1/3`, `INFO 1 became leader at term 1`. */
+/**
+ * Parses etcd/raft's plain-text log, such as `1->2 MsgApp Term:1 Log:1/3` or `INFO 1 became leader at term
+ * 1`.
+ */
 export const ETCD_LOG_FORMAT: TraceFormat = {
   name: 'etcd/raft log',
   create: () => new EtcdLogReader(),

@@ -1,6 +1,6 @@
 import type { RecordedLogEntry, TraceMessage } from '../recorded.ts'
 
-/** A message of etcd/raft, as its logs and traces show it. */
+/** The fields of an etcd/raft message that appear in its logs and traces. */
 export interface EtcdMessage {
   readonly type: string
   readonly from: string
@@ -12,6 +12,7 @@ export interface EtcdMessage {
   readonly reject: boolean
 }
 
+/** Converts an etcd/raft message to a `TraceMessage`. Types other than votes and appends become `Other`. */
 export function convertEtcdMessage(message: EtcdMessage, entries: readonly RecordedLogEntry[]): TraceMessage {
   const { type, term, index, logTerm, commit, reject } = message
   const place = { index, term: logTerm }

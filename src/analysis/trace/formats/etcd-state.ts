@@ -5,7 +5,7 @@ import { LogReconstructor } from './followed-logs.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
 import { parseRaftRole } from './own.ts'
 
-/** The state trace that etcd/raft writes if it is built with the tag `with_tla`. */
+/** Parses the state trace that etcd/raft writes when built with the `with_tla` tag. */
 export const ETCD_STATE_TRACE_FORMAT: TraceFormat = {
   name: 'etcd/raft state trace',
   create: () => new EtcdStateReader(),

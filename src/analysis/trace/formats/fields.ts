@@ -1,4 +1,4 @@
-/** The fields of a JSON object. Names match regardless of case and underscores. */
+/** Reads the fields of a JSON object, ignoring case and punctuation in its keys. Pass names in lowercase. */
 export class JsonFieldReader {
   private readonly values = new Map<string, unknown>()
 
@@ -48,11 +48,13 @@ function plainName(key: string): string {
   return plain
 }
 
+/** Returns a finite number or a decimal string as a number, and anything else as `undefined`. */
 export function coerceToNumber(value: unknown): number | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? value : undefined
   return typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value) ? Number(value) : undefined
 }
 
+/** Returns a string or a number as a string, and anything else as `undefined`. */
 export const coerceToString = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : undefined
 

@@ -1,6 +1,6 @@
 import type { RecordedEntryId, RecordedLog, RecordedLogEntry } from '../recorded.ts'
 
-/** What a line says about a server's log, if it has no entries. */
+/** What a trace line without log entries reports: the server's last log index, current term and role. */
 export interface LastLogIndexReport {
   readonly node: string
   readonly last: number
@@ -9,8 +9,8 @@ export interface LastLogIndexReport {
 }
 
 /**
- * Some formats show only the last index of each log. The entries follow from who added them: a leader adds entries of its
- * term, and a follower has those of its leader.
+ * Reconstructs logs for formats that record only the last index. It assumes that a leader appends entries of
+ * its own term and that followers copy their leader's entries.
  */
 export class LogReconstructor {
   private readonly logs = new Map<string, RecordedLogEntry[]>()

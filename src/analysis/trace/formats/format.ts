@@ -1,13 +1,13 @@
 import type { LineParseResult } from '../recorded.ts'
 
-/** A way to write traces. To add one, write it in a file of this folder and list it in `formats.ts`. */
+/** A supported trace file format. To add one, implement this interface and list it in `TRACE_FORMATS`. */
 export interface TraceFormat {
   readonly name: string
-  /** Makes a reader for one file. A reader may remember earlier lines. */
+  /** Creates a reader for one file. Readers may keep state between lines. */
   create(): TraceLineReader
 }
 
-/** Reads the lines of a file in order: lines with a JSON object, or any other text. */
+/** Parses a file's lines in order. `json` receives lines that hold a JSON object, and `text` all others. */
 export interface TraceLineReader {
   readonly json?: (object: object) => LineParseResult
   readonly text?: (line: string) => LineParseResult

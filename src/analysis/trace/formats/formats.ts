@@ -4,7 +4,7 @@ import { ETCD_STATE_TRACE_FORMAT } from './etcd-state.ts'
 import type { TraceFormat } from './format.ts'
 import { NATIVE_TRACE_FORMAT } from './own.ts'
 
-/** In the order in which a new file's lines are tried. */
+/** All supported trace formats, in the order in which format detection tries them. */
 export const TRACE_FORMATS: readonly TraceFormat[] = [
   NATIVE_TRACE_FORMAT,
   ETCD_STATE_TRACE_FORMAT,

@@ -11,7 +11,7 @@ import type {
 import { coerceToNumber, coerceToString, isNonArrayObject, JsonFieldReader } from './fields.ts'
 import type { TraceFormat } from './format.ts'
 
-/** The format of docs/trace.md. */
+/** Whitewater's own NDJSON trace format, specified in docs/trace.md. */
 export const NATIVE_TRACE_FORMAT: TraceFormat = {
   name: 'trace',
   create: () => {
@@ -116,6 +116,7 @@ function stateOf(fields: JsonFieldReader, indexes: Indexes, role: Role | undefin
 const voteOf = (vote: string | undefined): string | null =>
   vote === undefined || vote === '' || vote === '-1' ? null : vote
 
+/** Parses a role name such as "StateLeader" or "pre_candidate". Returns `undefined` if it is not recognized. */
 export function parseRaftRole(name: string | undefined): Role | undefined {
   const plain = (name ?? '').toLowerCase()
   if (plain.includes('leader')) return 'leader'
@@ -133,7 +134,7 @@ function logOf(fields: JsonFieldReader): RecordedLog | undefined {
   return { from: from === 0 ? 1 : from, entries: hasDummy ? entries.slice(1) : entries }
 }
 
-/** Entries are terms, pairs of a term and a command, or objects with both. */
+/** Parses log entries given as terms, `[term, command]` pairs or objects. */
 export function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
   return list.map((entry) => {
     if (typeof entry === 'number') return justTerm(entry)

@@ -3,27 +3,27 @@ import type { TraceEvent } from '../event.ts'
 import type { TraceMessage } from '../recorded.ts'
 import type { TraceTimeline } from './course.ts'
 
-/** A message on its way from one server to another, as far as the trace shows it. */
+/** A message in a replayed trace, with the steps and times (µs) at which it was sent and received. */
 export interface ReplayMessage {
-  /** Places in `Recording.names`. */
+  /** `from` and `to` are indexes into `ParsedTrace.names`. */
   readonly from: number
   readonly to: number
   readonly said: TraceMessage
-  /** What it answers, where the trace has both in one line. */
+  /** The request that this message replies to, if both were logged on one line. */
   readonly request: TraceMessage | null
-  /** The steps that sent and received it; −1 where no line shows that. */
+  /** The steps that sent and received the message, or -1 if not logged. */
   readonly sent: number
   readonly arrived: number
   readonly sentAt: number
   readonly endsAt: number
-  /** The step after which it is on its way; −1 for before the first. */
+  /** The step after which the message is in flight, or -1 if it precedes the first step. */
   readonly after: number
 }
 
 /** Of messages that nobody is seen to send or to receive, only half of the way is shown. It takes so long if no other does. */
 const SHORT = 2000
 
-/** All messages in the order of sending. */
+/** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
 export function collectReplayMessages(course: TraceTimeline): ReplayMessage[] {
   const { events, times, senders } = course
   const whole: ReplayMessage[] = []

@@ -3,16 +3,16 @@ import { pairSendsWithReceives, type SendReceivePairing } from '../checks/pairs.
 import { splitTraceIntoRuns } from '../checks/runs.ts'
 import type { TraceEvent } from '../event.ts'
 
-/** The events of a trace as they happened. An event's place here is its step. */
+/** A trace's events in chronological order on one clock. An index into `events` is called a step. */
 export interface TraceTimeline {
   readonly events: readonly TraceEvent[]
-  /** In microseconds from the start. They never fall. */
+  /** Each step's time in microseconds from the start, nondecreasing. */
   readonly times: readonly number[]
-  /** For each step, the one that sent its message; −1 if no line shows that. */
+  /** For each step, the step that sent its message, or -1 if there is none. */
   readonly senders: Int32Array
-  /** Where each of the runs in the file begins. */
+  /** The first step of each run in the file. */
   readonly starts: readonly number[]
-  /** Whether the trace has times. If not, each step takes one millisecond here. */
+  /** Whether the trace has timestamps. Without them, steps are spaced 1 ms apart. */
   readonly hasClock: boolean
 }
 
@@ -22,6 +22,7 @@ const PAUSE = 200_000
 const LEAST_PER_EVENT = 10
 const STEP = 1000
 
+/** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
 export function buildTraceTimeline(recorded: readonly TraceEvent[]): TraceTimeline {
   const events: TraceEvent[] = []
   const times: number[] = []

@@ -11,8 +11,8 @@ import { toPeerMessage } from './message.ts'
 import type { TraceReplay } from './replay.ts'
 
 /**
- * What happened in a step, as the page tells it. All of it is in the trace, but for the reasons of refusals: those are the
- * core's, if it refuses too.
+ * Derives simulator facts, such as BecameLeader, from the trace event at index `step`. Traces do not record
+ * the reasons for decisions, so those come from the built-in Raft if it decides the same way.
  */
 export function deriveReplayFacts(replay: TraceReplay, step: number): readonly Fact[] {
   const event = replay.timeline.events[step]

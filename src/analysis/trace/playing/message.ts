@@ -13,10 +13,13 @@ const EMPTY = {
   configuration: { index: logIndex(0), configuration: NO_CONFIGURATION },
 } as const
 
-/** A recorded message in the core's form; `null` for one that the core does not know. What the trace leaves out is 0. */
+/**
+ * Converts a trace message to the simulator's type, with defaults for missing fields. Returns `null` for
+ * `Other`.
+ */
 export function toPeerMessage(
   said: TraceMessage,
-  /** What it answers, if that is known. */
+  /** The request that the message replies to, if known. */
   request: TraceMessage | null,
   from: ServerId,
   to: ServerId,

@@ -8,13 +8,15 @@ import type { ParsedTrace } from '../reading/reading.ts'
 import { collectReplayMessages, type ReplayMessage } from './carried.ts'
 import { buildTraceTimeline, type TraceTimeline } from './course.ts'
 
-/** A trace as a run that can be looked at behind any of its events. */
+/**
+ * Indexes a parsed trace for random access to the cluster state after any event. A step is an event's index.
+ */
 export class TraceReplay {
   readonly recording: ParsedTrace
   readonly timeline: TraceTimeline
   /** All messages, in the order of sending. */
   readonly messages: readonly ReplayMessage[]
-  /** Each change of what a server is, and at first how all of them were. */
+  /** Each server's initial role, term and up/down status, followed by every change to them. */
   readonly conditions: readonly ServerStatusChange[]
   readonly ids: readonly ServerId[]
   /** The steps of each server. */
@@ -47,7 +49,7 @@ export class TraceReplay {
     return this.timeline.events.length
   }
 
-  /** What a message mostly takes, in µs; 0 if none is known from end to end. */
+  /** The median message latency in µs, or 0 if no message has both a send and a receive line. */
   get medianLatency(): number {
     const whole = this.messages.filter(({ sent, arrived }, i) => i < 5000 && sent >= 0 && arrived >= 0)
     const flights = whole.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
@@ -68,31 +70,31 @@ export class TraceReplay {
     return Math.round(this.timeline.times[step] ?? 0) as Micros
   }
 
-  /** How many steps are over behind a line of the file; 0 if it is no event. */
+  /** Returns the number of steps up to and including the event on `line`, or 0 if the line has no event. */
   stepsThroughLine(line: number): number {
     return this.byLine[line] ?? 0
   }
 
-  /** How many steps are over at a time. */
+  /** Returns the number of steps at or before time `at` (µs). */
   stepsBy(at: number): number {
     return countWhile(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
-  /** The last event of a server when so many steps are over; its first one, if that is still to come. */
+  /** Returns a server's last event in the first `over` steps, or else its first event with `isOver: false`. */
   lastOf(node: number, over: number): { readonly event: TraceEvent | undefined; readonly isOver: boolean } {
     const steps = this.steps[node] ?? []
     const count = countWhile(steps, (step) => step < over)
     return { event: this.timeline.events[steps[Math.max(0, count - 1)] ?? -1], isOver: count > 0 }
   }
 
-  /** A server as it is when so many steps are over; `null` if only others speak of it. */
+  /** Returns a server's state after `over` steps, or `null` if it logged no events. */
   serverAt(node: number, over: number): { readonly state: TraceServerState; readonly isUp: boolean } | null {
     const { event, isOver } = this.lastOf(node, over)
     if (event === undefined) return null
     return isOver ? { state: event.after, isUp: event.kind !== 'crash' } : { state: event.before, isUp: true }
   }
 
-  /** The last step of a server before another one for which something holds; −1 if there is none. */
+  /** Returns the server's last step before `before` that satisfies `holds`, or -1. */
   lastStep(node: number, before: number, holds: (event: TraceEvent) => boolean): number {
     const steps = this.steps[node] ?? []
     for (let i = countWhile(steps, (step) => step < before) - 1; i >= 0; i--) {
@@ -102,7 +104,7 @@ export class TraceReplay {
     return -1
   }
 
-  /** The servers that have an entry when so many steps are over. */
+  /** Returns the servers that store the entry of `log` at `index` after `over` steps. */
   holdersOf(log: Log, index: LogIndex, over: number): ServerId[] {
     const entry = log.buffer[index - 1 - log.base]
     return this.idsOf((node) => {
@@ -115,12 +117,12 @@ export class TraceReplay {
     })
   }
 
-  /** The servers for which something holds. */
+  /** Returns the IDs of the servers whose node index satisfies `holds`. */
   idsOf(holds: (node: number) => boolean): ServerId[] {
     return this.ids.filter((_, node) => holds(node))
   }
 
-  /** Whose votes a new leader has received by a step; none if the trace does not show a majority. */
+  /** Returns the voters of the leader elected at `step`, or an empty list if the trace shows no majority. */
   votersOf(step: number): readonly ServerId[] {
     const { events } = this.timeline
     const { node, after } = events[step] as TraceEvent
@@ -135,7 +137,7 @@ export class TraceReplay {
     return 2 * voters.size > this.ids.length ? this.idsOf((one) => voters.has(one)) : []
   }
 
-  /** The highest index that any server took for committed in the run of a step. */
+  /** Returns the highest commitIndex of any server after `over` steps. */
   committedBy(over: number): LogIndex {
     const commits = this.ids.map((_, node) => this.serverAt(node, over)?.state.commit ?? 0)
     return logIndex(Math.max(0, ...commits))

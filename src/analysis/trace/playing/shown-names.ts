@@ -2,8 +2,8 @@
 const ROOM = 5
 
 /**
- * What the servers of a trace are called on the page: `S2` for number 2, short names as they are, and of long ones only
- * what tells them apart. Where that is long too, they are numbered.
+ * Returns display names for a trace's servers. "2" becomes "S2", short names are kept, and long ones lose
+ * their common prefix. If they are still too long, the servers are numbered.
  */
 export function shortenServerNames(names: readonly string[]): string[] {
   const short = names.every(fits) ? names : withoutCommon(names)

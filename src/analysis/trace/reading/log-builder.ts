@@ -12,7 +12,10 @@ import {
 } from '../../../core/raft/log.ts'
 import type { RecordedLogEntry, RecordedServerState } from '../recorded.ts'
 
-/** Turns the logs of a trace into the core's. Logs share their entries, so a trace with whole logs stays small. */
+/**
+ * Builds simulator logs from trace lines. Entries are interned, so traces that repeat whole logs use little
+ * memory.
+ */
 export class TraceLogBuilder {
   /** All entries seen, by index; few indexes have entries of more than one term. */
   private readonly byIndex: LogEntry[][] = []

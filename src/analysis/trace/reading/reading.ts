@@ -6,24 +6,25 @@ import type { LineParseResult, ParsedTraceLine } from '../recorded.ts'
 import { TraceLogBuilder } from './log-builder.ts'
 import { ServerStateTracker, type TraceLoggingConventions } from './server-states.ts'
 
-/** All that was read of one file. */
+/** The events of a trace file, with its server names, parse errors and completeness flags. */
 export interface ParsedTrace {
-  /** The servers, as the trace names them: numbers in their order, then names by the alphabet. */
+  /** The server names used in the trace, sorted numerically where possible and otherwise alphabetically. */
   readonly names: readonly string[]
-  /** In the order of the file. */
+  /** In file order. */
   readonly events: readonly TraceEvent[]
   readonly unreadable: readonly UnreadableLine[]
   readonly logs: TraceLogBuilder
   /** Whether the trace has commit indexes. */
   readonly knowsCommit: boolean
-  /** Whether it shows states that no line led to, so some lines are missing. */
+  /** Whether unexplained state changes show that lines are missing. */
   readonly hasGaps: boolean
-  /** Whether its lines hold only what has changed. */
+  /** Whether lines contain only the fields that changed. */
   readonly tellsChanges: boolean
-  /** The first line that begins as a JSON object, but is none, or names too many servers; otherwise Infinity. */
+  /** The number of the first line with malformed JSON or too many servers, or Infinity. */
   readonly firstDamaged: number
 }
 
+/** A trace line that could not be parsed: its 1-based number and a user-facing reason. */
 export interface UnreadableLine {
   readonly line: number
   readonly why: string
@@ -34,7 +35,7 @@ const NOT_JSON: LineParseResult = { why: 'It is neither a JSON object nor a know
 /** Checking takes more than quadratic time in the number of servers. Real clusters are far smaller. */
 const MAX_TRACE_SERVERS = 100
 
-/** Reads a trace piece by piece, so that a long file never has to be in memory as text. */
+/** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
 export class TraceParser {
   private readonly names = new Names()
   private readonly logs = new TraceLogBuilder()
@@ -58,7 +59,7 @@ export class TraceParser {
   /** The start of a line that is not complete yet. */
   private rest = ''
 
-  /** Takes the next piece of the file. It may end anywhere. */
+  /** Parses the next chunk, which may end in the middle of a line. */
   write(piece: string): void {
     let start = 0
     let end = piece.indexOf('\n')
@@ -71,7 +72,7 @@ export class TraceParser {
     this.rest += piece.slice(start)
   }
 
-  /** The file is over. Its last line may have been cut off. */
+  /** Finishes parsing and returns the trace. A truncated last line is ignored. */
   end(): ParsedTrace {
     const known = this.unreadable.length
     this.take(this.rest)
@@ -82,7 +83,7 @@ export class TraceParser {
     return { names, events: this.events, unreadable, logs, knowsCommit, hasGaps, tellsChanges, firstDamaged }
   }
 
-  /** Takes the next line of the file, as text or as the object that it holds. */
+  /** Parses one line, given as text or as a parsed JSON object. */
   take(line: string | object): void {
     this.line++
     const content = typeof line === 'string' ? (parse(line.trim()) ?? line.trim()) : line

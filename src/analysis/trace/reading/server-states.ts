@@ -4,15 +4,15 @@ import type { TraceServerState, TraceVote } from '../event.ts'
 import type { ParsedTraceLine } from '../recorded.ts'
 import type { TraceLogBuilder } from './log-builder.ts'
 
-/** What the lines of a trace have shown about the program that writes it. */
+/** The logging conventions of the traced implementation, learned while parsing. */
 export interface TraceLoggingConventions {
-  /** It writes down when a vote changes. */
+  /** Whether changes to votedFor are logged. */
   tellsVotes: boolean
-  /** It writes the snapshot beside each log. So a log without one begins with entry 1. */
+  /** Whether the snapshot accompanies every log, so that a log without one starts at index 1. */
   repeatsSnapshots: boolean
 }
 
-/** Follows one server through its lines: an absent field is unchanged. */
+/** Accumulates one server's state from its trace lines, treating absent fields as unchanged. */
 export class ServerStateTracker {
   private readonly name: string
   private readonly logs: TraceLogBuilder

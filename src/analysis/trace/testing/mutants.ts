@@ -1,9 +1,11 @@
-/** One line of the core, written wrongly. */
+/**
+ * A deliberate bug in the Raft core, given as a text replacement, for mutation testing of the trace checker.
+ */
 export interface RaftMutant {
   readonly name: string
   /** The file in `src/core/raft`. */
   readonly file: string
-  /** This text is in the file once, and is replaced. */
+  /** The source text to replace. It must occur exactly once in the file. */
   readonly from: string
   readonly to: string
 }
@@ -222,6 +224,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   ],
 }
 
+/** The deliberate Raft bugs that the trace checker is expected to detect. */
 export const RAFT_MUTANTS: readonly RaftMutant[] = Object.entries(IN).flatMap(([file, mutants]) =>
   mutants.map(([name, from, to]) => ({ name, file, from, to })),
 )

@@ -9,7 +9,7 @@ import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { InMemoryTraceWriter } from './test-kit.ts'
 
-/** The lines of the first event in which a server did something that Raft forbids. */
+/** The range of trace lines (1-based, inclusive) of the first event in which a server violated a Raft rule. */
 export interface FirstRuleViolation {
   readonly from: number
   readonly to: number
@@ -25,8 +25,8 @@ interface Right {
 }
 
 /**
- * Writes the trace of a cluster with a mistake, and knows from the inside where it first shows: beside each step of a
- * server, the correct core takes the same one.
+ * Writes the trace of a buggy cluster and records where the bug first shows, by comparing each server step
+ * with the same step of the correct implementation.
  */
 export class MutationTestOracle extends InMemoryTraceWriter {
   first: FirstRuleViolation | null = null

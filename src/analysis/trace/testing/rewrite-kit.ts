@@ -1,10 +1,13 @@
-/** The same trace as other programs would write it. Each takes lines that all have the whole state. */
+/**
+ * Transforms that imitate other implementations' logging. Every input line must contain the full server
+ * state.
+ */
 
 import type { TraceOutputLine } from '../writing/run-writer.ts'
 
 type Lines = readonly TraceOutputLine[]
 
-/** So many lines in a hundred are missing. The seed decides which. */
+/** Drops about `percent`% of the lines, chosen deterministically from `seed`. */
 export function dropRandomLines(lines: Lines, percent: number, seed: number): Lines {
   let draw = seed
   return lines.filter(() => {
@@ -13,7 +16,7 @@ export function dropRandomLines(lines: Lines, percent: number, seed: number): Li
   })
 }
 
-/** Nothing says that a server crashed and started again. */
+/** Drops all crash and restart lines, keeping each server's initial start. */
 export function dropRestartLines(lines: Lines): Lines {
   const started = new Set<number>()
   return lines.filter(({ node, event }) => {
@@ -25,7 +28,9 @@ export function dropRestartLines(lines: Lines): Lines {
 
 const HANDLED = ['start', 'timeout', 'recv', 'propose']
 
-/** As a Go program for a course writes it: servers from 0, a dummy entry, and only what a handler sees. */
+/**
+ * Imitates a course lab written in Go: 0-based server IDs, a dummy first log entry, and only handler events.
+ */
 export const toCourseLabFormat = (lines: Lines): Lines =>
   lines
     .filter(({ event }) => HANDLED.includes(event))
@@ -42,7 +47,7 @@ export const toCourseLabFormat = (lines: Lines): Lines =>
       }
     })
 
-/** One server after the other, each with a clock of its own. */
+/** Groups the lines by server and gives each server's clock a different offset. */
 export const groupLinesByServer = (lines: Lines): Lines =>
   [...new Set(lines.map(({ node }) => node))].flatMap((server) =>
     lines
@@ -50,6 +55,6 @@ export const groupLinesByServer = (lines: Lines): Lines =>
       .map((line) => ({ ...line, t: line.t + ((server * 7) % 5) * 80_000 })),
   )
 
-/** Sorted by such clocks. */
+/** Gives each server's clock a different offset, then sorts the lines by timestamp. */
 export const sortBySkewedClocks = (lines: Lines): Lines =>
   [...groupLinesByServer(lines)].sort((a, b) => a.t - b.t)

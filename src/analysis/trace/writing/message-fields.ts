@@ -2,7 +2,10 @@ import { formatEntryPayload } from '../../../core/raft/format-command.ts'
 import type { LogEntry } from '../../../core/raft/log.ts'
 import type { Message } from '../../../core/raft/messages.ts'
 
-/** The fields of a message, with the paper's names. */
+/**
+ * Returns a message's fields for a trace line, under the paper's names in PascalCase. Client messages give
+ * `{}`.
+ */
 export function serializeMessageFields(message: Message): object {
   if (message.kind === 'ClientRequest' || message.kind === 'ClientReply') return {}
   const { term: Term } = message
@@ -39,7 +42,7 @@ export function serializeMessageFields(message: Message): object {
   }
 }
 
-/** An entry in a trace: its term and its command. */
+/** Serializes a log entry as `[term, command text]`. */
 export const serializeLogEntry = ({ term, command }: LogEntry): readonly [number, string] => [
   term,
   formatEntryPayload(command),

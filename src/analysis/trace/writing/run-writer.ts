@@ -17,7 +17,7 @@ interface Written {
   lastApplied: number
 }
 
-/** To be written as JSON. */
+/** One trace line, ready to be serialized as JSON. `t` is in microseconds, and `node` is the server ID. */
 export interface TraceOutputLine {
   readonly t: number
   readonly node: number
@@ -25,7 +25,7 @@ export interface TraceOutputLine {
   readonly [field: string]: unknown
 }
 
-/** Writes a simulated run as a trace (docs/trace.md), one line after the other. */
+/** Observes a simulation and emits it as trace lines (docs/trace.md). Call `end` after the run to flush. */
 export class TraceWriter implements SimulationObserver {
   private readonly world: World
   private readonly write: (line: TraceOutputLine) => void

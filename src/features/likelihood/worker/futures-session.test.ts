@@ -3,7 +3,7 @@ import type { Micros } from '../../../core/base/ids.ts'
 import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
 import { LikelihoodWorkerSession } from './futures-session.ts'
 
-test('a worker answers each job once, and two workers agree', () => {
+test('two sessions give identical responses to the same requests', () => {
   const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
   const heard = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
     session.do({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
@@ -16,7 +16,7 @@ test('a worker answers each job once, and two workers agree', () => {
   expect(heard[1]).toEqual(heard[0])
 })
 
-test('futures cannot be tried of nothing', () => {
+test('running trials before a scenario is loaded throws', () => {
   const job = { kind: 'try', batch: { events: 0, first: 0, count: 1 } } as const
   expect(() => new LikelihoodWorkerSession().do(job)).toThrow('there is a scenario to try futures of')
 })

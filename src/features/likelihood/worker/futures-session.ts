@@ -5,9 +5,9 @@ import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
-/** What the page tells a worker that tries futures. */
+/** A request to a likelihood worker: `begin` loads a scenario, and `try` runs a batch of trials. */
 export type LikelihoodWorkerRequest =
-  /** Begin with this scenario, whose history is looked at up to a time. */
+  /** Sample points are chosen from the history up to `until`. */
   | {
       readonly kind: 'begin'
       readonly setup: SimulationConfig
@@ -16,12 +16,12 @@ export type LikelihoodWorkerRequest =
     }
   | { readonly kind: 'try'; readonly batch: SampleBatch }
 
-/** What the worker says to each of these. */
+/** A likelihood worker's response: the sample points for `begin`, or the number of hits for `try`. */
 export type LikelihoodWorkerResponse =
   | { readonly kind: 'course'; readonly course: SamplingPlan }
   | { readonly kind: 'tally'; readonly tally: SampleBatchResult }
 
-/** What a worker that tries futures knows. */
+/** Handles the requests of one likelihood worker. Throws if `try` arrives before `begin`. */
 export class LikelihoodWorkerSession {
   private futures: OutcomeSampler | null = null
 

@@ -8,21 +8,20 @@ import { encodeBoardForUrl } from '../../../content/log-board/board-text.ts'
 import { term } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 
-/** How many puzzles there are, and in which places the logs are impossible: now and then, and not in a row. */
 const PUZZLE_COUNT = 20
 const UNREACHABLE_PUZZLE_NUMBERS = [3, 7, 10, 14, 17, 20]
 const SEED_COUNT = 8000
 const [EASIEST, HARDEST] = [8, 23]
 
 interface Difficulty {
-  /** Whether a correct cluster can come to the logs. */
+  /** Whether a correct cluster can produce the logs. */
   readonly isReachable: boolean
   readonly points: number
 }
 
 /**
- * Makes the puzzles of the log board, the easiest first. Clusters wander at random, some logs get another entry by chance,
- * and `hardnessOf` says how much there is to see.
+ * Generates the log board's puzzles in their URL encoding, easiest first. Candidates come from random cluster
+ * histories, some with mutated logs, and are picked to cover the range of difficulty evenly.
  */
 export function generateLogPuzzles(): string[] {
   const found = new Map<string, Difficulty>()
@@ -53,7 +52,7 @@ function boardFor(seed: number): LogBoardState {
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
   const isMutated = pick(5, 1) === 0
   return board.map(({ log }, s) => {
-    // Some servers seem to have led a term of their own, or have an entry of somebody else's.
+    // A mutation either appends an entry of a new term or replaces the last entry with another server's.
     const others = [
       [...log, latest + 1 + s],
       [...log.slice(0, -1), board[pick(6, board.length - 1)]?.log.at(-1) ?? term(1)],
@@ -73,7 +72,7 @@ const POINTS_BY_REASON: Readonly<Record<UnreachableBoardReason['kind'], number>>
   WrongVote: 0,
 }
 
-/** How much there is to see in some logs; `null` if they ask nothing. */
+/** Scores how hard the logs are as a puzzle (higher is harder). Returns `null` if they make a poor puzzle. */
 export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
   const logs = new Set(board.map(({ log }) => `${log}`))
   if (logs.size < 3 || board.some(({ log }) => log.length === 0)) return null
@@ -88,7 +87,8 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
   const candidates = predictBoardElections(board)
   const winners = candidates.filter(({ wins }) => wins).length
   if (winners === 0 || winners === candidates.filter(({ up }) => up).length) return null
-  // A short log that beats a longer one, and an entry on a majority that is not safe, lead astray.
+  // Two classic traps earn extra points: a short log that beats a longer one, and an unsafe entry on a
+  // majority.
   const short = board.filter(({ log }) =>
     board.some(
       (other) => other.log.length > log.length && isLogEndUpToDate(getLogEnd(log), getLogEnd(other.log)),

@@ -3,10 +3,10 @@ import type { LogBoardCell, LogBoardState } from '../../../analysis/log-board/bo
 import type { EntryLossPlan } from '../../../analysis/log-board/lose.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
-/** What the log board asks its worker. */
+/** A request to the log board's worker: analyze a board, or demonstrate how an entry can be lost. */
 export type BoardWorkerRequest =
   | { readonly kind: 'answer'; readonly board: LogBoardState }
-  /** A run in which an entry is lost, from a cluster that begins with the logs. */
+  /** Extends `start`, a scenario that begins with the board's logs, so that the entry at `cell` is lost. */
   | {
       readonly kind: 'lose'
       readonly board: LogBoardState
@@ -15,12 +15,13 @@ export type BoardWorkerRequest =
       readonly cell: LogBoardCell
     }
 
-/** What the worker says to each of these. */
+/** The log board worker's response: an analysis, or a scenario in which the requested entry is lost. */
 export type BoardWorkerResponse =
   ({ readonly kind: 'answer' } & BoardAnalysisResult) | { readonly kind: 'lost'; readonly run: Scenario }
 
+/** Everything that the worker computes about one log board. */
 export interface BoardAnalysisResult {
   readonly answer: LogBoardAnalysis
-  /** For each entry of each log the nearest way to lose it; `null` if there is none now. */
+  /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }

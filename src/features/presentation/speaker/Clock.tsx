@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 const SECOND_MS = 1000
 
-/** The time of day, and how long the lecture has lasted. */
+/** Shows the elapsed lecture time, which a click resets, and the time of day. */
 export function SpeakerClock() {
   const [startedAt, setStartedAt] = useState(() => Date.now())
   const [now, setNow] = useState(() => Date.now())

@@ -1,7 +1,7 @@
 import { TourMarkupText } from '../../../ui/tour/Marked.tsx'
 import type { PresentationStatus } from './channel.ts'
 
-/** What the speaker wants to know at this stop, the most private first. */
+/** Shows the private notes, the current step's text and a preview of the next step. */
 export const SpeakerNotes = ({
   status: { title, notes, words, question, next, isAway },
 }: {

@@ -12,10 +12,13 @@ import { SpeakerNotes } from './Prompter.tsx'
 import { SpeakerControls } from './SpeakerWays.tsx'
 import './speaker.css'
 
-/** A hall that says nothing for so long is closed. */
+/** The audience window counts as closed after this long without a status message. */
 const DISCONNECT_TIMEOUT_MS = 4000
 
-/** The speaker's own window: what the hall sees, what comes next, and everything to steer it with. */
+/**
+ * The speaker window: mirrors the audience window, shows notes and the next step, and controls the
+ * presentation.
+ */
 export function SpeakerPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
   const [channel, setChannel] = useState<SpeakerChannel<PresenterCommand> | null>(null)

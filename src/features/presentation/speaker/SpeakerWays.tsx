@@ -4,7 +4,7 @@ import { CommandButton } from '../../../ui/components/CommandButton.tsx'
 import { useKeyboardCommands } from '../../../ui/keyboard/use-commands.ts'
 import type { PresentationStatus, PresenterCommand } from './channel.ts'
 
-/** The hall's controls, and the way to any stop. */
+/** Remote controls for the audience window. */
 export function SpeakerControls({
   status,
   send,

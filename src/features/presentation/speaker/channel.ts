@@ -3,37 +3,37 @@ import type { EditOperation } from '../../../engine/client/run/edits.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 
-/** What the speaker's window needs to know of the hall's. */
+/** The state that the audience window sends to the speaker window. */
 export interface PresentationStatus {
-  /** `null` if it is still the same as was told before. */
+  /** `null` if unchanged since the previous message. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
-  /** What the present part is called. */
+  /** The title of the current lecture section. */
   readonly title: string
-  /** Counts from 1. */
+  /** The current step number, starting at 1. */
   readonly stop: number
   readonly stops: number
-  /** What the audience reads, and is asked. */
+  /** The text of the current step. */
   readonly words: string
   readonly question: string
   readonly isAnswered: boolean
   readonly notes: string
-  /** What the next stop says; '' after the last. */
+  /** The text of the next step, or '' at the last step. */
   readonly next: string
-  /** Something is being tried: the lecture waits. */
+  /** Whether the presenter has left the tour to experiment. */
   readonly isAway: boolean
   readonly isBlank: boolean
 }
 
-/** What a hall says that was opened anew: a speaker's window that is there answers. */
+/** Sent when the audience window connects. An open speaker window replies with `hello`. */
 export type Ping = 'who is there?'
 
-/** What the speaker wants the hall to do. */
+/** A message from the speaker window to the audience window. */
 export type PresenterCommand =
   | { readonly kind: 'hello' }
   | { readonly kind: 'command'; readonly id: CommandId }
   | { readonly kind: 'stop'; readonly stop: number }
-  /** What the speaker did to the cluster in their own window. */
+  /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }
 
 type Side = 'hall' | 'speaker'
@@ -41,12 +41,13 @@ type Envelope =
   | { readonly to: 'hall'; readonly said: PresenterCommand }
   | { readonly to: 'speaker'; readonly said: PresentationStatus | Ping }
 
+/** One end of the channel between the audience window and the speaker window. */
 export interface SpeakerChannel<Out> {
   send(said: Out): void
   close(): void
 }
 
-/** A line between a hall and its speaker, which are two windows of one browser. */
+/** Opens a BroadcastChannel between the two windows of presentation `id`. `side` names the remote window. */
 export function openSpeakerChannel(
   side: 'speaker',
   id: string,

@@ -8,8 +8,8 @@ import {
 } from './channel.ts'
 
 /**
- * Has a run show what the hall shows. What is done to its cluster is done in the hall: both play the same steps, so both
- * have the same history.
+ * Keeps `run` in sync with the audience window of presentation `id`, and forwards local edits to that window.
+ * Returns the channel; closing it stops the mirroring.
  */
 export function mirrorPresentation(
   run: Run,
@@ -42,6 +42,6 @@ function applyStatus(run: Run, { scenario, position }: PresentationStatus): void
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-/** What decides a history: stops and the moment it opens at do not. */
+/** Serializes the fields that determine a run's history, which excludes the tour and the view. */
 const historyKey = ({ seed, servers, settings, initial, script }: Scenario): string =>
   JSON.stringify([seed, servers, settings, initial, script])

@@ -13,7 +13,7 @@ import { activeComparison, isScreenBlank } from '../../../services/ui-state/page
 import { executeCommand } from '../../../ui/extensions/command-table.ts'
 import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
 
-/** Outlives a reload of the hall, so that the speaker's window finds it again. */
+/** Session storage keeps the presentation ID across reloads, so that the speaker window can reconnect. */
 const tab = createSafeStorage(() => sessionStorage)
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
@@ -23,7 +23,7 @@ function getPresentationId(): string {
   return id
 }
 
-/** Opens the speaker's window beside this one. False if the browser does not let it. */
+/** Opens the speaker window as a pop-up. Returns false if the browser blocks it. */
 export const openSpeakerWindow = (): boolean =>
   window.open(
     speakerUrlFragment(getPresentationId()),
@@ -31,11 +31,11 @@ export const openSpeakerWindow = (): boolean =>
     'popup,width=1180,height=760',
   ) !== null
 
-/** How often it is told what the hall shows, in ms, and how often at least, so that it knows that the hall is there. */
+/** The status is sent when a poll finds it changed, and at least once per heartbeat interval. */
 const POLL_INTERVAL_MS = 100
 const HEARTBEAT_INTERVAL_MS = 1000
 
-/** Keeps the speaker's window up with a hall, and does there what the speaker wants. Returns how to end that. */
+/** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
 export function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   let isConnected = false
   let lastSent: { key: string; at: number; scenario: PresentationStatus['scenario'] } = {
@@ -64,7 +64,7 @@ export function connectSpeakerWindow(run: Run, onConnect: () => void): () => voi
     else replayEditOperation(run, command.step)
     publish()
   })
-  // A speaker's window that was there before a reload of this one says hello again.
+  // Reconnect to a speaker window that was opened before this page reloaded.
   channel.send('who is there?')
   const timer = setInterval(publish, POLL_INTERVAL_MS)
   return () => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { useRun } from '../../../ui/hooks/run-context.ts'
 import { connectSpeakerWindow } from './host.ts'
 
-/** Lets the speaker's window steer what is shown here. Returns whether there is one. */
+/** Lets the speaker window control the current run. Returns whether one has connected. */
 export function useSpeakerConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)

@@ -6,14 +6,13 @@ import type { ServerFrame, TraceSourceLine } from '../../../engine/protocol/prot
 import { formatServerName } from '../../../ui/components/format.ts'
 import type { LocatedTraceProblem, TraceCheckResult } from '../worker/trace-messages.ts'
 
-/** All that a report tells. */
 export interface ReportData {
   readonly name: string
   readonly result: TraceCheckResult
   readonly problem: LocatedTraceProblem
-  /** How it came about. */
+  /** The events that led to the problem, oldest first. */
   readonly steps: readonly ReportStep[]
-  /** As they were right after it. */
+  /** The servers' state immediately after the problem. */
   readonly servers: readonly ServerFrame[]
   readonly messages: readonly MessageRecord[]
 }
@@ -29,10 +28,10 @@ const DIAGRAM_WIDTH_PX = 900
 const LABEL_WIDTH_PX = 60
 const LANE_HEIGHT_PX = 64
 const MARGIN_PX = 30
-/** More would be a tangle: then only those that are no heartbeats are drawn. */
+/** Above this many messages, heartbeats are omitted and only the latest messages are drawn. */
 const MAX_ARROWS = 40
 
-/** The steps on the lanes of the servers, and the messages between them, from left to right in time. */
+/** Draws the steps and messages on one lane per server, with time running from left to right. */
 export function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
   const from = steps[0]?.at ?? problem.at
   const to = Math.max(problem.at, from + 1)
@@ -81,7 +80,7 @@ interface ArrowProps {
   readonly yOf: (server: number) => number
 }
 
-/** Of a message that no line shows to be sent, or to arrive, only the known half of the way is drawn. */
+/** Draws a message, or only its known half if the trace lacks its send or receive line. */
 function Arrow({ message, xOf, yOf }: ArrowProps) {
   const { from, to, sentAt, endsAt, kind, unseen } = message
   const half = (yOf(from) + yOf(to)) / 2

@@ -4,11 +4,11 @@ import { getContextLines, splitAroundJsonField } from './lines.ts'
 interface Props {
   readonly line: number
   readonly texts: ReadonlyMap<number, string>
-  /** What in the line shows the problem. */
+  /** The JSON field to highlight in the line. */
   readonly field?: string | null
 }
 
-/** A line of the trace with those around it. */
+/** Shows a trace line with up to two lines of context on each side. */
 export function TraceExcerpt({ line, texts, field = null }: Props) {
   return (
     <ol className="trace-excerpt" aria-label="Lines of the trace">

@@ -5,7 +5,7 @@ import { formatCount, formatInteger, formatMillis, formatServerName } from '../.
 import { type ReportData, SequenceDiagram } from './Diagram.tsx'
 import { TraceExcerpt } from './Excerpt.tsx'
 
-/** A page about one problem, for somebody who has neither the trace nor this program. */
+/** Explains one problem to a reader who has neither the trace nor Whitewater. */
 export function Report({ data }: { data: ReportData }) {
   const { name, result, problem, steps, servers } = data
   const { line, sentence, detail, hint, section, field, consequences } = problem

@@ -5,7 +5,7 @@ export interface NumberedLine {
   readonly text: string
 }
 
-/** The lines next to one, as far as their texts are there. Other problems may have texts further away. */
+/** Returns `line` and the two lines on each side of it, skipping any that are not in `texts`. */
 export function getContextLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
   const near = [-2, -1, 0, 1, 2].map((by) => line + by)
   return near.flatMap((one) => {
@@ -14,10 +14,13 @@ export function getContextLines(line: number, texts: ReadonlyMap<number, string>
   })
 }
 
-/** A line's text in three parts: `field` with its value, and what is before and after it. */
+/**
+ * Splits `text` into `[before, match, after]` around `"field": value`. Returns `[text, '', '']` if it is
+ * absent.
+ */
 export function splitAroundJsonField(text: string, field: string | null): readonly [string, string, string] {
   if (field === null) return [text, '', '']
-  // Programs write `VoteGranted`, `voteGranted` or `vote_granted`.
+  // Match `VoteGranted`, `voteGranted` and `vote_granted` alike.
   const name = field.replace(/(?<=[a-z])(?=[A-Z])/g, '_?')
   const found = new RegExp(`"${name}"\\s*:\\s*("[^"]*"|[^\\s,}\\]]+)`, 'i').exec(text)
   if (found === null) return [text, '', '']
@@ -25,10 +28,10 @@ export function splitAroundJsonField(text: string, field: string | null): readon
   return [text.slice(0, found.index), found[0], text.slice(end)]
 }
 
-/** A repeated mistake can show in thousands of lines. */
+/** One bug can recur on thousands of lines. */
 const MAX_LISTED_LINES = 8
 
-/** `58, 59 and 61`; of many only the first, and how many more. */
+/** Formats line numbers as "58, 59 and 61". Long lists are truncated with "and N more". */
 export function formatLineNumbers(lines: readonly number[]): string {
   const shown = lines.slice(0, MAX_LISTED_LINES).map(formatInteger)
   const more = lines.length - shown.length

@@ -11,7 +11,7 @@ import type { ReportData, ReportStep } from './Diagram.tsx'
 import { Report } from './Report.tsx'
 import style from './report.css?inline'
 
-/** Saves a page about a problem, to attach to a bug report. It needs nothing else, and no script runs in it. */
+/** Downloads a self-contained HTML report about `problem`, without scripts. Shows a toast if that fails. */
 export async function downloadTraceReport(
   run: Run,
   trace: LoadedTrace,
@@ -25,7 +25,7 @@ export async function downloadTraceReport(
   showToast(`Saved as ${name}`)
 }
 
-/** Shows the problem, since what is known of the messages around is that of the moment in view. */
+/** Seeks to the problem first, because message records are loaded only around the playhead. */
 async function collectReportData(
   run: Run,
   { name, result }: LoadedTrace,
@@ -46,7 +46,7 @@ async function collectReportData(
   return { name, result, problem, steps, servers: frame.servers, messages: run.records.messages }
 }
 
-/** React writes all that comes from the trace as text. */
+/** Renders through React, which escapes the untrusted text from the trace. */
 function renderReportHtml(data: ReportData): string {
   const box = document.createElement('div')
   const root = createRoot(box)

@@ -4,9 +4,16 @@ import { Run } from '../../../engine/client/run/run.ts'
 import { sanitizeNameInput } from '../../../services/persistence/names.ts'
 import { showToast } from '../../../services/ui-state/page.ts'
 
-/** The built-in Raft beside the one in the trace: it meets the same faults and commands, on the same clock. */
+/**
+ * Holds the reference run, if open: the built-in Raft facing the trace's faults and commands on the same
+ * clock.
+ */
 export const referenceRunStore = createSafeStore<{ readonly run: Run | null }>({ run: null })
 
+/**
+ * Converts the trace to a scenario and simulates it in sync with `recorded`. Reports any limitations in a
+ * toast.
+ */
 export async function startReferenceRun(recorded: Run): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
@@ -33,6 +40,7 @@ const withReferenceName = (scenario: Scenario, trace: string): Scenario => ({
   name: sanitizeNameInput(`${trace}, with a correct Raft`),
 })
 
+/** Closes the simulation that runs next to the trace, if there is one. */
 export function stopReferenceRun(): void {
   referenceRunStore.getState().run?.close()
   referenceRunStore.setState({ run: null })

@@ -1,9 +1,9 @@
-/** So much of a file's beginning is enough to tell. */
+/** How many bytes from the start of a file `isTraceFile` needs. */
 export const TRACE_SNIFF_BYTES = 20_000
 
 /**
- * Whether a file holds a trace. Scenarios and lectures are one JSON object; a trace has one in each line, or is named as
- * a log.
+ * Guesses whether a file is a trace: it has a log extension, or one JSON object per line. Scenario and
+ * lecture files hold a single object.
  */
 export function isTraceFile(name: string, beginning: string): boolean {
   if (/\.(ndjson|jsonl|log)$/i.test(name)) return true

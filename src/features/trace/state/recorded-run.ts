@@ -6,10 +6,10 @@ import type { FrameSourcePort } from '../../../engine/client/workers/simulation-
 import { pausePlayback, seekToEvent } from '../../../services/actions/navigate.ts'
 import type { TraceCheckResult, TraceMetadata } from '../worker/trace-messages.ts'
 
-/** So long a message is mostly on its way on the screen, in real µs. */
+/** The playback speed is chosen so that a typical message is visible for at least this much wall-clock time. */
 const MIN_VISIBLE_LATENCY_MICROS = 250_000
 
-/** The run that a trace shows. It is played like any other. */
+/** Creates a paused run that plays back a trace from `engine`. */
 export function createRecordedRun(
   name: string,
   { names, events, latencyMicros }: TraceMetadata,
@@ -20,7 +20,7 @@ export function createRecordedRun(
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: latencyMicros === 0 ? 10 : slowdown }
   const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
   pausePlayback(run)
-  // Behind the last line nothing is known.
+  // Pause at the end of the trace.
   run.state.subscribe(({ frame, playing }) => {
     if (playing && frame !== null && frame.events >= events) pausePlayback(run)
   })
@@ -28,10 +28,10 @@ export function createRecordedRun(
   return run
 }
 
-/** The viewer may be elsewhere already. */
+/** Seeks to the first problem, unless the user has already started playback or moved the playhead. */
 export function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): void {
   const [first] = problems
-  // What happens first in a trace happens at time 0.
+  // Trace times are normalized so that the first event is at 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0
   if (first !== undefined && isAtStart) seekToEvent(run, first.events)
 }

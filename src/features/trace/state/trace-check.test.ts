@@ -14,7 +14,7 @@ afterEach(closeTrace)
 const shown = () => traceCheckStore.getState().check
 const judged = { problems: [], events: 7 } as unknown as TraceCheckResult
 
-test('a check tells how far it is, then what it found, and ends its worker', () => {
+test('a check reports progress, then its result, and terminates its worker', () => {
   startTraceCheck('a.ndjson', { kind: 'example' })
   workers[0]?.respond({ kind: 'progress', share: 0.5 })
   expect(shown()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
@@ -23,7 +23,7 @@ test('a check tells how far it is, then what it found, and ends its worker', () 
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
-test('a trace can be looked at while it is judged; then its first problem is shown', () => {
+test('a trace is playable during the check, then seeks to the first problem', () => {
   const read = { names: ['0', '1', '2'], events: 9, flight: 3000, hasClock: true }
   startTraceCheck('a', { kind: 'example' })
   workers[0]?.respond({ kind: 'read', read })
@@ -42,7 +42,7 @@ test('a trace can be looked at while it is judged; then its first problem is sho
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
-test('nothing comes from a check that was stopped, or replaced by another', () => {
+test('responses to a canceled or superseded check are ignored', () => {
   startTraceCheck('a', { kind: 'example' })
   closeTrace()
   workers[0]?.respond({ kind: 'judged', judged })
@@ -54,7 +54,7 @@ test('nothing comes from a check that was stopped, or replaced by another', () =
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 
-test('a worker that fails is said to have failed', () => {
+test('a worker crash marks the check as failed', () => {
   startTraceCheck('a', { kind: 'example' })
   workers[0]?.crash('a planted fault')
   expect(shown()).toEqual({ kind: 'failed', name: 'a' })

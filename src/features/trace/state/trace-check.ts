@@ -12,23 +12,25 @@ import type {
 import { stopReferenceRun } from './correct-raft.ts'
 import { createRecordedRun, seekToFirstProblem } from './recorded-run.ts'
 
-/** What is known of the trace that was opened last. It is still there when the viewer comes back to its page. */
+/** The loading and checking state of the most recently opened trace. */
 export type TraceCheckState =
   | { readonly kind: 'none' }
-  /** `share` of the file is read. */
+  /** `share` is the fraction of the file parsed so far, from 0 to 1. */
   | { readonly kind: 'running'; readonly name: string; readonly share: number }
   | LoadedTrace
   | { readonly kind: 'failed'; readonly name: string }
 
+/** A trace that has been parsed. Its check may still be running. */
 export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
-  /** The run in it; `null` if it cannot be drawn. */
+  /** `null` if the trace has no events, or too many servers to draw. */
   readonly playback: { readonly run: Run; readonly read: TraceMetadata } | null
-  /** `null` while it is judged. */
+  /** `null` while the check is running. */
   readonly result: TraceCheckResult | null
 }
 
+/** Holds the current trace. The store is global so that the trace survives navigation to other pages. */
 export const traceCheckStore = createSafeStore<{ readonly check: TraceCheckState }>({
   check: { kind: 'none' },
 })
@@ -39,7 +41,7 @@ let worker: TracePort | null = null
 
 const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 
-/** Reads and judges a trace in a worker. Nothing of it leaves the browser. */
+/** Closes the current trace, then parses and checks a new one in a worker. Results go to `traceCheckStore`. */
 export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
   closeTrace()
   const port: TracePort = openWorkerPort(
@@ -87,7 +89,7 @@ function handleResponse(name: string, playback: MessagePort, response: TraceWork
       const playback = check.kind === 'open' ? check.playback : null
       setCheck({ kind: 'open', name, playback, result: response.judged })
       if (playback !== null) return seekToFirstProblem(playback.run, response.judged)
-      // Nobody asks it anything more.
+      // Without playback, the worker is no longer needed.
       worker?.terminate()
       return
     }
@@ -101,7 +103,7 @@ function fail(name: string): void {
   setCheck({ kind: 'failed', name })
 }
 
-/** Closes the trace, or ends a check that is still running. */
+/** Closes the current trace and cancels its check if it is still running. */
 export function closeTrace(): void {
   const { check } = traceCheckStore.getState()
   if (check.kind === 'open') check.playback?.run.close()

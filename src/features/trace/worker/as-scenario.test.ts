@@ -39,20 +39,20 @@ function replayOf(setup: SimulationConfig): TraceReplay {
   return new TraceReplay(reading.end())
 }
 
-test('the servers take snapshots of as many entries', () => {
+test('infers the snapshot threshold', () => {
   const { settings, script } = original
   const compacting = createTestConfig({ settings: { ...settings, snapshotAt: 2 }, script })
   expect(convertTraceToScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
   expect(convertTraceToScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
 })
 
-test('a change of members is noticed, though a trace does not say who they are', () => {
+test('detects membership changes', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
   const script = [...ELECT_S1_SCRIPT, atMillis(100, change)]
   expect(convertTraceToScenario(replayOf(createTestConfig({ script }))).changesMembers).toBe(true)
 })
 
-test('the same faults and commands at the same times lead a correct Raft to the same logs', () => {
+test('simulating the converted scenario reproduces the logs', () => {
   const { scenario, isWhole, changesMembers } = convertTraceToScenario(replayOf(original))
   expect({ isWhole, changesMembers }).toEqual({ isWhole: true, changesMembers: false })
   expect(validateScenario(scenario)).toMatchObject({ ok: true })

@@ -12,15 +12,15 @@ import type { Settings } from '../../../core/simulation/settings.ts'
 
 export interface TraceConversionResult {
   readonly scenario: Scenario
-  /** A script has an end: false if not all of the trace fits in. */
+  /** False if the script was truncated to the maximum length. */
   readonly isWhole: boolean
-  /** A trace does not say who the members are. In the scenario, all servers are members from the start. */
+  /** Whether membership appears to change in the trace. In the scenario, all servers are always members. */
   readonly changesMembers: boolean
 }
 
 /**
- * What a trace's cluster had to bear, for the Raft of this program: the same crashes, lost messages, and commands at the same
- * times, an election whenever a server started one, and snapshots of as many entries.
+ * Builds a scenario with the trace's crashes, message losses, client commands and election timeouts at their
+ * original times. Timing and snapshot settings are inferred from the trace.
  */
 export function convertTraceToScenario(replay: TraceReplay): TraceConversionResult {
   const interventions = [
@@ -42,7 +42,7 @@ export function convertTraceToScenario(replay: TraceReplay): TraceConversionResu
   return { scenario, isWhole: script.length <= MAX_SCRIPT_LENGTH, changesMembers: seemToChange }
 }
 
-/** How many entries the trace's servers mostly put into a snapshot of their own; 0 if they take none. */
+/** Returns the median number of entries that servers compact per snapshot, or 0 if they take none. */
 function inferSnapshotThreshold({ timeline }: TraceReplay): number {
   const counts = timeline.events.flatMap(({ before, after, starts, message }) => {
     const count = after.log.base - before.log.base
@@ -64,14 +64,17 @@ function interventionsFor(replay: TraceReplay, event: TraceEvent, step: number):
     return [item(at, { kind: 'TimeOut', server })]
   if (after.role !== 'leader' || before.role !== 'leader' || after.log === before.log) return []
   const { buffer, base, length } = after.log
-  // Versions of a log share their buffer, in which there may be more.
+  // Versions of a log share one buffer, which may extend beyond `length`.
   return buffer.slice(Math.max(0, before.log.length - base), length - base).map(({ command }) => {
     const text = command.kind === 'Recorded' ? command.text : ''
     return item(at, { kind: 'Command', server, command: commandOf(text, step) })
   })
 }
 
-/** A restart whose crash has no line is both. */
+/**
+ * Converts a start event to a restart, preceded by a crash if none was logged. The first start yields
+ * nothing.
+ */
 function restartInterventions(replay: TraceReplay, node: number, step: number): Intervention[] {
   const { event, isOver } = replay.lastOf(node, step)
   if (!isOver) return []
@@ -80,14 +83,14 @@ function restartInterventions(replay: TraceReplay, node: number, step: number): 
   return event?.kind === 'crash' ? [restart] : [{ kind: 'Crash', server }, restart]
 }
 
-/** The commands of another program mean nothing here. Those that read like `x←3` or `x=3` stay as they are. */
+/** Maps an opaque command to a Put. Commands of the form `x←3` or `x=3` keep their key and value. */
 function commandOf(text: string, step: number): KeyValueCommand {
   const [, key, set] = /^([\w-]{1,16})\s*(?:←|=)\s*([\w-]{1,16})$/.exec(text) ?? []
   if (key !== undefined && set !== undefined) return { kind: 'Put', key, value: set }
   return { kind: 'Put', key: 'x', value: /^[\w-]{1,16}$/.test(text) ? text : String(step) }
 }
 
-/** A link is cut while none of its messages arrives. */
+/** Cuts a link at its first lost message and restores it at the next delivered one. */
 function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
   const { messages } = replay
   const arriving = new Set(messages.filter(({ arrived }) => arrived >= 0).map(({ said }) => said.kind))
@@ -99,7 +102,7 @@ function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
     const link = { from: nodeIndexToServerId(from), to: nodeIndexToServerId(to) }
     const key = `${from}>${to}`
     const at = Math.round(sentAt) as Micros
-    // Some programs write no line for what arrives, and what is sent last is still on its way.
+    // Some implementations never log receives, and the last messages may still be in flight.
     const isLost =
       arrived < 0 && sent >= 0 && arriving.has(said.kind) && sentAt < end && !isDown(replay, message)
     if (isLost === cut.has(key) || (!isLost && arrived < 0)) continue
@@ -110,11 +113,11 @@ function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
   return items
 }
 
-/** A server that has crashed receives nothing, whatever the network does. */
+/** A message to a crashed server is no evidence of a cut link. */
 const isDown = (replay: TraceReplay, { to, sent }: ReplayMessage): boolean =>
   replay.serverAt(to, sent)?.isUp === false
 
-/** Messages take as long as in the trace, and elections begin when it says so: its waits are shorter than the timers. */
+/** Matches the trace's latency, and makes election timeouts long enough that the scripted ones fire first. */
 function inferTimingSettings(replay: TraceReplay): Partial<Settings> {
   const defaults = DEFAULT_SCENARIO.settings
   const latency = replay.medianLatency || defaults.latencyMin
@@ -133,7 +136,7 @@ function inferTimingSettings(replay: TraceReplay): Partial<Settings> {
 const clampTimeout = (time: number): Micros =>
   Math.max(1000, Math.min(60_000_000, Math.round(time))) as Micros
 
-/** How long a server heard nothing at most before it started an election. */
+/** Returns the longest time, in µs, that a server went without a message before it started an election. */
 function longestSilence(replay: TraceReplay): number {
   const heard = new Map<ServerId, number>()
   let longest = 0

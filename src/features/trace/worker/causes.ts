@@ -4,12 +4,11 @@ import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
 import { isReplyMessage } from '../../../analysis/trace/recorded.ts'
 import { captionEvent, type NarratedEvent } from '../../../content/counterexample/captions.ts'
 
-/** How many crashes and restarts are told with what led to an event. */
 const MAX_CRASHES = 6
 
 /**
- * How an event of a trace came about, oldest first: what led to it, and what had led to the state in which its server was.
- * Between them are the crashes.
+ * Returns captions, oldest first, that explain a trace event: its causal chain, the chain behind its server's
+ * last log or vote change, and recent crashes.
  */
 export function describeTraceEventCauses(replay: TraceReplay, event: number): NarratedEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
@@ -28,20 +27,20 @@ export function describeTraceEventCauses(replay: TraceReplay, event: number): Na
     .filter(({ sentences }) => sentences.length > 0)
 }
 
-/** Each step is the cause of the one before it. */
+/** Returns `event` followed by its transitive causes, newest first. */
 function chainTo(replay: TraceReplay, event: number): number[] {
   const chain: number[] = []
   for (let step = event; step >= 0 && !chain.includes(step); step = causeOf(replay, step)) chain.push(step)
   return chain
 }
 
-/** −1 if it has none in the trace. */
+/** Returns the step that directly caused `step`, or -1 if the trace shows none. */
 function causeOf(replay: TraceReplay, step: number): number {
   const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[step] as TraceEvent
   if (kind === 'recv') return senders[step] as number
   if (kind !== 'send' || message === null) return -1
-  // A server answers what it has received, and asks because of what it has become or got.
+  // A reply is caused by its request; a request, by a change of the sender's log, role or term.
   if (isReplyMessage(message))
     return replay.lastStep(node, step, (one) => one.kind === 'recv' && one.peer === peer)
   if (message.kind === 'AppendEntries' && message.entries.length > 0)
@@ -49,7 +48,7 @@ function causeOf(replay: TraceReplay, step: number): number {
   return replay.lastStep(node, step, (one) => one.before.role !== after.role || one.before.term < after.term)
 }
 
-/** The step that gave a server the log or the vote that it had before an event. */
+/** Returns the last step before `event` that changed the same server's log or vote, or -1. */
 function lastChangeBefore(replay: TraceReplay, event: number): number {
   const { node } = replay.timeline.events[event] as TraceEvent
   return replay.lastStep(node, event, ({ before, after }) => {

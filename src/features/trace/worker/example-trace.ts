@@ -14,7 +14,7 @@ import {
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 
-/** S3 misses an entry and is elected all the same, because voters do not compare logs. */
+/** S3 misses an entry but is still elected, because voters do not compare logs. */
 const FAULTY_SCENARIO = buildScenario({
   name: 'Votes without comparing logs',
   seed: 3,
@@ -31,7 +31,7 @@ const FAULTY_SCENARIO = buildScenario({
   view: initialViewAt(0, 1),
 })
 
-/** A trace of a Raft with one mistake, to try the page with. */
+/** Returns an NDJSON trace of a three-server cluster that ignores the election restriction (Raft §5.4.1). */
 export function generateExampleTrace(): string {
   const world = new World(FAULTY_SCENARIO)
   const lines: string[] = []

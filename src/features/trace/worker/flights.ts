@@ -9,12 +9,12 @@ import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation
 
 const BLOCK_SIZE = 64
 
-/** The messages of a recorded run as they are drawn. */
+/** Looks up which messages of a replayed trace are in flight at a given position. */
 export class InFlightMessageIndex {
   private readonly replay: TraceReplay
-  /** The latest end among the messages of each block. */
+  /** The latest end time in each block of messages, used to skip whole blocks. */
   private readonly ends: number[] = []
-  /** Those that were on their way at the moment asked for last: they stay the same objects. */
+  /** The previous lookup's messages by serial number, reused to keep object identity stable. */
   private cache = new Map<number, InFlightMessage>()
 
   constructor(replay: TraceReplay) {
@@ -25,7 +25,10 @@ export class InFlightMessageIndex {
     })
   }
 
-  /** Those that are on their way when so many steps are over, the first to end first; and when the next one changes by itself. */
+  /**
+   * Returns the messages in flight after `eventCount` events at `time` (µs), sorted by end time. `until` is
+   * when that set next changes without an event.
+   */
   at(
     eventCount: number,
     time: number,
@@ -52,7 +55,7 @@ export class InFlightMessageIndex {
   }
 }
 
-/** `null` for what the core does not know. */
+/** Returns `null` for message types that the simulator does not support. */
 export function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
     serial
@@ -84,6 +87,7 @@ export function toInFlightMessage(replay: TraceReplay, serial: number): InFlight
   }
 }
 
+/** Returns the timeline record of message number `serial`, or `null` if its type is unsupported. */
 export function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
   const flight = toInFlightMessage(replay, serial)
   if (flight === null) return null

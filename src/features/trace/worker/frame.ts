@@ -16,7 +16,7 @@ import { getLogTailTerms } from '../../../engine/worker/server-frame.ts'
 const NONE: readonly never[] = []
 const ZERO = 0 as Micros
 
-/** The first column of the logs in view. */
+/** Returns the log index of the leftmost visible column. */
 export function firstVisibleIndex(
   replay: TraceReplay,
   eventCount: number,
@@ -27,7 +27,9 @@ export function firstVisibleIndex(
   return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
 }
 
-/** A server as the trace shows it. What a trace does not tell, such as timers and disks, is absent. */
+/**
+ * Builds a server's frame from the trace. Unrecorded state, such as timers and disks, gets neutral defaults.
+ */
 export function buildServerFrame(
   replay: TraceReplay,
   node: number,

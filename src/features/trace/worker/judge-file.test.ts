@@ -16,7 +16,7 @@ async function checkFile(
   return buildTraceCheckResult(recording, await checkTraceAsync(recording), lines, () => START_POSITION)
 }
 
-test('the example has one mistake, and shows what it led to', async () => {
+test('the example trace has one problem, reported with its consequence', async () => {
   const { problems, texts, unreadableLines } = await checkFile(
     new TextEncoder().encode(generateExampleTrace()).buffer,
     () => undefined,
@@ -32,9 +32,9 @@ test('the example has one mistake, and shows what it led to', async () => {
   expect(unreadableLines).toBe(0)
 })
 
-test('a line is found, and its text is whole, wherever the pieces of a long file end', async () => {
+test('line numbers and texts are correct across chunk boundaries', async () => {
   const example = generateExampleTrace()
-  // Letters of three bytes: a piece ends within one of them.
+  // Three-byte characters make a chunk end in the middle of one.
   const note = `${JSON.stringify({ t: 0, node: 1, event: 'state', note: '←'.repeat(1000) })}\n`
   const before = 700
   const shares: number[] = []
@@ -49,7 +49,7 @@ test('a line is found, and its text is whole, wherever the pieces of a long file
   expect(shares.at(-1)).toBe(1)
 })
 
-test('of many unreadable lines only the first are kept, and all are counted', async () => {
+test('the list of unreadable lines is capped, but all are counted', async () => {
   const { unreadable, unreadableLines, events } = await checkFile(
     new Blob(['no trace\n'.repeat(5000)]),
     () => {},

@@ -8,15 +8,15 @@ import { buildTraceReport, type TraceReport } from '../../../content/narration/t
 import type { LineIndexedFile } from './file-lines.ts'
 import type { LocatedTraceProblem, TraceCheckResult } from './trace-messages.ts'
 
-/** How many lines are shown before and after one with a problem. */
+/** Lines shown before and after each problem. */
 const CONTEXT_LINES = 2
-/** Of what a mistake led to, and of the unreadable lines, the page shows only the first ones. */
+/** Line texts are loaded for at most this many consequences per problem. */
 const MAX_CONSEQUENCES = 10
 const MAX_UNREADABLE_LINES = 100
-/** How long it works, in real milliseconds, before others get a turn. */
+/** How long the checker runs before it yields to the event loop. */
 const TIME_SLICE_MS = 30
 
-/** Reads a trace piece by piece. `tell` hears how much of it is read. */
+/** Parses a trace file in chunks, calling `onProgress` with the fraction read (0 to 1). */
 export async function parseTraceFile(
   lines: LineIndexedFile,
   onProgress: (share: number) => void,
@@ -29,7 +29,9 @@ export async function parseTraceFile(
   return parser.end()
 }
 
-/** Judges a trace while questions about it are answered. */
+/**
+ * Finds a trace's problems, yielding to the event loop regularly so that playback requests are still served.
+ */
 export async function checkTraceAsync(trace: ParsedTrace): Promise<readonly TraceProblem[]> {
   const checker = findTraceProblemsIncrementally(trace)
   let deadline = performance.now() + TIME_SLICE_MS
@@ -42,14 +44,14 @@ export async function checkTraceAsync(trace: ParsedTrace): Promise<readonly Trac
   }
 }
 
-/** What was found, with the lines that show it. */
+/** Builds the report for the UI, adding each problem's playback position and the text of nearby lines. */
 export async function buildTraceCheckResult(
   trace: ParsedTrace,
   found: readonly TraceProblem[],
   lines: LineIndexedFile,
   positionOf: (line: number) => Pick<LocatedTraceProblem, 'events' | 'at'>,
 ): Promise<TraceCheckResult> {
-  // The sentences have the names that the stage shows.
+  // Use the same server names as the stage.
   const names = shortenServerNames(trace.names)
   const report = buildTraceReport({ ...trace, names }, found)
   const { unreadable } = report

@@ -18,7 +18,7 @@ const session = new TraceReplaySession(
   () => 0,
 )
 
-test('how a mistake came about is told from what the trace shows', () => {
+test('the causes of a problem are derived from the trace', () => {
   const event = replay.stepsThroughLine(findTraceProblems(recording)[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
   expect(
@@ -46,7 +46,7 @@ const window = { first: logIndex(1), columns: 5 }
 const frameAfter = (events: number) =>
   session.frame({ position: { kind: 'events', events }, window, have: 0 })
 
-test('jumps lead to elections and commits, and back', () => {
+test('finds elections and commits in both directions', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
     session.find({ what, from, direction }).events
   const first = find('election', 0, 1) ?? 0
@@ -58,7 +58,7 @@ test('jumps lead to elections and commits, and back', () => {
   expect(frameAfter(find('commit', 0, 1) ?? 0).committed).toBe(1)
 })
 
-test('a frame has what the trace says, and neither timers nor disks', () => {
+test('a frame has the recorded state and no timer or disk state', () => {
   const frame = frameAfter(replay.length)
   expect(frame.reached).toBe(true)
   expect(frame.servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 2, 1])
@@ -66,14 +66,14 @@ test('a frame has what the trace says, and neither timers nor disks', () => {
     expect(server).toMatchObject({ electionDue: NEVER, writing: null, diskLatency: null, peers: [] })
 })
 
-test('of a message without a line for its arrival, half of the way is on record, and it is not called lost', () => {
+test('a message without a receive line ends halfway and is not marked lost', () => {
   const { messages } = frameAfter(replay.length).recordDelta
   const unseen = messages.filter((message) => message.unseen === 'arrival')
   expect(unseen.length).toBeGreaterThan(0)
   expect(unseen.every(({ lost, place }) => !lost && Math.abs(place - 500_000) < 1000)).toBe(true)
 })
 
-test('an entry leads to the event that brought it', () => {
+test('finds the event that added a log entry', () => {
   const { event } = session.origin({
     events: replay.length,
     server: serverId(1),

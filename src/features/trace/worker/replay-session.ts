@@ -28,11 +28,11 @@ import { buildServerFrame, firstVisibleIndex } from './frame.ts'
 import type { TraceMetadata } from './trace-messages.ts'
 import { ReplayRecordWindow } from './written.ts'
 
-/** How long an answer is worked on, in real milliseconds, so that each comes soon. */
+/** The wall-clock time that one frame request may spend on building records. */
 const TIME_BUDGET_MS = 15
 const MAX_MESSAGES_PER_FRAME = 600
 
-/** The frame source of a recorded trace. */
+/** Serves frames and other playback requests from a recorded trace instead of a simulation. */
 export class TraceReplaySession implements RecordedSource {
   private readonly replay: TraceReplay
   private readonly flights: InFlightMessageIndex
@@ -40,7 +40,7 @@ export class TraceReplaySession implements RecordedSource {
   private readonly clock: () => number
   private records: ReplayRecordWindow
   private readonly file: LineIndexedFile
-  /** The promises of Raft that the trace breaks, in the order of events: known once it is judged. */
+  /** Safety violations in event order. Empty until the check finishes. */
   private violations: readonly SafetyViolation[] = []
 
   constructor(replay: TraceReplay, file: LineIndexedFile, clock = () => performance.now()) {

@@ -5,47 +5,51 @@ import type {
 } from '../../../content/narration/trace/report.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 
-/** What the page asks the worker that judges traces. With it comes a port for questions about the run that it shows. */
+/** Tells the trace worker what to check. A MessagePort for playback requests is transferred with it. */
 export type TraceWorkerRequest =
   { readonly kind: 'file'; readonly file: Blob | ArrayBuffer } | { readonly kind: 'example' }
 
-/** What the worker says on the way, and at the end. */
+/** A progress update or result from the trace worker. */
 export type TraceWorkerResponse =
-  /** `share` of the file is read, from 0 to 1. */
+  /** `share` is the fraction of the file parsed so far, from 0 to 1. */
   | { readonly kind: 'progress'; readonly share: number }
-  /** The trace can be looked at. It is judged meanwhile. */
+  /** Parsing is done and playback can start while the check runs. */
   | { readonly kind: 'read'; readonly read: TraceMetadata }
   | { readonly kind: 'judged'; readonly judged: TraceCheckResult }
   /** The file cannot be read, or is too large for the browser's memory. */
   | { readonly kind: 'failed' }
 
+/** The properties of a parsed trace that are needed to set up playback. */
 export interface TraceMetadata {
-  /** What the page calls the servers. */
+  /** The servers' display names. */
   readonly names: readonly string[]
   readonly events: number
-  /** What a message mostly takes, in µs; 0 if no message is known. */
+  /** The median message latency, or 0 if unknown. */
   readonly latencyMicros: number
-  /** If the trace has no times, each event takes a millisecond here. */
+  /** Whether the trace has timestamps. Without them, events are spaced 1 ms apart. */
   readonly hasClock: boolean
 }
 
+/** The checker's report, extended with the playback positions and line texts that the UI needs. */
 export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
   readonly problems: readonly LocatedTraceProblem[]
-  /** `unreadable` holds only the first of them. */
+  /** The total number of unreadable lines. The `unreadable` list may be truncated. */
   readonly unreadableLines: number
-  /** The texts of the lines that show a problem or what it led to first, and of those around them. */
+  /** Text by line number, for the lines around each problem and its first consequences. */
   readonly texts: ReadonlyMap<number, string>
 }
 
+/** A reported problem together with its playback position and the offending server. */
 export interface LocatedTraceProblem extends ReportedTraceProblem {
-  /** So many events are over behind the one that shows it, and when that was. */
+  /** The number of events up to and including the offending one. */
   readonly events: number
   readonly at: Micros
   readonly server: ServerId
-  /** As `then`, with their places. */
+  /** The items of `then`, with their playback positions. */
   readonly consequences: readonly LocatedTraceLine[]
 }
 
+/** A finding about one trace line. `events` counts the events up to and including that line. */
 export interface LocatedTraceLine extends TraceProblemSummary {
   readonly events: number
 }

@@ -18,7 +18,7 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     )
     const recording = await parseTraceFile(lines, (share) => respond({ kind: 'progress', share }))
     const { names, events } = recording
-    // The stage has no room for more.
+    // Larger clusters are still checked, but do not fit on the stage.
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(recording), lines) : null
     if (session !== null && port !== undefined) {

@@ -7,17 +7,17 @@ import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/recor
 import type { RecordSource } from '../../../engine/worker/telling.ts'
 import { replayMessageRecord } from './flights.ts'
 
-/** How many steps before a place are written down with it, and how many after it. */
+/** How far the window extends before the requested position. */
 const EVENTS_BEFORE = 3000
-/** With more, the place itself could be forgotten. */
+/** Any more, and the records at the position itself could be evicted. */
 const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
-/** What the page is told of a recorded run: what happened around one place in it. */
+/** The fact and message records of a replayed trace, built incrementally for a window around the playhead. */
 export class ReplayRecordWindow extends RunRecords implements RecordSource {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay
-  /** The next message to be written down. */
+  /** The serial number of the next message to record. */
   private next: number
 
   constructor(replay: TraceReplay, position: number) {
@@ -26,12 +26,12 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
     this.complete = this.end = Math.max(0, position - EVENTS_BEFORE)
     this.conditions.push(...replay.conditions)
     this.next = countWhile(replay.messages, ({ after }) => after < this.end)
-    // Some are still on their way.
+    // Include earlier messages that are still in flight at the start of the window.
     for (let i = Math.max(0, this.next - EVENTS_BEFORE); i < this.next; i++)
       if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
   }
 
-  /** Whether what is around a place is here, or will be if this goes on. */
+  /** Whether this window covers `position` (an event count) or can be extended to cover it. */
   isNear(position: number): boolean {
     return (
       position <= this.end + EVENTS_AFTER &&
@@ -39,7 +39,7 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
     )
   }
 
-  /** Writes down what is around a place. False if it was late before that was done. */
+  /** Extends the window past `position`. Returns false if the deadline passed first. */
   fillAround(position: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
     const goal = Math.min(replay.length, position + EVENTS_AFTER / 2)
@@ -66,7 +66,7 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
   }
 }
 
-/** What led to a step is the sending of its message. */
+/** The record's cause is the event that sent the received message, or -1. */
 export const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),

@@ -4,16 +4,20 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
-/** In what another scenario differs from the viewer's. */
+/**
+ * How a variant scenario differs from the original. `added` and `left` are the added and removed script
+ * items.
+ */
 export interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
-  /** Settings that are others from the start. */
+  /** The variant's values for the initial settings that differ. */
   readonly settings: Partial<Settings>
-  /** What they are in the viewer's. */
+  /** The original's values for the same settings. */
   readonly were: Partial<Settings>
 }
 
+/** Returns the script items and initial settings in which two scenarios differ. */
 export const diffScenarios = (own: Scenario, other: Scenario): ScenarioDiff => ({
   added: subtractScript(other, own),
   left: subtractScript(own, other),

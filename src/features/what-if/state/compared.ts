@@ -5,22 +5,22 @@ import type { Micros } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
-/** What is known of how two runs differ. */
+/** The differences found so far between two runs. */
 export interface DifferenceState extends RunDifferences {
-  /** At the moment on the screen. */
+  /** The differences at the playhead. */
   readonly now: ClusterStateDiff
-  /** Up to when that is known. */
+  /** The simulated time (µs) up to which the runs have been compared, or -1 before the first search. */
   readonly until: number
 }
 
 const NO_DIFFERENCE: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
 
-/** How far ahead of the clock differences are looked for, in µs. */
+/** How far beyond the playhead to search for differences. */
 const LOOKAHEAD_MICROS = 2_000_000
-/** While a change is dragged along the timeline, they are looked for so often, in ms. */
+/** Limits how often the search reruns, for example while an intervention is dragged. */
 const SEARCH_INTERVAL_MS = 150
 
-/** Keeps comparing two runs. Returns what is known, and how to end it. */
+/** Continuously compares two runs. Returns a store with the results, and a function that stops comparing. */
 export function trackRunDifferences(
   own: Run,
   other: Run,
@@ -36,7 +36,7 @@ export function trackRunDifferences(
   const compareFrames = () => {
     const [a, b] = [own.state.getState().frame, other.state.getState().frame]
     if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
-    // The two are not asked at once: a moment of one is compared with the same moment of the other.
+    // The two runs' frames arrive independently, so wait until both are at the playhead.
     if (!isAtPlayhead(own, a) || !isAtPlayhead(other, b)) return
     shown = [a, b]
     const now = diffClusterStates(a, b)

@@ -8,7 +8,7 @@ import { setSelection } from '../../../services/selection/selection.ts'
 import { endComparison, showToast } from '../../../services/ui-state/page.ts'
 import type { RunComparison } from './pair.ts'
 
-/** Back to the cluster as it was, at the moment from which something was tried. */
+/** Ends the comparison and restores the position and selection from when it started. */
 export function cancelComparison({ original, begun }: RunComparison): void {
   pausePlayback(original)
   setSelection(original, begun.selection)
@@ -16,10 +16,10 @@ export function cancelComparison({ original, begun }: RunComparison): void {
   void original.player.seek(toSeekPosition(begun))
 }
 
-/** The viewer's scenario stays as it is, at the moment on the screen. */
+/** Ends the comparison, keeping the original scenario and the current position. */
 export const keepOriginalScenario = (): void => endComparison()
 
-/** What was tried becomes the viewer's scenario, in one step that can be undone. */
+/** Ends the comparison and replaces the original scenario with the variant, as one undoable edit. */
 export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame } = original.state.getState()
   const { frame: there, scenario } = variant.state.getState()
@@ -32,7 +32,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     variant.player.currentPosition(there),
     (draft: Draft<Scenario>) => {
       Object.assign(draft, { name, seed, servers, settings, initial, script })
-      // Later stops tell what would have happened without the change.
+      // Tour steps after the divergence describe a history that no longer happens.
       draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
     },
   )

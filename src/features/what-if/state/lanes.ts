@@ -2,12 +2,12 @@ import { findStatusDiffIntervals, type StatusDiffInterval } from '../../../analy
 import type { Micros } from '../../../core/base/ids.ts'
 import type { RunComparison } from './pair.ts'
 
-/** When each server was in different conditions on the two sides, as far as time has come. */
+/** Returns the intervals, up to the playhead, in which a server's status differs between the two runs. */
 export const findDivergentIntervals = ({
   original,
   variant,
 }: RunComparison): readonly StatusDiffInterval[] =>
-  // The other run has only begun.
+  // The variant has no records until its worker first responds.
   variant.records.conditions.length === 0
     ? []
     : findStatusDiffIntervals(

@@ -4,7 +4,7 @@ import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { editScenario } from '../../../services/actions/edit.ts'
 
-/** Has something done at another time. Where it `goesOn` with the move before, both are one step for undo. */
+/** Moves a script item to time `at`. With `coalesce`, the move joins the previous undo step. */
 export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return

@@ -12,14 +12,17 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
-/** Returns the headline and second sentence for each of two runs at the playhead. `lags` cover the whole run. */
+/**
+ * Returns `[headline, detail]` for each of two runs, describing its outcome from `divergedAt` to the
+ * playhead.
+ */
 export function describeComparisonOutcomes(
   own: Run,
   other: Run,
   divergedAt: Micros | undefined,
   lags: readonly TimingLag[],
 ) {
-  // The frames may trail the playhead, and it is their values that are described.
+  // Use the frames' time, which may trail the playhead, because their values are the ones described.
   const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
   const current = lags.filter(({ from, to }) => from <= at && at < to)
   const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
@@ -27,8 +30,8 @@ export function describeComparisonOutcomes(
 }
 
 /**
- * Describes in one or two sentences what became of `run` since it diverged from `other` at `parted`.
- * `lags` are those in effect now, with a positive delay where `run` is behind. They do not count as differences.
+ * Describes in one or two sentences what happened in `run` since it diverged from `other`. `lags` are the
+ * current timing offsets, positive where `run` is behind. They do not count as differences.
  */
 function outcomeOf(
   run: Run,
@@ -39,7 +42,7 @@ function outcomeOf(
   const [here, there] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
-  // What is told begins where one of them lost the leader that both had.
+  // The description starts when the runs stopped having the same leader.
   const alike = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
   const from = hasDiverged ? (alike ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.conditions, from, now)
@@ -107,7 +110,9 @@ function differencesBetween(
 const termLedBy = (server: ServerFrame | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
-/** Where both runs have the same leader, an older one may have heard of it in one of them only. */
+/**
+ * If both runs have the same latest leader, finds a deposed leader that has stepped down in only one of them.
+ */
 function deposedLeaderDifference(here: Frame, there: Frame): ComparedRunOutcome['deposed'] {
   const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
   if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
@@ -132,7 +137,7 @@ function largestDifference(
   return found === undefined || distance(found) === 0 ? null : found
 }
 
-/** How a server lost its leadership, if it did. */
+/** Returns the fact that ended a server's leadership between `from` and `to`, or `null`. */
 function findLeadershipLoss({ records }: Run, server: number, from: number, to: number): Fact | null {
   const found = records.facts.find(({ at, fact }) => {
     if (at < from || at > to || !('server' in fact) || fact.server !== server) return false

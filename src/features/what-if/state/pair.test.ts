@@ -36,7 +36,7 @@ const port = () => {
   return made
 }
 
-/** Lets time pass until nothing is asked any more. */
+/** Runs animation frames and answers worker requests until the runs are idle. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 6; i++) {
     clock += 16
@@ -88,7 +88,7 @@ const placeOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
 const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
 
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
-  'beside another run, %s stays as it is',
+  'a comparison does not affect the original run of %s',
   async ([, scenario]) => {
     const alone = await runOf(scenario)
     const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
@@ -103,14 +103,14 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   },
 )
 
-/** What is the same in two worlds has the same text here: all state of Figure 2, and the network. */
+/** Serializes the Figure 2 state and the network at `ms`, so that equal state gives equal strings. */
 function statesAt({ scenario }: RunState, ms: number) {
   const world = new World(scenario)
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
   const servers = hosts.map(({ server, up, paused }) => {
     const { role, currentTerm, votedFor, commitIndex, lastApplied, electionDue, snapshot } = server
-    // A follower does not use what it once knew as a leader.
+    // A follower's leftover leader state is irrelevant.
     const peers = role === 'follower' ? [] : server.peers
     const known = peers.map(({ id, nextIndex, matchIndex, vote }) => [id, nextIndex, matchIndex, vote])
     const state = [role, currentTerm, votedFor, commitIndex, lastApplied, up && electionDue, known]
@@ -136,13 +136,13 @@ function statesAt({ scenario }: RunState, ms: number) {
 }
 
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
-  'what is marked in %s is what differs in the state, and nothing else',
+  'the differences marked in %s are exactly the differences in state',
   async ([, scenario]) => {
     const { original, variant, compared } = await pairOf(scenario)
     for (const ms of [150, 170, 400, 1000]) {
       seekToTime(original, millis(ms))
       await settle()
-      // Where a promise is broken, the page ends a run that would go on.
+      // The UI ends a run at a safety violation, whereas a bare World continues.
       if (hasRunEnded(original) || hasRunEnded(variant)) continue
       const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
       const { servers, entries, messages, links } = compared.getState().now
@@ -176,7 +176,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   },
 )
 
-test('when one run ends, the clock goes on for the other', async () => {
+test('when one run ends, the clock keeps running for the other', async () => {
   const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
   const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
   const own = await runOf(ends)
@@ -194,7 +194,7 @@ test('when one run ends, the clock goes on for the other', async () => {
   expect(open.variant.player.now).toBe(own.player.now)
 })
 
-test('what is tried becomes the scenario in one step, which can be undone', async () => {
+test('keeping the variant is a single undoable edit', async () => {
   const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
   const pair = await pairOf(scenario as Scenario)
   const { original, variant } = pair

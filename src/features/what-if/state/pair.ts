@@ -13,26 +13,29 @@ import { setSelection } from '../../../services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '../../../services/ui-state/page.ts'
 import { type DifferenceState, trackRunDifferences } from './compared.ts'
 
-/** Two runs on one clock: the viewer's own, as it is, and another in which something is tried. */
+/** Two runs on a shared clock: the user's original, and a variant with the what-if changes. */
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run
   readonly compared: StoreApi<DifferenceState>
-  /** The moment from which something is tried. */
+  /** The position and selection when the comparison started. */
   readonly begun: ScenarioViewState
-  /** The other run's scenario before anything was done there, as a file in one line. */
+  /** The variant's scenario before any edits, serialized on one line. */
   readonly opened: string
   close(): void
 }
 
-/** Has another run keep up with the viewer's, and does there what is to be tried. */
+/**
+ * Starts a variant run that follows the clock of `original`, and applies the what-if change. The caller must
+ * close it.
+ */
 export function startRunComparison(
   original: Run,
   whatIf: ComparisonOptions,
   makePort: () => FrameSourcePort,
 ): RunComparison {
   const view = getViewStateToSave(original)
-  // There is little room: what is selected would cover others.
+  // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   const { scenario, frame, playing, slowdown } = original.state.getState()
   const first = { ...(whatIf.scenario ?? scenario), stops: [], view }
@@ -44,7 +47,7 @@ export function startRunComparison(
   }
   if (edits !== null) void variant.open(edits.scenario, edits)
   variant.keepsLaterInterventions = true
-  // Until its own worker answers, it looks like the one that it is to be compared with.
+  // Show the original's frame until the variant's worker responds.
   const isSeen = frame !== null && edits === null && original.isCurrentFrame(frame)
   variant.state.setState({ playing, slowdown, ...(isSeen && { frame: { ...frame, epoch: 0 } }) })
   variant.player.follow(sharedClock(original, variant))
@@ -60,7 +63,7 @@ export function startRunComparison(
     pauseOnViolation(original, variant),
     endOnEdit(original),
   ]
-  // A lesson opens at its stop.
+  // After a reload, a lesson opens at its step, so seek to the saved position.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void original.player.seek(toSeekPosition(edits.scenario.view))
   if (whatIf.plays === true) setPlaying(original, true)
@@ -79,12 +82,12 @@ export function startRunComparison(
   }
 }
 
-/** Whether it can go no further, so far as is known. */
+/** Whether the run's current frame is the end of its simulation. */
 export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?.end ?? null) !== null
 
 const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 
-/** How many real milliseconds it takes: slow enough that each message can be followed. */
+/** Returns a wall-clock duration for playing `micros` of simulated time, slow enough to follow each message. */
 const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
 
 function sharedClock(original: Run, variant: Run): ExternalClock {
@@ -92,11 +95,11 @@ function sharedClock(original: Run, variant: Run): ExternalClock {
     getTime() {
       const { now } = original.player
       const { frame, positionAfterEdit } = original.state.getState()
-      // Another scenario is being opened.
+      // The frame is stale while another scenario is loading.
       if (frame === null || !original.isCurrentFrame(frame))
         return { now: positionAfterEdit.at, skip: positionAfterEdit.skip }
       const { at, skip } = original.player.currentPosition(frame)
-      // What is tried at this very moment is one event more.
+      // Each extra intervention at this exact time adds one event to the variant.
       return {
         now,
         skip:
@@ -117,7 +120,7 @@ function sharedClock(original: Run, variant: Run): ExternalClock {
 const countInterventionsAt = ({ state }: Run, at: number): number =>
   state.getState().scenario.script.filter((item) => item.at === at).length
 
-/** When the last of so many events was, as far as it is on record. */
+/** Returns the time of the last recorded message or fact among the first `events` events. */
 function timeOf({ records }: Run, events: number) {
   const message = records.messages.findLast(({ event }) => event < events)
   const fact = records.facts.findLast(({ event }) => event < events)
@@ -127,7 +130,9 @@ function timeOf({ records }: Run, events: number) {
 
 const SHARED_KEYS = ['playing', 'slowdown', 'selection'] as const satisfies readonly (keyof RunState)[]
 
-/** What the viewer does to one run's clock and selection holds for both. */
+/**
+ * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.
+ */
 function syncState(from: Run, to: Run): () => void {
   return from.state.subscribe((state, before) => {
     const there = to.state.getState()
@@ -136,7 +141,7 @@ function syncState(from: Run, to: Run): () => void {
   })
 }
 
-/** Time stops where a promise is broken, on either side. */
+/** Pauses the shared clock when the variant violates a safety property. */
 const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
     const stops = before.frame?.safety.stops.length ?? 0
@@ -144,7 +149,7 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
       pausePlayback(original)
   })
 
-/** With another scenario, or a change to this one, there is nothing to compare any more. */
+/** Ends the comparison when the original scenario is edited or replaced. */
 const endOnEdit = (original: Run): (() => void) =>
   original.state.subscribe(({ steps }, before) => {
     if (steps !== before.steps) endComparison()

@@ -24,10 +24,13 @@ interface SavedComparison {
   readonly title?: string | undefined
 }
 
-/** A lesson has an address of its own, with the stop. */
+/** Identifies the open scenario and route. A lesson's route includes its step. */
 const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentPageFragment()}`
 
-/** What is tried in another run outlives a reload of the page, with all that can be undone. Returns how to end that. */
+/**
+ * Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup
+ * function.
+ */
 export function autosaveComparison(
   { variant, opened, begun }: RunComparison,
   { title }: ComparisonOptions,
@@ -59,14 +62,14 @@ export function autosaveComparison(
   }
 }
 
-/** Once it is left, neither a reload nor the address leads back to it. */
+/** Removes the comparison from session storage and from the URL. */
 function clearSavedComparison(): void {
   safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
   const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
   if (other !== undefined) replaceFragment(own)
 }
 
-/** Shows again what was tried here before a reload. False if nothing was. */
+/** Reopens the comparison that was saved for this scenario and route. Returns false if there is none. */
 export function restoreComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false

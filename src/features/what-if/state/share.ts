@@ -7,7 +7,7 @@ import { copyTextToClipboard, createShareLink } from '../../../services/sharing/
 import { showToast } from '../../../services/ui-state/page.ts'
 import type { RunComparison } from './pair.ts'
 
-/** Copies a link that opens both runs at the moment on the screen. */
+/** Copies a link that opens both runs at the playhead. If copying fails, puts the link in the address bar. */
 export async function copyComparisonLink(pair: RunComparison): Promise<void> {
   const address = createComparisonLink(pair)
   if (await copyTextToClipboard(address)) return showToast('Link to both copied')
@@ -22,7 +22,7 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = url + COMPARISON_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
-  // The words of a lesson can be longer than all that happens in it.
+  // Too long: drop the tour, whose text can be larger than the script.
   const bare = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
   return toAbsoluteUrl(bare) + COMPARISON_SEPARATOR + link.slice(1)
 }

@@ -1,7 +1,7 @@
 import { pausePlayback, seekToTime, stepByEvent } from '../../../services/actions/navigate.ts'
 import type { RunComparison } from './pair.ts'
 
-/** To the next or previous event, in whichever run it is. */
+/** Pauses and seeks to the next (1) or previous (-1) event in either run. */
 export function stepBothRuns({ original, variant }: RunComparison, by: 1 | -1): void {
   const [here, there] = [original.state.getState().frame, variant.state.getState().frame]
   if (here === null || there === null) return
