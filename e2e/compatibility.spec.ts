@@ -39,7 +39,7 @@ for (const how of TRANSLATORS)
     for (const action of [
       ...keys('ArrowRight', 'ArrowRight', 'ArrowLeft', '3', 'ArrowRight', '2', 'Home'),
       (it: Page) => openTab(it, 'Clients'),
-      (it: Page) => it.keyboard.press('p').then(() => it.locator('.hall').waitFor()),
+      (it: Page) => it.keyboard.press('p').then(() => it.locator('.presentation').waitFor()),
       ...keys('PageDown', 'p'),
     ]) {
       const before = await textOf(untranslated)
@@ -62,15 +62,15 @@ test('when the browser takes Escape to leave full screen, only the topmost thing
   }
   await open(page)
   await page.keyboard.press('p')
-  await expect(page.locator('.hall')).toBeVisible()
+  await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('q')
   await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
   await leaveFullScreen()
   await expect(page.getByRole('dialog')).toBeHidden()
-  await expect(page.locator('.hall')).toBeVisible()
+  await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('ArrowRight')
   await leaveFullScreen()
-  await expect(page.locator('.hall')).toBeHidden()
+  await expect(page.locator('.presentation')).toBeHidden()
 })
 
 test('the page runs and presents without any optional API', async ({ page }) => {
@@ -87,9 +87,9 @@ test('the page runs and presents without any optional API', async ({ page }) => 
   await open(page)
   await expect(leader(page)).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('p')
-  await expect(page.locator('.hall')).toBeVisible()
+  await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('Escape')
-  await expect(page.locator('.hall')).toBeHidden()
+  await expect(page.locator('.presentation')).toBeHidden()
   await expect(server(page, 1)).toBeVisible()
 })
 

@@ -199,7 +199,7 @@ test.describe('a painter that fails', () => {
     await expect(leader(page)).toBeVisible()
     await pause(page)
     const isPainted = () =>
-      page.locator('.stage-flights canvas').evaluate((canvas: HTMLCanvasElement) => {
+      page.locator('.stage-messages canvas').evaluate((canvas: HTMLCanvasElement) => {
         const pen = canvas.getContext('2d')
         return pen?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
       })

@@ -65,7 +65,7 @@ test('a rule switched off is found out, played with its steps, and shared', asyn
   await expect(ending(page)).toBeVisible()
   await expect(storyBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
   const at = await timeOf(page)
-  const last = (await storyBar(page).locator('.stop-text').textContent()) ?? ''
+  const last = (await storyBar(page).locator('.step-text').textContent()) ?? ''
   await storyBar(page).getByRole('button', { name: 'Back' }).click()
   await expect(ending(page)).toBeHidden()
   await expect.poll(() => timeOf(page)).toBeLessThan(at)
@@ -83,7 +83,7 @@ test('a rule switched off is found out, played with its steps, and shared', asyn
   await expect(storyBar(other)).toContainText('How it came about')
   expect(await toLastStop(other)).toBe(count - 1)
   await expect(ending(other)).toHaveText(told, INNER)
-  await expect(storyBar(other).locator('.stop-text')).toHaveText(last)
+  await expect(storyBar(other).locator('.step-text')).toHaveText(last)
 
   await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
   const earlier = page.getByRole('region', { name: 'Your earlier work' })
@@ -183,7 +183,7 @@ test('in present mode the steps stand in large type, and a clicker goes by them'
   await expect(storyBar(page)).not.toContainText('Found after')
   await page.keyboard.press('PageUp')
   await expect(storyBar(page)).toContainText('Found after')
-  const words = storyBar(page).locator('.stop-text')
+  const words = storyBar(page).locator('.step-text')
   const size = await words.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   expect(size).toBeGreaterThanOrEqual(19)
   const below = await storyBar(page).boundingBox()

@@ -8,7 +8,7 @@ import { expect, test } from './visit.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const place = (page: Page) => page.getByRole('heading', { level: 1 })
-const hall = (page: Page) => page.locator('.hall')
+const hall = (page: Page) => page.locator('.presentation')
 
 /** Shows a lesson to an audience, from one of its stops on. */
 async function presentLesson(page: Page, id: string, at = 1): Promise<void> {

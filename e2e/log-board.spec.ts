@@ -43,7 +43,7 @@ test('an exam question is answered, watched, and changed', async ({ page }) => {
     await page.keyboard.press('2')
     await expect(answers(page)).toContainText('A correct cluster cannot get here')
     await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
-    await expect(page.locator('[data-guilty]')).toHaveCount(2)
+    await expect(page.locator('[data-invalid]')).toHaveCount(2)
     await page.getByRole('button', { name: 'Undo' }).click()
     await expect(answers(page)).toContainText('A correct cluster can get here')
   })
@@ -136,7 +136,7 @@ test('logs are saved as pictures that look the same elsewhere', async ({ page, n
 test('axe finds nothing wrong with logs that can occur, and with others', async ({ page }) => {
   for (const logs of ['', '/1122.1222.11.1.1']) {
     await openBoard(page, logs)
-    await expect(page.locator('[data-late]')).toHaveCount(0)
+    await expect(page.locator('[data-stale]')).toHaveCount(0)
     await isClean(page, 'the board')
   }
 })

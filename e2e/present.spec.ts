@@ -97,7 +97,7 @@ test('so can all words of a lesson, with its answers', async ({ page }) => {
       await page.goto(`/#/learn/${lesson}/${stop}`)
       await expect(page.getByRole('heading', { level: 1 })).toContainText(`${stop} / `)
       await expect.poll(() => smallPrint(page, 19.9), `${lesson}, stop ${stop}`).toEqual([])
-      if ((await page.locator('.ask').count()) === 0) continue
+      if ((await page.locator('.question').count()) === 0) continue
       await page.keyboard.press('PageDown')
       await expect.poll(() => smallPrint(page, 19.9), `${lesson}, stop ${stop}, answered`).toEqual([])
     }

@@ -75,7 +75,7 @@ test('a story fits on a phone, and axe finds nothing wrong with it', async ({ ne
   await expect(storyBar(page)).not.toBeFocused()
   await expect(storyBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-  await isClean(page, 'the story', '.story-bar')
+  await isClean(page, 'the story', '.caption-bar')
 })
 
 test('a story ends where the viewer does something, and goes on with undo', async ({ page }) => {

@@ -166,7 +166,8 @@ export const smallPrint = (page: Page, least: number): Promise<string[]> =>
         !holder.checkVisibility({ visibilityProperty: true })
       )
         continue
-      const isRead = holder.closest('.unseen, .tools-name, .tools .key, title, script, noscript') !== null
+      const isRead =
+        holder.closest('.visually-hidden, .tools-name, .tools .key, title, script, noscript') !== null
       const scale = holder instanceof SVGGraphicsElement ? (holder.getScreenCTM()?.a ?? 1) : 1
       const size = Number.parseFloat(getComputedStyle(holder).fontSize) * scale
       if (!isRead && size < least) found.push(`${textContent}: ${size.toFixed(1)}`)

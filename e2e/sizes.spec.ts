@@ -130,7 +130,7 @@ async function overlaps(page: Page): Promise<readonly string[]> {
     const others = [
       ...all('.tools'),
       ...all('.tools-help'),
-      ...all('.vitals .chip'),
+      ...all('.status-chips .chip'),
       ...all('.legend summary'),
       ...all('.client > rect'),
     ]
@@ -226,7 +226,7 @@ test('messages pass below the words under the servers', async ({ page }) => {
         const { x, y, width, height } = element.getBoundingClientRect()
         return [x, y, width, height].map(Math.round)
       })
-    return [boxes('.server-role'), boxes('.stage-flights canvas ~ svg use')]
+    return [boxes('.server-role'), boxes('.stage-messages canvas ~ svg use')]
   })
   expect(above).toHaveLength(5)
   expect(above).toEqual(below)
@@ -236,7 +236,7 @@ test('under nine logs on a low screen there is room for what happened', async ({
   await page.setViewportSize({ width: 1280, height: 720 })
   await open(page, clusters[2]?.[1])
   await isPaused(page)
-  expect((await page.locator('.story-lists').boundingBox())?.height).toBeGreaterThan(50)
+  expect((await page.locator('.events-lists').boundingBox())?.height).toBeGreaterThan(50)
 })
 
 test('why no leader is possible is said to the end', async ({ page }) => {
@@ -308,7 +308,7 @@ test('the tools of present mode need no scrollbar', async ({ page }) => {
   await open(page)
   await page.keyboard.press('p')
   const beyond = await page
-    .locator('.hall .tools')
+    .locator('.presentation .tools')
     .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])
   expect(beyond).toEqual([0, 0])
 })

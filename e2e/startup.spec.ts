@@ -56,7 +56,7 @@ test('with work in progress no other cluster is seen before it', async ({ page }
 function recordCounts(): void {
   const counts: number[] = []
   new MutationObserver(() => {
-    const count = document.querySelectorAll('.stage-picture .server').length
+    const count = document.querySelectorAll('.stage-svg .server').length
     if (count > 0 && count !== counts.at(-1)) counts.push(count)
   }).observe(document, { childList: true, subtree: true })
   Object.assign(window, { counts })

@@ -18,8 +18,8 @@ import {
 import { expect, test } from './visit.ts'
 
 const sheet = (page: Page) => dialog(page, 'Your story')
-const words = (page: Page) => storyBar(page).locator('.stop-text')
-const rows = (page: Page) => sheet(page).locator('.stops-row span')
+const words = (page: Page) => storyBar(page).locator('.step-text')
+const rows = (page: Page) => sheet(page).locator('.step-list-row span')
 const go = (page: Page, name: string) => playback(page).getByRole('button', { name }).click()
 
 /** What is typed replaces the words that a stop begins with. */
@@ -108,7 +108,7 @@ test('a stop points at what is clicked, and a click lets go', async ({ page }) =
   await page.keyboard.press('Escape')
   await expect(points.locator('.chip')).toHaveText(['S4', 'Entry 1 of S1', 'Link S1–S2'])
   await expect(points.getByRole('button', { name: 'Click in the picture' })).toBeFocused()
-  await expect(cluster(page).locator('.lit-link')).toHaveCount(1)
+  await expect(cluster(page).locator('.link-highlight')).toHaveCount(1)
 })
 
 test('what is typed is kept, and a stop can ask “what if …?”', async ({ page }) => {

@@ -58,7 +58,7 @@ test('saved work that arrives late does not replace new edits', async ({ page, c
   await committed(other)
   await expect(server(other, 2, 'crashed')).toBeVisible()
   await button(other, 'Scenarios').click()
-  await other.locator('.earlier-open').click()
+  await other.locator('.saved-open').click()
   await expect(server(other, 1, 'crashed')).toBeVisible()
 })
 

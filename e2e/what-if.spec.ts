@@ -135,13 +135,13 @@ test('in a lesson, something can be tried and asked, and the lesson goes on from
 }) => {
   await page.goto('/#/learn/two-leaders/2')
   const stop = page.getByRole('region', { name: 'This stop' })
-  const words = await stop.locator('.stop-text').textContent()
+  const words = await stop.locator('.step-text').textContent()
   await page.getByRole('button', { name: 'What if…' }).click()
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText('S1 crashes at')
   await page.getByRole('button', { name: 'Leave' }).click()
-  await expect(stop.locator('.stop-text')).toHaveText(words ?? '')
+  await expect(stop.locator('.step-text')).toHaveText(words ?? '')
 
   await page.getByRole('button', { name: 'Ask about this moment' }).click()
   const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
@@ -149,7 +149,7 @@ test('in a lesson, something can be tried and asked, and the lesson goes on from
   await questions.getByRole('button', { name: 'Watch it' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('How a new command is committed')
   await page.getByRole('button', { name: 'Leave' }).click()
-  await expect(stop.locator('.stop-text')).toHaveText(words ?? '')
+  await expect(stop.locator('.step-text')).toHaveText(words ?? '')
 })
 
 test('a stop of a lesson shows two runs, and then says what came of it', async ({ page }) => {

@@ -18,7 +18,7 @@ export function CaptionBar() {
   const back = useReturnAction()
   const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   return (
-    <section className="now" aria-label="Now">
+    <section className="live-caption" aria-label="Now">
       <EventCaption />
       {hasChallenge ? (
         <ChallengeBar />
@@ -42,7 +42,7 @@ function WelcomePrompt() {
     navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
   return (
-    <aside className="now-welcome" aria-label="New to Raft?">
+    <aside className="live-caption-welcome" aria-label="New to Raft?">
       <p>
         <b>New to Raft?</b> <span>See how servers agree on one list.</span>
       </p>

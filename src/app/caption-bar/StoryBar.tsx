@@ -38,9 +38,9 @@ export function TourBar() {
     smoothScrollIntoView(bar.current, 'end')
   }, [run, entries])
   return (
-    <section className="story-bar" aria-label="Story" tabIndex={-1} ref={bar}>
+    <section className="caption-bar" aria-label="Story" tabIndex={-1} ref={bar}>
       {/* Events between steps change too quickly to announce. They are in the event list. */}
-      <div className="story-bar-words" aria-live={isAtStop ? 'polite' : 'off'}>
+      <div className="caption-bar-text" aria-live={isAtStop ? 'polite' : 'off'}>
         {isAtStop ? (
           <>
             {isFirst && <h2>{title}</h2>}
@@ -51,7 +51,7 @@ export function TourBar() {
         )}
       </div>
       <TourNavigation endAction={useTourEndAction()} />
-      <span className="story-bar-own">
+      <span className="caption-bar-actions">
         {back !== null && (
           <Button variant="quiet" label={back.label} onClick={back.go}>
             <CornerUpLeft aria-hidden="true" />

@@ -18,7 +18,7 @@ export function SimulatorHeader() {
   const isUnsafe = useRunState((state) => countUnsafeSettings(state) > 0)
   return (
     <header className="header">
-      <h1 className="header-mark">
+      <h1 className="header-logo">
         <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
           <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
           <path d="M5 11.5h14M7 7h10" />
@@ -48,7 +48,7 @@ export function SimulatorHeader() {
           command="dialog.rules"
           hideShortcut
           variant="quiet"
-          className="header-spare"
+          className="header-optional"
           aria-label="Rules"
         >
           <Scale className="header-narrow" aria-hidden="true" />
@@ -57,7 +57,7 @@ export function SimulatorHeader() {
         <CommandButton command="dialog.settings" variant="quiet" className="header-wide">
           Settings
         </CommandButton>
-        <CommandButton command="page.theme" variant="quiet" className="header-spare" iconOnly>
+        <CommandButton command="page.theme" variant="quiet" className="header-optional" iconOnly>
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
         </CommandButton>

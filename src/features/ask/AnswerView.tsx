@@ -32,7 +32,7 @@ export function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
     case 'progress':
       return <TextAnswer description={describeProgressAnswer(answer)} answer={answer} />
     default:
-      return <p className="asking-answer">Trying futures…</p>
+      return <p className="ask-panel-answer">Trying futures…</p>
   }
 }
 
@@ -46,12 +46,12 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
   const { tried, found } = answer
   const { reasons, rule } = description
   return (
-    <div className="asking-answer" ref={revealQuestion}>
+    <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
         <b>{description.answer}</b> {reasons.join(' ')} {rule !== null && <PaperSectionLink rule={rule} />}
       </p>
       {tried > 0 && (
-        <p className="asking-foot">
+        <p className="ask-panel-footer">
           {found !== null && isSlotFilled('comparisonView') && (
             <Button small onClick={() => compareWithFuture(run, found.future, formatFutureTitle(answer))}>
               <Play aria-hidden="true" />
@@ -69,17 +69,17 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
   const run = useRun()
   const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
   return (
-    <div className="asking-answer" ref={revealQuestion}>
+    <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
         <b>{describeElectionWinners(candidacies)}</b>
       </p>
-      <ul className="asking-servers">
+      <ul className="ask-panel-servers">
         {candidacies.map((candidacy) => {
           const { server, wins, instead } = candidacy
           const name = formatServerName(server)
           return (
             <li key={server}>
-              <span className={wins ? 'asking-mark good' : 'asking-mark'}>
+              <span className={wins ? 'ask-panel-mark good' : 'ask-panel-mark'}>
                 {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
               </span>
               <span>
@@ -99,7 +99,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
           )
         })}
       </ul>
-      <p className="asking-foot">
+      <p className="ask-panel-footer">
         <span>{formatFuturesTried(tried.length)}</span>
       </p>
     </div>
@@ -108,4 +108,4 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
 
 /** In a short panel, the answer may appear below the visible area. */
 const revealQuestion = (element: Element | null) =>
-  element?.closest('.asking-question')?.scrollIntoView({ block: 'nearest' })
+  element?.closest('.ask-panel-question')?.scrollIntoView({ block: 'nearest' })

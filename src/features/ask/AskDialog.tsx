@@ -7,7 +7,7 @@ export function AskDialog() {
   const presenting = useUiState(isPresenting)
   return (
     <DialogFrame title="Ask about this moment" shape="wide">
-      <div className={presenting ? 'asking-hall' : undefined}>
+      <div className={presenting ? 'ask-panel-presenting' : undefined}>
         <AskPanel />
       </div>
     </DialogFrame>

@@ -33,7 +33,7 @@ export function AskPanel() {
   const entries = listDistinctEntries(frame)
   const entry = entries.find((item) => isSameEntry(item, chosen)) ?? pickDefaultEntry(frame, entries)
   return (
-    <div className="panel asking">
+    <div className="panel ask-panel">
       <section aria-labelledby="asking-title">
         <h3 id="asking-title">
           Ask about this moment <small>answered by trying what can happen next</small>
@@ -81,7 +81,7 @@ function QuestionRow({
     askState.scenario === null || (askState.scenario === scenario && askState.events === events)
   const isOpen = askState.topic === topic && isCurrent
   return (
-    <div className="asking-question">
+    <div className="ask-panel-question">
       <button
         type="button"
         aria-expanded={isOpen}
@@ -99,7 +99,7 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
   const run = useRun()
   return (
     <select
-      className="panel-select asking-entry"
+      className="panel-select ask-panel-entry"
       aria-label="Entry"
       value={entries.indexOf(entry)}
       onChange={({ target }) => {

@@ -8,7 +8,7 @@ export function SearchMetrics() {
   if (kind === 'idle') return null
   const rate = seconds > 0 ? Math.round(scenarios / seconds) : 0
   return (
-    <dl className="find-figures">
+    <dl className="find-stats">
       <Metric name="scenarios" value={formatInteger(scenarios)} />
       <Metric name="events" value={formatInteger(events)} />
       <Metric name="per second" value={formatInteger(rate)} />

@@ -96,7 +96,7 @@ function BrokenRuleList({ names }: { names: string }) {
       ? [all.slice(0, MAX_LISTED_RULES), all.slice(MAX_LISTED_RULES)]
       : [all, []]
   return (
-    <section className="find-broken" aria-label="Rules broken now">
+    <section className="find-unsafe-rules" aria-label="Rules broken now">
       <h3>Rules broken now</h3>
       {names === '' ? (
         <p>None: this cluster should keep all that it promises. Rules can be broken under Rules.</p>
@@ -133,7 +133,7 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
       </option>
     ))
   return (
-    <div className="find-for">
+    <div className="find-target">
       <label htmlFor={id}>Look for</label>
       <select
         id={id}

@@ -29,7 +29,7 @@ function TargetProperties({ kind, looksFor }: ViolationSearchState) {
   const names = looksFor.map((target) =>
     target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
   )
-  return <p className="find-looks">Looks for a breach of {names.join(' or ')}.</p>
+  return <p className="find-description">Looks for a breach of {names.join(' or ')}.</p>
 }
 
 function describeStatus({ kind, tried, found, workers }: ViolationSearchState, anyBroken: boolean): string {

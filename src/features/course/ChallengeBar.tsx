@@ -18,7 +18,7 @@ export function ChallengeBar() {
   if (challenge === null) return null
   const shown = challenge.hints.slice(0, hints)
   return (
-    <aside className={isSolved ? 'now-challenge solved' : 'now-challenge'} aria-label="Challenge">
+    <aside className={isSolved ? 'challenge-bar solved' : 'challenge-bar'} aria-label="Challenge">
       <div role="status">
         {isSolved ? (
           <p>
@@ -29,7 +29,7 @@ export function ChallengeBar() {
             <b>Challenge:</b> {challenge.task}
           </p>
         )}
-        {!isSolved && shown.length > 0 && <p className="now-hint">{shown.at(-1)}</p>}
+        {!isSolved && shown.length > 0 && <p className="challenge-hint">{shown.at(-1)}</p>}
       </div>
       {isSolved ? (
         <>

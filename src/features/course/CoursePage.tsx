@@ -37,7 +37,7 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
           <button key={challenge.id} type="button" className="learn-card" onClick={() => onTry(challenge)}>
             <b>{challenge.title}</b>
             <span>{challenge.task}</span>
-            <span className="learn-foot">
+            <span className="learn-footer">
               {done.includes(challenge.id) ? (
                 <>
                   <Check aria-hidden="true" /> solved
@@ -65,7 +65,7 @@ function Lessons({ done }: { done: readonly string[] }) {
       </p>
       <label className="learn-search" htmlFor={field}>
         <Search aria-hidden="true" />
-        <span className="unseen">Search questions</span>
+        <span className="visually-hidden">Search questions</span>
         <input
           id={field}
           type="search"
@@ -119,7 +119,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
               <ClusterThumbnail picture={lesson.thumbnail} />
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>
-              <span className="learn-foot">
+              <span className="learn-footer">
                 {done.includes(lesson.id) ? (
                   <>
                     <Check aria-hidden="true" /> done

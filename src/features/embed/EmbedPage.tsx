@@ -57,7 +57,7 @@ function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible:
   }, [options, run, loadError])
   if (loadError !== null)
     return (
-      <p className="embed-problem">
+      <p className="embed-error">
         {loadError} <ReloadButton />
       </p>
     )

@@ -27,7 +27,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const hasTour = useTour((tour) => tour.entries.length > 0)
   if (content.comparison !== null && isSlotFilled('comparisonView'))
     return (
-      <div className="embed-pair">
+      <div className="embed-comparison">
         <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />
       </div>
     )
@@ -47,7 +47,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
       )}
       <EmbedCaption />
       {options.hasControls && (
-        <footer className="embed-foot">
+        <footer className="embed-footer">
           {hasTour ? <TourNavigation endAction={null} /> : <PlaybackButtons />}
           <a
             className="button quiet icon"
@@ -57,7 +57,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
             title="Open in full"
           >
             <ExternalLink aria-hidden="true" />
-            <span className="unseen">Open in full</span>
+            <span className="visually-hidden">Open in full</span>
           </a>
         </footer>
       )}
@@ -69,7 +69,7 @@ function EmbedCaption(): ReactNode {
   const isAtStop = useIsAtTourStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
-    <section className="embed-words" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
+    <section className="embed-caption" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
       {isAtStop ? <TourStepContent /> : !isLoading && <EventCaption />}
     </section>
   )

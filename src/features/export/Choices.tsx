@@ -16,7 +16,7 @@ export function RadioGroupField<T extends string | number>({
 }: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
   const id = useId()
   return (
-    <div className="picture-choice">
+    <div className="export-option">
       <b id={id}>{title}</b>
       <div className="segments" role="radiogroup" aria-labelledby={id}>
         {options.map((option) => (
@@ -42,9 +42,9 @@ export function CheckboxGroupField<T extends string | number>({
   readonly onChange: (values: readonly T[]) => void
 }) {
   return (
-    <fieldset className="picture-choice">
+    <fieldset className="export-option">
       <legend>{title}</legend>
-      <div className="picture-ticks">
+      <div className="export-checkboxes">
         {options.map((option) => (
           <label key={option}>
             <input

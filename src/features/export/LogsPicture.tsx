@@ -66,7 +66,7 @@ export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLa
   const view = { column: columnWidth, columns, first }
   const leader = listLeaders(servers)[0] ?? null
   return (
-    <svg className="logs-picture" width={width} height={height}>
+    <svg className="logs-image" width={width} height={height}>
       <title>Logs</title>
       {Array.from({ length: columns }, (_, i) => (
         <text key={i} className="index" x={NAME_WIDTH_PX + (i + 0.5) * columnWidth - CELL_GAP_PX / 2} y={14}>
@@ -137,7 +137,7 @@ function Row({ server, view }: { server: ServerFrame; view: VisibleRange }) {
             className="snapshot"
             d={`M${NAME_WIDTH_PX + 6} 7H${xOf(base + 1) - CELL_GAP_PX - 6}M${NAME_WIDTH_PX + 6} 25H${xOf(base + 1) - CELL_GAP_PX - 6}`}
           />
-          <text className="words" x={NAME_WIDTH_PX + 8} y={20} style={{ textAnchor: 'start' }}>
+          <text className="label" x={NAME_WIDTH_PX + 8} y={20} style={{ textAnchor: 'start' }}>
             {base - first < 1 ? `…${base}` : `snapshot to ${base}, term ${snapshot.lastIncludedTerm}`}
           </text>
         </g>
@@ -183,7 +183,7 @@ function Cell({
       <text className="term" x={x + 5} y={12}>
         {term}
       </text>
-      <text className="words" x={x + width - 4.5} y={26}>
+      <text className="label" x={x + width - 4.5} y={26}>
         {shown}
       </text>
       {isDoomed && <path className="doomed" d={`M${x + 4} 22H${x + width - 4}`} />}

@@ -69,7 +69,7 @@ export function ExportDialog() {
   }
   // One button both starts and cancels a video export, so that it keeps the focus.
   const actions = (
-    <div className="picture-ways">
+    <div className="export-actions">
       {making !== null && <progress value={making.done} aria-label="Making the film" />}
       <Button
         key="main"
@@ -89,15 +89,15 @@ export function ExportDialog() {
   )
   return (
     <DialogFrame title="Save picture or film" shape="wide" footer={actions}>
-      <div className="picture-desk">
-        <div className="picture-preview">
+      <div className="export-layout">
+        <div className="export-preview">
           {progress !== null ? (
             <VideoPreview canvas={progress.canvas} />
           ) : (
             image !== null && <img src={svgToDataUrl(image.svg)} alt="As it will be saved" />
           )}
         </div>
-        <fieldset className="picture-choices" disabled={progress !== null}>
+        <fieldset className="export-options" disabled={progress !== null}>
           <CheckboxGroupField
             title="Show"
             options={IMAGE_SECTIONS}
@@ -144,7 +144,7 @@ const formatSizeLabels = ({ width, height }: SvgImage): Readonly<Record<(typeof 
 function VideoPreview({ canvas }: { canvas: HTMLCanvasElement }) {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => box.current?.replaceChildren(canvas), [canvas])
-  return <div ref={box} className="picture-unfinished" />
+  return <div ref={box} className="export-unfinished" />
 }
 
 /** Downloads the image as a PNG at `scale`, or as SVG if `scale` is `null`. */

@@ -60,8 +60,8 @@ export function VideoRangeFields({
     </label>
   )
   return (
-    <div className="picture-choice">
-      <div className="picture-span">
+    <div className="export-option">
+      <div className="export-range">
         {field('from', 'From, ms')}
         {field('to', 'To, ms')}
         <label htmlFor={id}>
@@ -82,7 +82,7 @@ export function VideoRangeFields({
           </select>
         </label>
       </div>
-      <p className="picture-note" role="status">
+      <p className="export-note" role="status">
         {error ?? `The film takes ${Math.round(getVideoDurationSeconds(range))} seconds.`}
       </p>
     </div>

@@ -82,7 +82,7 @@ export class ImageRenderer {
     this.run = run
     this.theme = theme
     this.timeline = new TimelineImageRenderer(run)
-    this.container.className = 'picture-easel stage'
+    this.container.className = 'export-offscreen stage'
     this.container.dataset['theme'] = theme
     this.container.inert = true
     this.container.translate = false

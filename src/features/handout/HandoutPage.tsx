@@ -16,7 +16,7 @@ export function HandoutPage({ fragment }: { fragment: string }) {
   const isReady = handout !== null && typeof handout !== 'string'
   return (
     <div className="handout">
-      <header className="handout-head">
+      <header className="handout-header">
         <Button variant="quiet" onClick={() => navigate(fragment)}>
           <ChevronLeft aria-hidden="true" /> Back
         </Button>
@@ -29,7 +29,7 @@ export function HandoutPage({ fragment }: { fragment: string }) {
         {isReady ? (
           <HandoutSheets {...handout} />
         ) : (
-          <p className="handout-wait">
+          <p className="handout-loading">
             {handout ?? 'Simulating …'} {handout !== null && <ReloadButton />}
           </p>
         )}

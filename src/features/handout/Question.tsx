@@ -29,7 +29,7 @@ export function PrintedQuestion({ question, servers }: PrintedQuestionProps) {
           ))}
         </ul>
       )}
-      <p className="handout-room">{options.length > 0 && 'Why?'}</p>
+      <p className="handout-answer-space">{options.length > 0 && 'Why?'}</p>
     </div>
   )
 }

@@ -83,7 +83,7 @@ function HandoutQrCode({ to }: { to: string }) {
   const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
   if (code === null || !isScannableWhenProjected(code)) return null
   return (
-    <p className="handout-code">
+    <p className="handout-qr-code">
       See it run
       <svg
         viewBox={`0 0 ${code.width} ${code.width}`}

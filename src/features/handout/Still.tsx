@@ -27,7 +27,7 @@ export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
   )
   return (
     <RunContext value={frozenRun}>
-      <div className="handout-still">
+      <div className="handout-figure">
         {/* Inert, because the controls inside are only illustrations. */}
         <div className="stage" style={{ width: STAGE_BOX.width, height: STAGE_BOX.height }} inert>
           <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson beside={null} />
@@ -65,5 +65,5 @@ function MessageLayer({ layout }: { layout: StageLayout }) {
     renderer.receive({ kind: 'show', now, scene: packStageScene(run, frame, now) })
     renderer.paint()
   }, [run, layout])
-  return <canvas className="stage-flights" ref={canvas} />
+  return <canvas className="stage-messages" ref={canvas} />
 }

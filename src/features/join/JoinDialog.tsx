@@ -49,7 +49,7 @@ export function QrCodeDialog() {
           onKeyDown={onKeyDown}
         >
           {isShown && <QrCodeFigure code={code} url={url} />}
-          <div className="join-words">
+          <div className="join-text">
             <PreviewHeading preview={preview} />
             {isShown && <p>Scan the code with your phone’s camera.</p>}
             {target !== null && !isShown && (
@@ -119,7 +119,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
   return (
     <>
       <svg
-        className="join-code"
+        className="join-qr-code"
         viewBox={`0 0 ${width} ${width}`}
         shapeRendering="crispEdges"
         role="img"
@@ -128,7 +128,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
         <path d={path} />
       </svg>
       {isTypeable && (
-        <p className="join-address" style={{ '--length': displayUrl.length } as CSSProperties}>
+        <p className="join-url" style={{ '--length': displayUrl.length } as CSSProperties}>
           {displayUrl}
         </p>
       )}

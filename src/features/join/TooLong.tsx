@@ -21,7 +21,7 @@ export function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: Dense
         This scenario is too long for a code that the whole room can read. Its link has{' '}
         {formatInteger(length)} characters.
       </p>
-      <div className="join-ways">
+      <div className="join-actions">
         {onShowOriginal !== null && (
           <Button variant="primary" onClick={onShowOriginal}>
             Show the code of the original scenario

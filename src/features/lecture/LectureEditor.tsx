@@ -50,7 +50,7 @@ export function LectureEditor({ id }: { id: string }) {
         ) : (
           <LectureStorageStatus />
         )}
-        <div className="lectures-ways">
+        <div className="lectures-actions">
           <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
             Your lectures
           </Button>
@@ -76,7 +76,7 @@ export function LectureEditor({ id }: { id: string }) {
             </Button>
             <PresentLectureButton id={id} lecture={lecture} />
           </div>
-          <ol className="lecture-parts" aria-label="Parts">
+          <ol className="lecture-entries" aria-label="Parts">
             {lecture.parts.map((part, i) => (
               <PartRow
                 key={`${i} ${part.kind === 'own' ? part.scenario.name : part.id}`}

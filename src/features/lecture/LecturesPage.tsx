@@ -35,7 +35,7 @@ export function LectureListPage() {
         Put lessons and your own scenarios in order. Then show them on a projector, with a clicker or the
         space bar. Each can be stopped, changed and tried live.
       </p>
-      <div className="lectures-ways">
+      <div className="lectures-actions">
         <Button variant="primary" singleClick onClick={() => createAndEdit()}>
           <Plus aria-hidden="true" /> New lecture
         </Button>

@@ -22,7 +22,7 @@ export function PartRow({ lectureId, index, part, partCount: partCount }: PartRo
   const resolved = resolveLecturePart(part)
   const title = resolved?.title ?? 'A part that this version does not have'
   return (
-    <li className="lecture-part">
+    <li className="lecture-entry">
       <span className="lecture-number">{index + 1}</span>
       <span className="lecture-title">
         <b>{title}</b>

@@ -15,7 +15,7 @@ export function LectureStorageStatus() {
     )
   if (unreadable.length === 0) return null
   return (
-    <div className="lectures-ways lectures-unreadable">
+    <div className="lectures-actions lectures-unreadable">
       <p>This browser has {formatCount(unreadable.length, 'saved lecture')} that the page cannot read.</p>
       <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
     </div>

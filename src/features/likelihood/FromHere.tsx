@@ -15,7 +15,7 @@ export function CurrentEstimate() {
   if (point === undefined) return null
   if (point.certain)
     return (
-      <p className="likely-here">
+      <p className="likelihood-here">
         <b>It has come about</b> in this very history, at {formatMillis(point.at)} ms.
       </p>
     )
@@ -24,7 +24,7 @@ export function CurrentEstimate() {
   const isHere = point.events === events
   const isBeyond = point === last && !isHere && time > point.at
   return (
-    <p className="likely-here">
+    <p className="likelihood-here">
       <b>{subject}</b> from {isHere ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
       {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
     </p>

@@ -34,11 +34,11 @@ export function LikelihoodPanel() {
   const hasPoints = useLikelihoodState(({ points }) => points.length > 0)
   useSampleAtPlayhead()
   return (
-    <section className="likely" aria-label="How likely?">
+    <section className="likelihood" aria-label="How likely?">
       <h3>
         How likely? <small>other futures of this scenario</small>
       </h3>
-      <p className="likely-ask">
+      <p className="likelihood-query">
         <label htmlFor="likely-outcome">How many of the futures come to</label>{' '}
         <select
           id="likely-outcome"
@@ -53,7 +53,7 @@ export function LikelihoodPanel() {
           ))}
         </select>
       </p>
-      <p className="safety-why">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
+      <p className="safety-explanation">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
       <span className="panel-actions">
         {phase === 'running' ? (
           <Button small onClick={() => stopLikelihoodEstimate(run)}>
@@ -71,7 +71,7 @@ export function LikelihoodPanel() {
         )}
         <EstimationProgress />
       </span>
-      <p className="unseen" role="status">
+      <p className="visually-hidden" role="status">
         {PHASE_ANNOUNCEMENTS[phase]}
       </p>
       {phase === 'outdated' && <p>The scenario has changed, so what was found before no longer holds.</p>}
@@ -81,13 +81,13 @@ export function LikelihoodPanel() {
           <CurrentEstimate />
           <TurningPointSummary />
           <EstimateTable />
-          <p className="safety-why">
+          <p className="safety-explanation">
             The curve above the timeline shows the share of the futures from each moment, and round it,
             shaded, where it can be with 95 % confidence. A click on a point goes to its moment.
           </p>
         </>
       )}
-      <p className="safety-why">
+      <p className="safety-explanation">
         From moments along its history the scenario goes on a few hundred times, each time with other luck:
         what has been drawn by then stays, such as timers that run and messages on their way; all later chance
         is drawn anew. The scenario’s own interventions stay.
@@ -110,10 +110,10 @@ function EstimationProgress() {
   const seconds = useLikelihoodState((state) => state.seconds)
   const phase = useLikelihoodState((state) => state.phase)
   const horizon = useLikelihoodState((state) => state.horizon)
-  if (phase === 'running' && tried === 0) return <span className="likely-figures">Getting ready…</span>
+  if (phase === 'running' && tried === 0) return <span className="likelihood-stats">Getting ready…</span>
   if (tried === 0) return null
   return (
-    <span className="likely-figures">
+    <span className="likelihood-stats">
       {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to {formatMillis(horizon)} ms
     </span>
   )

@@ -16,12 +16,15 @@ const AXIS_TICKS = [1, 0.5, 0]
 export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
   const outcome = useLikelihoodState((state) => state.outcome)
   return (
-    <section className={presenting ? 'likely-curve low' : 'likely-curve'} aria-label="How likely, over time">
-      <p className="likely-legend">
+    <section
+      className={presenting ? 'likelihood-curve compact' : 'likelihood-curve'}
+      aria-label="How likely, over time"
+    >
+      <p className="likelihood-legend">
         Futures that {SAMPLED_OUTCOME_TEXT[outcome].predicate}
         <span>, from each moment; shaded: 95 % confidence</span>
       </p>
-      <ol className="likely-scale" aria-hidden="true">
+      <ol className="likelihood-scale" aria-hidden="true">
         {AXIS_TICKS.map((share) => (
           <li key={share} style={{ top: `${100 * (1 - share)}%` }}>
             {100 * share} %
@@ -65,21 +68,21 @@ function Plot() {
     renderer.current?.focus(to)
   }
   return (
-    <div className="likely-plot" ref={plot}>
+    <div className="likelihood-plot" ref={plot}>
       <svg aria-hidden="true">
-        <path className="likely-band" />
-        <path className="likely-line" />
+        <path className="likelihood-band" />
+        <path className="likelihood-line" />
       </svg>
-      <i className="likely-now" />
-      <fieldset className="likely-points" aria-label="Moments that were tried">
+      <i className="likelihood-now" />
+      <fieldset className="likelihood-points" aria-label="Moments that were tried">
         {points.map((point, i) => (
           <button
             key={point.events}
             type="button"
-            className="likely-point"
+            className="likelihood-point"
             data-at={point.at}
             data-share={point.share}
-            data-turn={point.events === turn?.after.events ? '' : undefined}
+            data-turning-point={point.events === turn?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
             aria-label={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
             title={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}`}
@@ -90,7 +93,7 @@ function Plot() {
         ))}
       </fieldset>
       {turn !== null && (
-        <b className="likely-turn-mark" data-at={turn.after.at} aria-hidden="true">
+        <b className="likelihood-turning-point-mark" data-at={turn.after.at} aria-hidden="true">
           {formatProbability(turn.before.share)} → {formatProbability(turn.after.share)}
         </b>
       )}

@@ -10,7 +10,7 @@ export function EstimateTable() {
   const run = useRun()
   const points = useLikelihoodState((state) => state.points)
   return (
-    <details className="likely-moments">
+    <details className="likelihood-table">
       <summary>{points.length} moments as a table</summary>
       <table>
         <thead>

@@ -25,7 +25,7 @@ export function TurningPointSummary() {
   const { before, after, unavoidable } = turn
   const isExact = after.events === before.events + 1
   return (
-    <div className="likely-turn">
+    <div className="likelihood-turning-point">
       <p>
         {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
         {isExact ? '' : `between ${formatMillis(before.at)} ms and `}
@@ -38,7 +38,7 @@ export function TurningPointSummary() {
       </p>
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
-          <p key={i} className="safety-why">
+          <p key={i} className="safety-explanation">
             {sentence.subject} <SentenceText sentence={sentence} />
           </p>
         ))}

@@ -58,11 +58,11 @@ export class CurveRenderer {
         x - SCROLL_MARGIN_RATIO * timelineCamera.width,
         this.run.records.knownTo + timelineCamera.span,
       )
-    this.plot.querySelectorAll<HTMLElement>('.likely-point')[i]?.focus({ preventScroll: true })
+    this.plot.querySelectorAll<HTMLElement>('.likelihood-point')[i]?.focus({ preventScroll: true })
   }
 
   tick(now: number): void {
-    const head = this.plot.querySelector<HTMLElement>('.likely-now')
+    const head = this.plot.querySelector<HTMLElement>('.likelihood-now')
     if (head !== null) head.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
     const inputs = [
       timelineCamera.start,
@@ -89,8 +89,8 @@ export class CurveRenderer {
     const samples = this.extendedSamples()
     const x = ({ at }: Sample) => timelineCamera.xOf(at)
     const y = (part: 'share' | 'low' | 'high') => (sample: Sample) => this.yOf(sample[part])
-    this.setPath('.likely-line', line(x, y('share'))(samples))
-    this.setPath('.likely-band', area(x, y('low'), y('high'))(samples))
+    this.setPath('.likelihood-line', line(x, y('share'))(samples))
+    this.setPath('.likelihood-band', area(x, y('low'), y('high'))(samples))
   }
 
   private setPath(selector: string, path: string | null): void {

@@ -32,13 +32,13 @@ interface Props {
 
 /** Shows whether the logs are reachable, who can win an election, and whether the selected entry is safe. */
 export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: Props) {
-  if (analysis === null) return <p className="board-wait">Looking at the logs…</p>
+  if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
   const { board, answer, losses } = analysis
   // A newly added entry is not in the analysis yet.
   const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
   const asked = isThere ? cell : findMostInstructiveEntry(analysis)
   return (
-    <div className="board-found" data-late={isStale || undefined} aria-busy={isStale}>
+    <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
       <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
       {answer.kind !== 'impossible' && (
         <>
@@ -73,7 +73,7 @@ function ReachabilitySection({
         <Verdict answer={answer} />
       </div>
       {answer.kind === 'possible' && (
-        <div className="board-ways">
+        <div className="board-actions">
           <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
@@ -169,7 +169,7 @@ function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
         {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={rest} />
       </p>
       {loss !== null && answer.kind === 'possible' && (
-        <div className="board-ways">
+        <div className="board-actions">
           <Button onClick={() => onLose(buildBoardStartScenario(board, answer.replay), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>

@@ -38,7 +38,7 @@ export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onC
         aria-describedby={`${id}-problem`}
         onChange={({ currentTarget }) => type(currentTarget.value)}
       />
-      <p id={`${id}-problem`} className="board-problem" aria-live="polite">
+      <p id={`${id}-problem`} className="board-error" aria-live="polite">
         {currentDraft?.problem}
       </p>
     </div>

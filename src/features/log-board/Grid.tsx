@@ -46,10 +46,10 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
         <thead>
           <tr>
             <th scope="col" className="board-name">
-              <span className="unseen">Server</span>
+              <span className="visually-hidden">Server</span>
             </th>
             <th scope="col">
-              <span className="unseen">Up or down</span>
+              <span className="visually-hidden">Up or down</span>
             </th>
             {Array.from({ length: columns }, (_, i) => (
               <th scope="col" key={i}>
@@ -69,10 +69,10 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
           ))}
         </tbody>
       </table>
-      <p className="board-key" data-off={impossible || undefined}>
+      <p className="board-legend" data-off={impossible || undefined}>
         {Object.entries(COMMIT_STATUS_LABELS).map(([status, name]) => (
           <span key={status}>
-            <i data-fate={status} /> {name}
+            <i data-commit-status={status} /> {name}
           </span>
         ))}
       </p>
@@ -96,7 +96,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
   const first = selected ?? { server: 1, index: 1 }
   return (
     <tr data-down={up ? undefined : ''}>
-      <th scope="row" className="board-name" data-guilty={isConflicting(0) || undefined}>
+      <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
         {name}
       </th>
       <td>
@@ -122,8 +122,8 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
               aria-pressed={isSelected(i + 1)}
               onKeyDown={onKeyDown}
               data-cell={cellId(cell)}
-              data-fate={term === null ? 'new' : (status ?? undefined)}
-              data-guilty={isConflicting(i + 1) || undefined}
+              data-commit-status={term === null ? 'new' : (status ?? undefined)}
+              data-invalid={isConflicting(i + 1) || undefined}
               style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
               tabIndex={first.server === server && first.index === i + 1 ? 0 : -1}
               aria-label={

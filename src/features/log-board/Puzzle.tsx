@@ -74,7 +74,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
         {reasons === null ? (
           <>
             <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
-            <div className="board-ways">
+            <div className="board-actions">
               <Button
                 variant="primary"
                 onClick={check}
@@ -105,7 +105,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
                 <li key={reason}>{reason}</li>
               ))}
             </ul>
-            <div className="board-ways">
+            <div className="board-actions">
               {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
               {number > 0 && next !== undefined && (
                 <a className="button" href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
@@ -195,7 +195,7 @@ const Choice = ({ title, children }: { title: string; children: React.ReactNode 
   <section>
     <h2>{title}</h2>
     {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms. */}
-    <div className="board-ways" role="group" aria-label={title}>
+    <div className="board-actions" role="group" aria-label={title}>
       {children}
     </div>
   </section>

@@ -24,7 +24,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
   return (
     <section className="board-sheet" aria-label="Picture for a sheet">
       {image !== null && (
-        <img className="board-picture" src={svgDataUrl(image.svg)} alt="The logs as they will be saved" />
+        <img className="board-image" src={svgDataUrl(image.svg)} alt="The logs as they will be saved" />
       )}
       <label className="board-choice">
         <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> With the answers
@@ -32,7 +32,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
       <label className="board-choice">
         <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} /> Black on white
       </label>
-      <span className="board-ways">
+      <span className="board-actions">
         <Button onClick={() => image && saveAsSvg(image)}>Save as SVG</Button>
         <Button onClick={() => void save(saveAsPng)}>Save as PNG</Button>
       </span>

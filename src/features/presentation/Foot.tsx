@@ -24,7 +24,7 @@ export function PresentationFooter({ typedStep }: FooterProps) {
   const stepIndex = useTourStepIndex()
   const wayOn = useNextButtonLabel()
   return (
-    <footer className="hall-foot">
+    <footer className="presentation-footer">
       <TermSeekBar />
       <PresentationControls nextLabel={wayOn}>
         <FeatureSlot name="tourToolbar" />
@@ -32,7 +32,7 @@ export function PresentationFooter({ typedStep }: FooterProps) {
           <NotebookText aria-hidden="true" />
         </Button>
       </PresentationControls>
-      <h1 className="hall-place">
+      <h1 className="presentation-position">
         {title}
         {count > 0 && (
           <span>
@@ -41,7 +41,7 @@ export function PresentationFooter({ typedStep }: FooterProps) {
         )}
       </h1>
       {typedStep !== '' && (
-        <p className="hall-typed" role="status">
+        <p className="presentation-typed" role="status">
           Go to stop <b>{typedStep}</b> <kbd>Enter</kbd>
         </p>
       )}

@@ -37,22 +37,22 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const hasTimeline = curve || shows.includes('timeline')
   return (
     <div
-      className="hall"
+      className="presentation"
       data-idle={isIdle || hasSpeaker}
       data-logs={shows === '' || shows.includes('logs') || isAway}
       data-time={hasTimeline}
     >
-      <main className="hall-room">
-        <div className="hall-stage">
+      <main className="presentation-main">
+        <div className="presentation-stage">
           <ClusterStage />
         </div>
-        <aside className="hall-logs" aria-label="Logs">
+        <aside className="presentation-logs" aria-label="Logs">
           <PanelErrorBoundary name="The log view">
             <LogMatrix large plain={shows !== ''} />
           </PanelErrorBoundary>
         </aside>
         {hasTimeline && (
-          <div className="hall-time">
+          <div className="presentation-time">
             {curve && (
               <ToastErrorBoundary>
                 <FeatureSlot name="aboveTimeline" presenting />

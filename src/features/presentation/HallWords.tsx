@@ -21,9 +21,13 @@ export function PresentationCaption({ endAction }: { endAction: TourEndAction | 
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
   return (
-    <section className="hall-words" aria-label={hasSteps ? 'Story' : 'What happened'}>
+    <section className="presentation-caption" aria-label={hasSteps ? 'Story' : 'What happened'}>
       {/* Between steps, captions change too fast for a screen reader. */}
-      <div className="hall-fit" ref={box} aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}>
+      <div
+        className="presentation-caption-content"
+        ref={box}
+        aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}
+      >
         {isAway ? (
           <DetourCaption />
         ) : isOver && isAtStop ? (
@@ -67,7 +71,7 @@ function DetourCaption() {
   const run = useRun()
   return (
     <>
-      <p className="hall-trying">You are trying something</p>
+      <p className="presentation-exploring">You are trying something</p>
       <EventCaption />
       <CaptionButton onClick={() => void returnToTourStep(run)}>Back to the story</CaptionButton>
     </>
@@ -84,8 +88,8 @@ function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
 }
 
 const CaptionButton = ({ onClick, children }: { onClick: () => void; children: ReactNode }) => (
-  <div className="ask-options">
-    <button type="button" className="ask-option" onClick={onClick}>
+  <div className="question-options">
+    <button type="button" className="question-option" onClick={onClick}>
       {children}
     </button>
   </div>

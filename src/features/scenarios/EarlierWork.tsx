@@ -26,9 +26,9 @@ export function SavedScenarioList() {
   useEffect(() => void listOtherSavedScenarios(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
-    <section className="own-part earlier-work" aria-label="Your earlier work">
+    <section className="user-scenario-section saved-scenarios" aria-label="Your earlier work">
       <h3>Your earlier work</h3>
-      <ul className="earlier">
+      <ul className="saved-list">
         {records.slice(0, isExpanded ? Infinity : COLLAPSED_ROW_COUNT).map((saved) => (
           <SavedScenarioRow key={saved.id} saved={saved} />
         ))}
@@ -40,7 +40,7 @@ export function SavedScenarioList() {
       )}
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
       {isPartial && (
-        <p className="earlier-unreadable">
+        <p className="saved-unreadable">
           This browser’s storage is not responding. Saved work will appear when it does.
         </p>
       )}
@@ -68,7 +68,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   if (isRemoved) {
     return (
       <li>
-        <span className="earlier-gone">Deleted ‘{title}’</span>
+        <span className="saved-deleted">Deleted ‘{title}’</span>
         <Button small singleClick onClick={restore}>
           Undo
         </Button>
@@ -77,7 +77,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   }
   return (
     <li>
-      <button type="button" className="earlier-open" onClick={() => void open()}>
+      <button type="button" className="saved-open" onClick={() => void open()}>
         <b>{title}</b>
         <span>
           {formatCount(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
@@ -93,7 +93,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
 /** Offers a download of records that are corrupt or from a newer version. They are never deleted. */
 function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
   return (
-    <div className="earlier-unreadable">
+    <div className="saved-unreadable">
       <p>This browser also keeps {formatCount(unreadable.length, 'work')} that the page cannot read.</p>
       <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
         Save to file

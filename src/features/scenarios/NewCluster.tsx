@@ -22,7 +22,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
     if (seed !== null) onStart(createBlankScenario(servers, seed))
   }
   return (
-    <form className="own-part" onSubmit={start} aria-label="New cluster">
+    <form className="user-scenario-section" onSubmit={start} aria-label="New cluster">
       <h3>
         <ClusterSizeIcon servers={servers} /> New cluster
       </h3>
@@ -41,7 +41,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
         ))}
       </div>
       <label htmlFor={`${id}-seed`}>Seed: the same seed gives the same history</label>
-      <div className="own-row">
+      <div className="user-scenario-row">
         <input
           id={`${id}-seed`}
           className="field mono"
@@ -56,7 +56,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
           <Dices aria-hidden="true" />
         </Button>
       </div>
-      <p id={`${id}-bad`} className="own-bad" aria-live="polite">
+      <p id={`${id}-bad`} className="user-scenario-error" aria-live="polite">
         {seed === null && 'A whole number from 0 to 4,294,967,295.'}
       </p>
       <button type="submit" className="button primary" disabled={seed === null}>

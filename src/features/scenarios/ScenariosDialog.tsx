@@ -44,7 +44,7 @@ export function ScenariosDialog() {
             </section>
           ))}
         </div>
-        <div className="scenarios-own">
+        <div className="scenarios-user">
           <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
           <LogBoardSection />
           <CurrentScenarioSection />
@@ -62,7 +62,7 @@ function LogBoardSection() {
     navigate(BOARD_URL_FRAGMENT)
   }
   return (
-    <section className="own-part" aria-label="Any logs">
+    <section className="user-scenario-section" aria-label="Any logs">
       <h3>Any logs</h3>
       <span>Draw logs, see who can win with them, and play on from there.</span>
       <Button onClick={openLogBoard}>Log board</Button>
@@ -108,12 +108,12 @@ function OpenScenarioButton({
   const run = useRun()
   return (
     <button type="button" className="scenarios-card" onClick={() => openAndClose(run, scenario)}>
-      <span className="scenarios-card-head">
+      <span className="scenarios-card-header">
         <ClusterSizeIcon servers={scenario.servers} />
         <b>{title}</b>
       </span>
       <span>{description}</span>
-      <span className="scenarios-card-foot">
+      <span className="scenarios-card-footer">
         {scenario.servers === 1 ? 'One server' : `${scenario.servers} servers`}
         {violatesSafety && ' · breaks a promise of Raft'}
       </span>

@@ -22,7 +22,7 @@ export function CurrentScenarioSection() {
     setText(null)
   }
   return (
-    <section className="own-part" aria-label="This scenario">
+    <section className="user-scenario-section" aria-label="This scenario">
       <h3>This scenario</h3>
       <label htmlFor={id}>Name</label>
       <input
@@ -36,7 +36,7 @@ export function CurrentScenarioSection() {
         onBlur={commit}
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
-      <div className="own-row">
+      <div className="user-scenario-row">
         <Button onClick={() => void downloadCurrentScenario(run)}>
           <Download aria-hidden="true" /> Save to file
         </Button>

@@ -20,15 +20,15 @@ export function UndoneVersionList() {
     closeDialog()
   }
   return (
-    <section className="own-part" aria-label="Changes you undid">
+    <section className="user-scenario-section" aria-label="Changes you undid">
       <h3>Changes you undid</h3>
-      <ul className="earlier">
+      <ul className="saved-list">
         {versions.map((version) => {
           const { script } = version.scenario
           const last = script.at(-1)
           return (
             <li key={JSON.stringify(script)}>
-              <button type="button" className="earlier-open" onClick={() => open(version)}>
+              <button type="button" className="saved-open" onClick={() => open(version)}>
                 <b>{last && formatInterventionLabel(last.act)}</b>
                 <span>{formatCount(script.length, 'intervention')}</span>
               </button>

@@ -83,7 +83,7 @@ function NumberField({ row, aboutId, value, disabled, onDraft, onCommit }: Props
         onKeyDown={onKeyDown}
       />
       {isInvalid && (
-        <p className="setting-bad" role="alert">
+        <p className="setting-error" role="alert">
           From {formatSettingWithUnit(row, row.min)} to {formatSettingWithUnit(row, row.max)}.
         </p>
       )}

@@ -85,7 +85,7 @@ export function SettingDescription({
   rule: SettingDefinition['rule']
 }) {
   return (
-    <p className="setting-about" id={id}>
+    <p className="setting-description" id={id}>
       {about}
       {rule !== null && (
         <>

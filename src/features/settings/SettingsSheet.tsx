@@ -121,7 +121,7 @@ function ScrollToFirstUnsafe() {
 /** Switches between the rules dialog and the settings dialog. */
 function SheetTabs({ which }: { which: Sheet }) {
   return (
-    <nav className="segments settings-ways" aria-label="Settings">
+    <nav className="segments settings-tabs" aria-label="Settings">
       {SHEETS.map(({ which: each, title }) => (
         <button
           key={each}
@@ -195,10 +195,10 @@ interface SheetFooterProps {
 function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: SheetFooterProps) {
   const toFirst = () => document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
   return (
-    <div className="settings-foot">
+    <div className="settings-footer">
       <div aria-live="polite">
         {warnings.length === 0 ? (
-          <span className="settings-calm">{noWarningsText}</span>
+          <span className="settings-no-warnings">{noWarningsText}</span>
         ) : (
           <Button small variant="quiet" className="settings-warnings" onClick={toFirst}>
             <TriangleAlert aria-hidden="true" />

@@ -11,7 +11,7 @@ export function HistoryExportSection() {
       <summary>
         Save what happened as a file <ChevronDown size={15} aria-hidden="true" />
       </summary>
-      <div className="share-ways">
+      <div className="share-actions">
         <Button onClick={() => downloadRunHistory(run, 'text')}>
           <Download aria-hidden="true" /> Text
         </Button>

@@ -68,7 +68,7 @@ function LinkField({ link }: { link: ShareLink | null }) {
         value={link?.url ?? 'Making the link…'}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
-      <div className="share-ways">
+      <div className="share-actions">
         <CopyButton link={link} />
         <Button
           variant={link?.fits === false ? 'primary' : 'plain'}

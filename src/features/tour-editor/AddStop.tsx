@@ -17,7 +17,7 @@ export function AddTourStepButton() {
   return (
     <Button
       variant="quiet"
-      className="add-stop"
+      className="add-step"
       title="Rest at this moment, with words of your own. So a scenario becomes a talk."
       onClick={add}
     >

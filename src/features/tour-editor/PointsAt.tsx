@@ -22,7 +22,7 @@ export function StepTargetsField({ step }: { step: TourStep }) {
     smoothScrollIntoView(document.querySelector('.stage'), 'nearest')
   }
   return (
-    <fieldset className="stop-points">
+    <fieldset className="step-highlights">
       <legend>What it points at</legend>
       {step.targets.map((target) => (
         <span key={JSON.stringify(target)} className="chip">

@@ -34,7 +34,7 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
   const change: QuestionChangeHandler = (question, coalesce) =>
     updateTourStep(run, index, { question }, coalesce)
   return (
-    <fieldset className="stop-question">
+    <fieldset className="step-question">
       <legend>A question</legend>
       <select
         className="field"
@@ -108,7 +108,7 @@ function ChoiceOptions({
   }
   return (
     <>
-      <ol className="stop-options">
+      <ol className="step-options">
         {options.map(({ text, reply }, i) => (
           <li key={i}>
             <AutosaveTextField
@@ -165,7 +165,7 @@ function CorrectServers({
     change({ ...question, right: left.length < right.length ? left : added })
   }
   return (
-    <fieldset className="stop-servers">
+    <fieldset className="step-servers">
       <legend>Which are right?</legend>
       {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
         <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => toggle(id)}>

@@ -34,7 +34,7 @@ export function TourStepEditor({ index, step, count }: Props) {
     updateTourStep(run, index, { [field]: text }, coalesce)
   useEffect(applyPendingFocus)
   return (
-    <div className="stop-editor">
+    <div className="step-editor">
       <AutosaveTextField
         label="What the audience reads"
         value={step.text}
@@ -68,7 +68,7 @@ const OPTIONAL_PANELS: readonly { readonly what: TourPanelId; readonly name: str
 function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['shows'] }) {
   const run = useRun()
   return (
-    <fieldset className="stop-beside">
+    <fieldset className="step-inline-fields">
       <legend>On the big screen, also show</legend>
       {OPTIONAL_PANELS.map(({ what, name }) => (
         <label key={what}>
@@ -93,7 +93,7 @@ function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
   const isAtStop = useIsAtTourStep()
   return (
-    <div className="stop-place">
+    <div className="step-position">
       <Button
         label="Tell it earlier"
         disabledReason={index === 0 ? 'It is the first stop already.' : null}

@@ -20,14 +20,16 @@ export function TourEditorDialog() {
   return (
     <DialogFrame title="Your story" shape="side" initialFocus={focusedElementInList}>
       {steps.length === 0 && (
-        <p className="stops-none">There are no stops yet. Go to a moment that matters, and add one there.</p>
+        <p className="step-list-empty">
+          There are no stops yet. Go to a moment that matters, and add one there.
+        </p>
       )}
-      <ol className="stops-list">
+      <ol className="step-list">
         {steps.map((step, i) => (
           <li key={i} data-open={i === open ? '' : undefined}>
             <button
               type="button"
-              className="stops-row"
+              className="step-list-row"
               aria-expanded={i === open}
               onClick={() => previewTourStep(run, i)}
             >
@@ -46,5 +48,5 @@ export function TourEditorDialog() {
 /** Lets the dialog preserve the focus that `applyPendingFocus` has already set. */
 const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
-  return focused instanceof HTMLElement && focused.closest('.stops-list') !== null ? focused : null
+  return focused instanceof HTMLElement && focused.closest('.step-list') !== null ? focused : null
 }

@@ -39,7 +39,7 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
   }
   const isNearlyFull = left <= maxLength / 10
   return (
-    <div className="stop-field">
+    <div className="step-field">
       <label htmlFor={id}>{label}</label>
       {rows === undefined ? <input {...field} autoComplete="off" /> : <textarea {...field} rows={rows} />}
       <p id={`${id}-help`} aria-live="polite">

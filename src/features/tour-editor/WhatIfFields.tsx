@@ -40,7 +40,7 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const duration = (until - at) as Micros
   return (
     <>
-      <div className="stop-field">
+      <div className="step-field">
         <label htmlFor="what-if-act">What happens in the second cluster</label>
         <select
           id="what-if-act"
@@ -60,7 +60,7 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
           ))}
         </select>
       </div>
-      <div className="stop-field">
+      <div className="step-field">
         <label htmlFor="what-if-time">For how long both clusters are shown</label>
         <select
           id="what-if-time"

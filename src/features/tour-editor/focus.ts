@@ -8,8 +8,8 @@ export function requestStepEditorFocus(next: 'write' | 'point'): void {
 /** Applies the requested focus. The text is also selected, so that typing replaces it. */
 export function applyPendingFocus(): void {
   if (pendingFocus === null) return
-  const text = document.querySelector<HTMLTextAreaElement>('.stop-editor textarea')
-  const button = document.querySelector<HTMLElement>('.stop-points div .button')
+  const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')
+  const button = document.querySelector<HTMLElement>('.step-highlights div .button')
   const found = pendingFocus === 'write' ? text : button
   if (found === null) return
   found.focus()

@@ -29,7 +29,7 @@ export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }
     navigate('#/')
   }
   return (
-    <div className="trace-beside">
+    <div className="trace-side-by-side">
       <section aria-label="Your Raft">
         <header>
           <h2>Your Raft</h2>

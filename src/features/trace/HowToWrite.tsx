@@ -12,7 +12,7 @@ const FORMAT_SECTIONS = format.slice(1)
 export function TraceFormatGuide() {
   const [chosen, choose] = useState(LANGUAGES[0])
   return (
-    <section className="trace-how" aria-label="How to write a trace">
+    <section className="trace-guide" aria-label="How to write a trace">
       <h2>{INTRODUCTION?.title}</h2>
       {INTRODUCTION !== undefined && <DocSectionBody section={INTRODUCTION} />}
       <nav className="trace-languages" aria-label="Languages">

@@ -16,7 +16,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
           <b>Drop a trace of your Raft here.</b> You will read which rule it breaks first, and in which line.
         </p>
       )}
-      <div className="trace-ways">
+      <div className="trace-actions">
         {input}
         <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
           <FolderOpen aria-hidden="true" /> {isFirst ? 'Open a trace' : 'Open another trace'}

@@ -32,7 +32,7 @@ export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
         </p>
       )}
       {then.length > 0 && (
-        <section className="trace-then" aria-label="What it led to">
+        <section className="trace-consequences" aria-label="What it led to">
           <p>It led to this:</p>
           {shown.map((other) => (
             <details key={`${other.line} ${other.sentence}`}>

@@ -16,11 +16,13 @@ export function TraceProblemBar() {
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const next = problems.find((one) => one.events > events) ?? problems.find((one) => one !== problem)
   return (
-    <section className="now" aria-label="Now" data-broken={problem !== null || undefined}>
+    <section className="live-caption" aria-label="Now" data-violation={problem !== null || undefined}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
-      {problem !== null && <Button onClick={() => showInPanel('.safety-broken')}>How it came about</Button>}
+      {problem !== null && (
+        <Button onClick={() => showInPanel('.safety-violation')}>How it came about</Button>
+      )}
       {result === null ? (
-        <p className="trace-judging" role="status">
+        <p className="trace-checking" role="status">
           Comparing with the rules of Raft …
         </p>
       ) : problems.length === 0 ? (

@@ -34,7 +34,7 @@ export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
           )}
         </section>
       )}
-      <div className="safety-broken">
+      <div className="safety-violation">
         <CausalChainList event={problem.events - 1} events={events} />
       </div>
     </>
@@ -45,7 +45,7 @@ export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   const run = useRun()
   return (
-    <ol className="trace-found">
+    <ol className="trace-findings">
       {lines.map(({ line, sentence, events }) => (
         <li key={`${line} ${sentence}`}>
           <button type="button" onClick={() => seekToEvent(run, events)}>

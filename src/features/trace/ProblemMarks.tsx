@@ -17,7 +17,7 @@ export function TraceProblemMarkers() {
   useTimelineMarkerPositions(box)
   const layout = computeTimelineLayout(height, servers, false)
   return (
-    <div className="broken-marks" ref={box}>
+    <div className="violation-marks" ref={box}>
       {problems.map(({ line, sentence, at, server, events }) => (
         <button
           key={`${line} ${sentence}`}

@@ -8,12 +8,12 @@ export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem 
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem
   return (
-    <div className="now-words">
+    <div className="live-caption-text">
       <p>
         <b>Your Raft breaks a rule.</b> At {formatMillis(at)} ms {sentence}{' '}
         <PaperSectionLink rule={section} />
       </p>
-      <p className="now-terms">{detail}</p>
+      <p className="live-caption-technical">{detail}</p>
     </div>
   )
 }

@@ -70,7 +70,7 @@ function WorkspaceLayout({ own }: { own: Run }) {
   const isChecking = useTrace().result === null
   useKeyboardCommands()
   return (
-    <div className="app trace-desk" data-judging={isChecking || undefined}>
+    <div className="app trace-workspace" data-checking={isChecking || undefined}>
       <TraceHeader />
       <main className="app-main">
         <div className="app-stage">

@@ -39,26 +39,26 @@ export function TracePresentationView() {
     ),
   })
   return (
-    <div className="hall" data-idle={isIdle} data-logs data-broken={problem !== null || undefined}>
-      <main className="hall-room">
-        <div className="hall-stage">
+    <div className="presentation" data-idle={isIdle} data-logs data-violation={problem !== null || undefined}>
+      <main className="presentation-main">
+        <div className="presentation-stage">
           <ClusterStage />
         </div>
-        <aside className="hall-logs" aria-label="Logs">
+        <aside className="presentation-logs" aria-label="Logs">
           <PanelErrorBoundary name="The log view">
             <LogMatrix large />
           </PanelErrorBoundary>
         </aside>
       </main>
-      <section className="hall-words" aria-label="What happened">
-        <div className="hall-fit" ref={box} aria-live="polite">
+      <section className="presentation-caption" aria-label="What happened">
+        <div className="presentation-caption-content" ref={box} aria-live="polite">
           {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
         </div>
       </section>
-      <footer className="hall-foot">
+      <footer className="presentation-footer">
         <TermSeekBar />
         <PresentationControls />
-        <h1 className="hall-place">
+        <h1 className="presentation-position">
           {name}
           {problem !== null && <span>line {formatInteger(problem.line)}</span>}
         </h1>

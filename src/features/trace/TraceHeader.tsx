@@ -27,7 +27,7 @@ export function TraceHeader() {
   const { names, events } = playback.read
   return (
     <header className="header">
-      <h1 className="header-mark">
+      <h1 className="header-logo">
         <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
           <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
           <path d="M5 11.5h14M7 7h10" />

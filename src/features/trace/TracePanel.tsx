@@ -25,7 +25,7 @@ export function TracePanel() {
   const here = lines.find((line) => line.events === events)
   return (
     <div className="panel trace-panel">
-      <p className="trace-where">
+      <p className="trace-location">
         {here?.server == null ? (
           'The beginning of your trace'
         ) : (
@@ -43,7 +43,7 @@ export function TracePanel() {
             <li
               key={line}
               aria-current={isHere || undefined}
-              data-broken={(isHere && problem !== null) || undefined}
+              data-violation={(isHere && problem !== null) || undefined}
             >
               <button
                 type="button"

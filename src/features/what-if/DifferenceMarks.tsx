@@ -17,7 +17,7 @@ interface Props {
 export function StageDifferenceMarkers({ layout, side }: Props) {
   const difference = useRunDifferences(({ now }) => now)
   return (
-    <g className="differs">
+    <g className="diff-marks">
       {difference.links.map(([from, to]) => (
         <LinkMark key={`${from}-${to}`} from={from} to={to} layout={layout} />
       ))}
@@ -72,7 +72,7 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
 }
 
 const NotEqualSign = ({ title }: { title: string }) => (
-  <g className="differs-sign">
+  <g className="diff-badge">
     <title>{title}</title>
     <circle r={11} />
     <path d="M-5-2.5H5M-5 2.5H5M3-6-3 6" />
@@ -93,7 +93,7 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Cluster
         {cells.map(({ index }) => (
           <path
             key={index}
-            className="differs-entry"
+            className="diff-entry"
             d={`M${-shown * 6.5 + (index - first) * 13 + 1.5} ${SERVER_DISC_RADIUS + 27}h10`}
           />
         ))}
@@ -114,7 +114,7 @@ function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterSt
       return (
         <circle
           key={flight.serial}
-          className="flight-lit"
+          className="message-highlight"
           cx={x}
           cy={y}
           r={13 * Math.max(0.8, layout.scale)}

@@ -19,7 +19,7 @@ export function ComparisonFooter() {
   const presenting = useUiState(isPresenting)
   const isOver = useStore(pair.variant.state, () => hasRunEnded(original) && hasRunEnded(pair.variant))
   return (
-    <section className="what-if-foot transport" aria-label="Playback">
+    <section className="what-if-footer transport" aria-label="Playback">
       {presenting && (
         <CommandButton command="presentation.back" variant="quiet" label="Back">
           <Undo2 aria-hidden="true" />

@@ -44,7 +44,7 @@ export function ComparisonPane({
   )
   return (
     <section className="what-if-side" aria-label={name}>
-      <header className="what-if-head">
+      <header className="what-if-header">
         <h2>{name}</h2>
         <span className="what-if-change">{isOther ? text : originalText}</span>
         {isOther && <InterventionToolbar />}
@@ -99,7 +99,7 @@ function OutcomeCaption({ side }: { side: 0 | 1 }) {
   const { text } = useScenarioDiff()
   const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
   return (
-    <p className="what-if-words">
+    <p className="what-if-caption">
       <b>{first}</b> {rest}
     </p>
   )

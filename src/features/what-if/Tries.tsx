@@ -6,7 +6,7 @@ import { useRunState } from '../../ui/hooks/run-context.ts'
 export function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (
-    <span className="what-if-tries" role="toolbar" aria-label="Try">
+    <span className="what-if-tools" role="toolbar" aria-label="Try">
       {canUndo && (
         <CommandButton command="page.undo" small variant="quiet" iconOnly>
           <Undo2 aria-hidden="true" />

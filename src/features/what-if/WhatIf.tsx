@@ -34,7 +34,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const isBlank = useUiState(isScreenBlank)
   useKeyboardCommands({ target: pair.variant, bindings: comparisonBindings(pair) })
   return (
-    <div className={presenting ? 'what-if presenting hall' : 'what-if'}>
+    <div className={presenting ? 'what-if presenting presentation' : 'what-if'}>
       <ComparisonHeader />
       <main className="what-if-sides">
         <ComparisonPane side={0} onExplore={onExplore} />

@@ -63,7 +63,7 @@ export async function copyTextToClipboard(text: Promise<string>): Promise<boolea
 function copyBySelection(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text
-  field.className = 'unseen'
+  field.className = 'visually-hidden'
   // Inside an open dialog, since that keeps the focus to itself.
   const container = document.querySelector('[role="dialog"]') ?? document.body
   const focused = document.activeElement

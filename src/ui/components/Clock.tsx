@@ -30,7 +30,7 @@ export function SimulationClock({ run }: { run: Run }) {
   return (
     <div className="transport-clock">
       <div className="transport-digits">
-        <span className="unseen">Simulated time </span>
+        <span className="visually-hidden">Simulated time </span>
         <span ref={time} translate="no">
           0.0
         </span>{' '}

@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** Matches the main area of each layout, into which `side` dialogs are portaled. */
-const SIDE_CONTAINER_SELECTOR = '.app-main, .what-if-sides, .hall-room, .speaker'
+const SIDE_CONTAINER_SELECTOR = '.app-main, .what-if-sides, .presentation-main, .speaker'
 
 /**
  * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.
@@ -47,7 +47,7 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
           // `useFocusRecovery` restores the focus.
           finalFocus={false}
         >
-          <div className="dialog-head">
+          <div className="dialog-header">
             <Dialog.Title className="dialog-title">{title}</Dialog.Title>
             <Dialog.Close
               render={
@@ -57,11 +57,11 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
               }
             />
             {description !== undefined && (
-              <Dialog.Description className="dialog-about">{description}</Dialog.Description>
+              <Dialog.Description className="dialog-description">{description}</Dialog.Description>
             )}
           </div>
           <div className="dialog-body">{children}</div>
-          {footer !== undefined && <div className="dialog-foot">{footer}</div>}
+          {footer !== undefined && <div className="dialog-footer">{footer}</div>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

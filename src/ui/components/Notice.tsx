@@ -15,7 +15,7 @@ export function ToastRegion() {
   const toast = useUiState((state) => state.toast)
   // Screen readers announce changes only in a live region that already exists.
   return (
-    <div className="notice-place" role="status" aria-live="polite">
+    <div className="toast-container" role="status" aria-live="polite">
       {toast !== null && <ToastCard toast={toast} />}
     </div>
   )
@@ -35,7 +35,7 @@ function ToastCard({ toast }: { toast: Said }) {
   }, [isError, toast])
   const { text, action } = toast
   return (
-    <div className={isError ? 'notice bad' : 'notice'} ref={box}>
+    <div className={isError ? 'toast bad' : 'toast'} ref={box}>
       <p role={isError ? 'alert' : undefined}>{text}</p>
       {action !== null && (
         <Button

@@ -31,9 +31,9 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
           <BaseTabs.Tab key={id} id={tabId(id)} value={id} className="tabs-tab">
             {short === undefined ? label : <Label label={label} short={short} />}
             {alarm !== undefined && (
-              <span className="tabs-alarm" title={alarm}>
+              <span className="tabs-alert" title={alarm}>
                 <span aria-hidden="true">!</span>
-                <span className="unseen">{alarm}</span>
+                <span className="visually-hidden">{alarm}</span>
               </span>
             )}
           </BaseTabs.Tab>

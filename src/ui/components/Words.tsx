@@ -30,7 +30,7 @@ export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): React
     // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
     tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
     return (
-      <span key={i} className="word-whole">
+      <span key={i} className="glossary-term-wrapper">
         <GlossaryButton entry={found}>{part}</GlossaryButton>
         {tail}
       </span>
@@ -67,7 +67,7 @@ function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: s
     <>
       <button
         type="button"
-        className="word"
+        className="glossary-term"
         ref={button}
         aria-expanded={isOpen}
         aria-describedby={isOpen ? id : undefined}
@@ -77,7 +77,7 @@ function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: s
       </button>
       {isOpen &&
         createPortal(
-          <div id={id} ref={card} role="alert" className="word-card">
+          <div id={id} ref={card} role="alert" className="glossary-card">
             <b>{entry.word}</b> {entry.definition}
           </div>,
           document.body,

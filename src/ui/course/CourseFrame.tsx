@@ -31,7 +31,7 @@ export function CourseLayout({
 }) {
   return (
     <div className="learn">
-      <header className="learn-head">
+      <header className="learn-header">
         <a href="#/" className="learn-home">
           Whitewater
         </a>

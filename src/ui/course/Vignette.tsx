@@ -20,7 +20,7 @@ export function ClusterThumbnail({ picture }: { picture: string }) {
   })
   const partitioned = new Set(partition.trim().split(/\s+/).filter(Boolean).map(Number))
   return (
-    <svg className="vignette" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
+    <svg className="thumbnail" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {positions.flatMap((a, i) =>
         positions
           .slice(i + 1)

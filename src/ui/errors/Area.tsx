@@ -17,7 +17,7 @@ export const PanelErrorBoundary = ({ name, children }: PanelErrorBoundaryProps) 
 function PanelError({ name }: { name: string }) {
   const run = useRun()
   return (
-    <div className="broken-area" role="alert">
+    <div className="panel-failure" role="alert">
       <p>{name} stopped working. Your scenario is safe.</p>
       <button type="button" className="button small" onClick={() => run.restart()}>
         Start it again here

@@ -23,7 +23,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
       <div className="failure" role="alert">
         <h2>This page could not be loaded</h2>
         <p>The site may have been updated. Check the connection, then reload the page.</p>
-        <div className="failure-ways">
+        <div className="failure-actions">
           <ReloadButton />
         </div>
       </div>
@@ -32,7 +32,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
     <div className="failure" role="alert">
       <h2>The simulation stopped working</h2>
       <p>Your scenario is safe. The fault is in this page, and it says: “{message}”</p>
-      <div className="failure-ways">
+      <div className="failure-actions">
         <button type="button" className="button primary" onClick={() => run.restart()}>
           Start it again here
         </button>

@@ -23,7 +23,7 @@ export function BlankScreen() {
   return (
     <button
       type="button"
-      className="hall-blank"
+      className="presentation-blank"
       aria-label="Show the screen again"
       ref={(button) => button?.focus()}
       onClick={toggleBlankScreen}

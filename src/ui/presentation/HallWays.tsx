@@ -14,7 +14,7 @@ interface Props {
 export function PresentationControls({ nextLabel = 'Next', children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
-    <div className="hall-ways">
+    <div className="presentation-controls">
       <CommandButton command="presentation.back" variant="quiet" label="Back">
         <ChevronLeft aria-hidden="true" />
       </CommandButton>

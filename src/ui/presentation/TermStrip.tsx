@@ -37,7 +37,7 @@ export function TermSeekBar() {
   }
   return (
     <div
-      className="hall-strip"
+      className="presentation-strip"
       ref={strip}
       role="slider"
       tabIndex={0}
@@ -48,7 +48,7 @@ export function TermSeekBar() {
       onPointerMove={seekToPointer}
       onKeyDown={(event) => handleArrowKey(run, event)}
     >
-      <div className="hall-terms">
+      <div className="presentation-terms">
         {terms.map(({ at, term }, i) => (
           <i
             key={at}

@@ -12,7 +12,7 @@ export function QuestionForm({ question }: { question: TourQuestion }) {
   const isAnswered = useTour((tour) => tour.isAnswered)
   const showsElectionResults = question.kind === 'winners' && isAnswered
   return (
-    <div className="ask">
+    <div className="question">
       {!showsElectionResults && <h2>{question.text}</h2>}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
       {question.kind === 'servers' && !isAnswered && <ServerOptions isSingle={question.right.length === 1} />}
@@ -31,14 +31,14 @@ function ChoiceOptions({ question: { options, right } }: { question: TourQuestio
   const isAnswered = useTour((tour) => tour.isAnswered)
   return (
     <>
-      <div className="ask-options">
+      <div className="question-options">
         {options.map(({ text }, i) => (
           <button
             key={i}
             type="button"
-            className="ask-option"
+            className="question-option"
             aria-pressed={chosen === i}
-            data-right={isAnswered && right === i ? '' : undefined}
+            data-correct={isAnswered && right === i ? '' : undefined}
             disabled={isAnswered}
             onClick={() => chooseTourAnswer(run, i)}
           >
@@ -54,7 +54,7 @@ function ChoiceOptions({ question: { options, right } }: { question: TourQuestio
 
 function Reply({ text }: { text: string }) {
   return (
-    <p className="ask-reply" ref={revealReply}>
+    <p className="question-feedback" ref={revealReply}>
       <TourMarkupText text={text} />
     </p>
   )
@@ -75,17 +75,17 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
   return (
     <>
-      <p className="ask-how">
+      <p className="question-hint">
         {isSingle
           ? 'Choose it here or in the picture.'
           : 'Choose here or in the picture. There may be more than one.'}
       </p>
-      <div className="ask-options">
+      <div className="question-options">
         {states.split(',').map((state, i) => (
           <button
             key={i}
             type="button"
-            className="ask-option"
+            className="question-option"
             aria-pressed={chosen.includes(i + 1)}
             disabled={state === 'down'}
             title={state === 'down' ? `${formatServerName(i + 1)} is down` : undefined}
@@ -104,7 +104,7 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
   const chosen = useTour((tour) => tour.chosen[0])
   return (
     <input
-      className="ask-number"
+      className="question-number"
       type="number"
       min={0}
       inputMode="numeric"
@@ -125,10 +125,10 @@ function ElectionResults() {
   return (
     <>
       <h2>{formatWinnersHeading(candidacies)}</h2>
-      <p className="ask-how">
+      <p className="question-hint">
         <TourMarkupText text="Each server tried to become leader, in its own copy of this cluster." />
       </p>
-      <ul className="ask-results">
+      <ul className="question-results">
         {candidacies
           .filter(({ instead }) => instead !== 'down')
           .map((candidacy) => {
@@ -136,7 +136,7 @@ function ElectionResults() {
             const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
             return (
               <li key={server} className={isSurprise ? 'surprise' : undefined}>
-                <span className={wins ? 'ask-mark good' : 'ask-mark bad'}>
+                <span className={wins ? 'question-mark good' : 'question-mark bad'}>
                   {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
                 </span>
                 <b>{formatServerName(server)}</b>
@@ -152,7 +152,7 @@ function ElectionResults() {
 function CorrectServers() {
   const right = useTour(getCorrectAnswerServers) ?? []
   return (
-    <p className="ask-how">
+    <p className="question-hint">
       <Check aria-hidden="true" />{' '}
       <b>{right.length === 0 ? 'None of them' : right.map(formatServerName).join(', ')}</b>
     </p>

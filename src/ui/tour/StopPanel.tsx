@@ -9,14 +9,14 @@ export function StepPanel({ endAction, onTry }: { endAction: TourEndAction | nul
   const isTravelling = useTour((tour) => tour.isAnimating)
   const isAwaited = useTour((tour) => tour.isSeeking)
   return (
-    <section className="stop" aria-label="This stop">
-      <div className="stop-words" aria-live="polite" data-travelling={isTravelling ? '' : undefined}>
+    <section className="step-panel" aria-label="This stop">
+      <div className="step-content" aria-live="polite" data-seeking={isTravelling ? '' : undefined}>
         {/* The text refers to the stage, so it waits until the stage has reached the step. */}
-        {isAwaited && <p className="stop-awaited">Simulating …</p>}
+        {isAwaited && <p className="step-loading">Simulating …</p>}
         {!isAwaited && !isTravelling && (
           <>
             <TourStepContent />
-            <Button variant="quiet" className="stop-try" aria-live="off" onClick={onTry}>
+            <Button variant="quiet" className="step-try" aria-live="off" onClick={onTry}>
               Try it yourself
             </Button>
           </>

@@ -13,7 +13,7 @@ export function TourStepContent() {
   return (
     <>
       {!showsElectionResults && (
-        <p className="stop-text">
+        <p className="step-text">
           <TourMarkupText text={text} />
         </p>
       )}

@@ -109,7 +109,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
   const openInSimulator = () => onExplore({ ...getCurrentScenario(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
-      <header className="lesson-head">
+      <header className="lesson-header">
         <Button variant="quiet" label={home.label} onClick={() => navigate(home.fragment)}>
           <ChevronLeft aria-hidden="true" />
         </Button>
@@ -119,7 +119,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
           {index + 1} / {count}
         </span>
         <FeatureSlot name="tourToolbar" />
-        <CommandButton command="dialog.picture" variant="quiet" className="lesson-picture" iconOnly>
+        <CommandButton command="dialog.picture" variant="quiet" className="lesson-export" iconOnly>
           <Image aria-hidden="true" />
         </CommandButton>
         <Button

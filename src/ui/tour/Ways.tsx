@@ -28,7 +28,7 @@ export function TourNavigation({
   const nextLabel = useNextButtonLabel()
   const isOver = stepIndex === count - 1 && !isTravelling && nextLabel === 'Next'
   return (
-    <div className="stop-ways">
+    <div className="step-nav">
       <Button
         variant="quiet"
         disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
@@ -36,7 +36,7 @@ export function TourNavigation({
       >
         <ChevronLeft aria-hidden="true" /> Back
       </Button>
-      <ol className="stop-dots" aria-label="Stops">
+      <ol className="step-dots" aria-label="Stops">
         {Array.from({ length: count }, (_, i) => (
           <li key={i}>
             <button

@@ -23,7 +23,7 @@ export function SpeakerControls({
   })
   const { stop, stops, isBlank, isAway, isAnswered, question } = status
   return (
-    <footer className="speaker-ways">
+    <footer className="speaker-controls">
       <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {isAway ? 'Back to the lecture' : 'Back'}
       </CommandButton>

@@ -86,7 +86,7 @@ function Arrow({ message, xOf, yOf }: ArrowProps) {
   const half = (yOf(from) + yOf(to)) / 2
   return (
     <line
-      className={unseen === undefined ? 'message' : 'message unseen'}
+      className={unseen === undefined ? 'message' : 'message unobserved'}
       x1={xOf(sentAt)}
       y1={unseen === 'sending' ? half : yOf(from)}
       x2={xOf(endsAt)}

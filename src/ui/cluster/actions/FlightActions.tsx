@@ -40,7 +40,7 @@ export const MessageActions = memo(function FlightActions({ message, showLabels 
     { label: 'Drop', icon: <Trash2 />, onClick: () => addIntervention(run, { kind: 'Drop', message: name }) },
   ]
   return (
-    <span className={showLabels ? 'panel-actions' : 'next-actions'}>
+    <span className={showLabels ? 'panel-actions' : 'upcoming-actions'}>
       {actions.map(({ label, icon, onClick }) =>
         showLabels ? (
           <Button

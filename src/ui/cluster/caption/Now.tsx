@@ -20,22 +20,24 @@ export function EventCaption() {
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
     return (
-      <div className="now-words">
+      <div className="live-caption-text">
         <p>
           <b>{servers === 5 ? 'Five' : 'The'} servers keep the same list, even when some crash.</b>
         </p>
-        <p className="now-terms">They wait for a leader. The first whose time runs out asks for votes.</p>
+        <p className="live-caption-technical">
+          They wait for a leader. The first whose time runs out asks for votes.
+        </p>
       </div>
     )
   }
   const { headline, detail, event, rule } = text
   return (
     <>
-      <div className="now-words">
+      <div className="live-caption-text">
         <p>
           <b>{headline}</b> <span>{halted ?? detail}</span>
         </p>
-        <p className="now-terms">
+        <p className="live-caption-technical">
           <span>{event}</span>
           {rule !== null && (
             <span>

@@ -78,7 +78,7 @@ function KnownLeader({ client: { leader } }: { client: ClientFrame }) {
 
 function OperationList({ client, emptyText }: { client: ClientFrame; emptyText: string }) {
   const { open, done } = client
-  if (open.length + done.length === 0) return <p className="clients-none">{emptyText}</p>
+  if (open.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
   return (
     <ol className="clients-operations" aria-label={`Commands of ${formatNodeName(client.id)}`}>
       {open.map((operation) => (

@@ -28,7 +28,7 @@ export function ScreenReaderAnnouncer() {
     setText(announcement)
   }, [frame, playing])
   return (
-    <p className="unseen" aria-live="polite" aria-atomic="true">
+    <p className="visually-hidden" aria-live="polite" aria-atomic="true">
       {text}
     </p>
   )

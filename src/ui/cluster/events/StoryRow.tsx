@@ -28,22 +28,22 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
   const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
   return (
     <li
-      className="story-row"
+      className="events-row"
       data-tense={tense}
-      data-weight={sentence.weight}
+      data-importance={sentence.weight}
       data-latest={latest ? '' : undefined}
       aria-current={tense === 'now' ? 'step' : undefined}
     >
       <time>
         {formatMillis(at)}
-        <span className="unseen"> ms</span>
+        <span className="visually-hidden"> ms</span>
       </time>
-      <span className="story-who" style={color === null ? undefined : { color }}>
+      <span className="events-actor" style={color === null ? undefined : { color }}>
         {sentence.subject}
       </span>
       <button
         type="button"
-        className="story-go"
+        className="events-seek"
         tabIndex={latest ? 0 : -1}
         onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
@@ -53,7 +53,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
       {showCauseLink && cause >= 0 && (
         <button
           type="button"
-          className="story-why"
+          className="events-why"
           title="Go to the event that led to this one"
           onClick={() => seekToEvent(run, cause + 1)}
         >
@@ -61,7 +61,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
         </button>
       )}
       {sentence.rule !== null && (
-        <PaperSectionLink className="story-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
+        <PaperSectionLink className="events-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
       )}
     </li>
   )
@@ -70,13 +70,13 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
 /** A scheduled event with a countdown. */
 export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
-    <li className="story-row" data-tense="ahead">
+    <li className="events-row" data-tense="ahead">
       <time>
-        <span className="story-in">in </span>
+        <span className="events-delay">in </span>
         <Countdown at={at} />
       </time>
-      <span className="story-who">{sentence.subject}</span>
-      <span className="story-text">
+      <span className="events-actor">{sentence.subject}</span>
+      <span className="events-text">
         <SentenceText sentence={sentence} />
       </span>
     </li>
@@ -86,8 +86,8 @@ export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number
 /** Moves focus between rows with the arrow keys, so that Tab can skip the list. */
 function moveRowFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
-  const lists = event.currentTarget.closest('.story-lists')
-  const buttons = [...(lists?.querySelectorAll<HTMLElement>('.story-go') ?? [])]
+  const lists = event.currentTarget.closest('.events-lists')
+  const buttons = [...(lists?.querySelectorAll<HTMLElement>('.events-seek') ?? [])]
   const next = buttons[buttons.indexOf(event.currentTarget) + (event.key === 'ArrowDown' ? 1 : -1)]
   if (next === undefined) return
   event.preventDefault()

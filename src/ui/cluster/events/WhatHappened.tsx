@@ -31,12 +31,12 @@ const READABLE_SLOWDOWN = 50
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const [filter, setFilter] = useState<EventListFilter>('all')
-  if (frame === null) return <p className="panel story-wait">The cluster is being started…</p>
+  if (frame === null) return <p className="panel events-loading">The cluster is being started…</p>
   return (
-    <div className="story">
+    <div className="events">
       <EventList frame={frame} filter={filter} />
-      <fieldset className="story-filter">
-        <legend className="unseen">What is listed</legend>
+      <fieldset className="events-filter">
+        <legend className="visually-hidden">What is listed</legend>
         <FilterButton
           filter="main"
           label="Main"
@@ -155,11 +155,16 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
   }
   return (
     <>
-      <div className="story-place">
-        <div ref={scroller} className="story-lists" data-away={away ? '' : undefined} onScroll={onScroll}>
-          <ol className="story-list" aria-label="What happened">
+      <div className="events-container">
+        <div
+          ref={scroller}
+          className="events-lists"
+          data-scrolled-away={away ? '' : undefined}
+          onScroll={onScroll}
+        >
+          <ol className="events-list" aria-label="What happened">
             {more && (
-              <li className="story-more">
+              <li className="events-more">
                 {gap ? (
                   'Loading what came before…'
                 ) : (
@@ -172,7 +177,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
             {rows.slice(pastStart, pastEnd).map(renderRow)}
           </ol>
           <ol
-            className="story-list"
+            className="events-list"
             aria-label="What follows"
             hidden={pastEnd === rows.length && !atFrontier}
           >
@@ -182,7 +187,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
         </div>
       </div>
       {away && (
-        <Button small className="story-back" onClick={() => setAway(false)}>
+        <Button small className="events-back" onClick={() => setAway(false)}>
           Back to now
         </Button>
       )}
@@ -193,7 +198,8 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
 function UpcomingPreview({ frame }: { frame: Frame }) {
   const script = useThrottledRunState((state) => state.scenario.script)
   const isTooFast = useThrottledRunState(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
-  if (isTooFast) return <li className="story-more story-hint">Pause or slow down to see what comes next.</li>
+  if (isTooFast)
+    return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
     const ahead = resolveUpcomingEvent(next, script)

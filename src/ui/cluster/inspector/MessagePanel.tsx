@@ -41,7 +41,7 @@ export function MessagePanel() {
       ) : (
         <InFlightDetails flight={flight} frame={frame} />
       )}
-      <div className="inspector-ways">
+      <div className="inspector-actions">
         {flight !== null && flight.cause >= 0 && (
           <button type="button" className="panel-link" onClick={() => seekToEvent(run, flight.cause + 1)}>
             Go to the moment it was sent
@@ -175,7 +175,7 @@ function MessagePicker({ frame }: { frame: Frame }) {
   return (
     <div className="inspector-choice">
       <p>Choose a message, here or on the stage.</p>
-      <ol className="next-list" aria-label="Messages in flight">
+      <ol className="upcoming-list" aria-label="Messages in flight">
         {messages.map((next) => (
           <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />
         ))}

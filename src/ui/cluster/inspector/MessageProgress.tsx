@@ -19,7 +19,7 @@ export function MessageProgress({ flight }: { flight: InFlightMessage }) {
   )
   const { message, sentAt, at, lost } = flight
   return (
-    <div className="message-way">
+    <div className="message-progress">
       <span className="mono">{formatNodeName(message.from)}</span>
       <div className="message-track" data-lost={lost === null ? undefined : ''}>
         <div ref={bar} className="message-bar" />

@@ -116,7 +116,7 @@ export function formatVoteTally({
   return `${part(voters)} of ${majoritySize(voters)} in C-old and ${part(next)} of ${majoritySize(next)} in C-new${own}`
 }
 
-const None = ({ children }: { children: ReactNode }) => <span className="inspector-none">{children}</span>
+const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>
 
 function Due({ at, runs }: { at: Micros; runs: boolean }) {
   if (at === Infinity) return <None>–</None>

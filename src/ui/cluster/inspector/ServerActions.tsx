@@ -16,7 +16,7 @@ export function ActionButtons({ frame, server }: { frame: Frame; server: ServerF
   return (
     <>
       <fieldset className="panel-actions">
-        <legend className="unseen">Actions</legend>
+        <legend className="visually-hidden">Actions</legend>
         {actions
           .filter((action) => !losesStorage(action))
           .map((action) => (
@@ -63,7 +63,7 @@ function Choices({
   if (selectedIndex === -1)
     return (
       <fieldset className="inspector-choices">
-        <legend className="unseen">{label}</legend>
+        <legend className="visually-hidden">{label}</legend>
         <span aria-hidden="true">{label}</span>
         {choices.map((choice) => (
           <Button key={choice.label} small onClick={choice.onSelect}>

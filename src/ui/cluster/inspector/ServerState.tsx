@@ -87,7 +87,7 @@ export function KeyValueStoreSection({ server: { store, lastApplied } }: { serve
         Key-value store <small>the result of entries 1 to lastApplied</small>
       </h3>
       {store.length === 0 ? (
-        <p className="inspector-none">{lastApplied === 0 ? 'Empty: no entry is applied yet.' : 'Empty.'}</p>
+        <p className="inspector-empty">{lastApplied === 0 ? 'Empty: no entry is applied yet.' : 'Empty.'}</p>
       ) : (
         <ul className="inspector-store">
           {store.map(([key, value]) => (

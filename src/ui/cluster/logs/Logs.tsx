@@ -58,7 +58,7 @@ const NOTE = 'colour is the term; filled is committed'
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
-    <div className="logs-head">
+    <div className="logs-header">
       <h2 id="logs-title">Logs</h2>
       <span className="logs-note" title={NOTE}>
         {NOTE}
@@ -71,7 +71,7 @@ function Heading({ children }: { children?: ReactNode }) {
 /** Explains the nextIndex and matchIndex markers. */
 function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   return (
-    <span className="logs-key" title="What the leader keeps of each follower: nextIndex and matchIndex">
+    <span className="logs-legend" title="What the leader keeps of each follower: nextIndex and matchIndex">
       <i className="next" /> next
       {isPipelined && (
         <>
@@ -141,7 +141,7 @@ function Matrix({ large, plain }: Required<Props>) {
         )}
       </Heading>
       <div
-        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms' : hasSingleLineCells(sizes) ? ' low' : ''}`}
+        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms-only' : hasSingleLineCells(sizes) ? ' compact' : ''}`}
         style={logSizesToCssVariables(sizes) as CSSProperties}
       >
         <div className="logs-names">

@@ -180,7 +180,7 @@ const Cell = memo(function Cell(props: CellProps) {
   const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
   return (
     <td
-      className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' own' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' lit' : ''}`}
+      className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
       id={logCellElementId(server, index)}
       aria-colindex={index}
       aria-label={label}

@@ -117,7 +117,7 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
   const lower = name.toLowerCase()
   return (
     <fieldset className="transport-jump">
-      <legend className="unseen">{name}</legend>
+      <legend className="visually-hidden">{name}</legend>
       <button
         type="button"
         aria-label={`Previous ${lower}`}
@@ -155,7 +155,7 @@ function UndoRedoButtons() {
 function ZoomButtons() {
   return (
     <fieldset className="transport-jump">
-      <legend className="unseen">Zoom of the timeline</legend>
+      <legend className="visually-hidden">Zoom of the timeline</legend>
       <button type="button" aria-label="Zoom out" title="Zoom out" onClick={zoomTimelineOut}>
         <Minus />
       </button>

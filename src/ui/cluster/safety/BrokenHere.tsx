@@ -37,8 +37,8 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       ? formatHaltTitle(end?.fact ?? null)
       : `${SAFETY_PROPERTY_TEXT[violation.kind].name} is violated`
   return (
-    <section className="safety-broken" data-promised={isGuaranteed} aria-label={name}>
-      <div className="safety-what" role="status">
+    <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
+      <div className="safety-description" role="status">
         <h3>
           <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${formatMillis(frame.at)} ms`}
         </h3>
@@ -46,7 +46,7 @@ export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       </div>
       {isGuaranteed && <BrokenRules frame={frame} />}
       {isHere && <Evidence violation={violation} />}
-      {isHere && <p className="safety-why">{describeConsequence(frame, isGuaranteed)}</p>}
+      {isHere && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="panel-actions">
         <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isHere ? (
@@ -95,7 +95,7 @@ function ViolationText({ frame }: { frame: Frame }) {
             At {formatMillis(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
           </p>
         )}
-        <p className="safety-why">{why}</p>
+        <p className="safety-explanation">{why}</p>
       </>
     )
   }
@@ -114,7 +114,7 @@ function BrokenRules({ frame }: { frame: Frame }) {
   if (broken === '') return null
   const names = broken.split('\n')
   return (
-    <p className="safety-why">
+    <p className="safety-explanation">
       {names.length === 1 ? 'Broken on purpose: ' : 'Rules broken on purpose: '}
       {names.map((name) => `“${name}”`).join(', ')}.
     </p>

@@ -35,7 +35,7 @@ export function CausalChainList({ event, events }: Props) {
   if (shown.length === 0) return null
   return (
     <>
-      <h4 className="safety-way">
+      <h4 className="safety-chain-heading">
         How it came about
         <ChainNavigation links={shown} events={events} />
       </h4>

@@ -35,7 +35,7 @@ export function ViolationBanner() {
   if (frame === null || (frame.end === null && frame.violation === null)) {
     if (replayMismatch === null) return null
     return (
-      <div className="ending strayed" role="status">
+      <div className="run-end replay-mismatch" role="status">
         <p>{replayMismatch}</p>
         <Button small onClick={() => setReplayMismatchWarning(run, null)}>
           Understood
@@ -49,13 +49,16 @@ export function ViolationBanner() {
   // follow.
   if (frame.end === null && playing) return null
   return (
-    <div className={stopsPlayback ? 'ending' : 'ending strayed'} role={stopsPlayback ? 'alert' : 'status'}>
+    <div
+      className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
+      role={stopsPlayback ? 'alert' : 'status'}
+    >
       <ViolationOutlines violation={frame.violation} servers={frame.servers} />
       <p>
         {stopsPlayback && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
         {bannerSentences(run, frame).join(' ')}
       </p>
-      <div className="failure-ways">
+      <div className="failure-actions">
         <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
           Previous event
         </Button>

@@ -54,7 +54,7 @@ export function SafetyPanel() {
           />
         </>
       )}
-      <p className="safety-why">
+      <p className="safety-explanation">
         The names and sections are those of{' '}
         <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
           the Raft paper
@@ -97,7 +97,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
   const run = useRun()
   const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
   return (
-    <li data-state={state.kind} data-promised={state.kind === 'broken' ? state.promised : undefined}>
+    <li data-state={state.kind} data-guaranteed={state.kind === 'broken' ? state.promised : undefined}>
       <span className="safety-state">
         <span aria-hidden="true">{STATUS_SYMBOLS[state.kind]}</span>
         {state.kind === 'broken' ? 'violated' : state.kind}
@@ -108,11 +108,11 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
           {statement}
         </p>
         {state.kind === 'broken' && (
-          <button type="button" className="safety-when" onClick={() => seekToEvent(run, state.event + 1)}>
+          <button type="button" className="safety-time" onClick={() => seekToEvent(run, state.event + 1)}>
             at {formatMillis(state.at)} ms
           </button>
         )}
-        {state.note !== null && <p className="safety-why">{state.note}</p>}
+        {state.note !== null && <p className="safety-explanation">{state.note}</p>}
       </div>
       <PaperSectionLink className="safety-section" rule={section} />
     </li>

@@ -37,7 +37,7 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
         <rect x={-18} y={-14} width={36} height={28} rx={6} />
         <text y={4.5}>{name}</text>
         {waiting > 0 && (
-          <g className="client-open" transform="translate(17 -13)">
+          <g className="client-pending" transform="translate(17 -13)">
             <circle r={8} />
             <text y={3.5}>{waiting}</text>
           </g>

@@ -54,7 +54,7 @@ export function ClusterDiagram({
   const round = source?.leaderState?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (
-    <svg className="stage-picture" width={layout.width} height={layout.height}>
+    <svg className="stage-svg" width={layout.width} height={layout.height}>
       <title>The servers and the links between them</title>
       <Links
         layout={layout}
@@ -77,7 +77,11 @@ export function ClusterDiagram({
               chosen?.includes(server.id) === true
             }
             emphasis={
-              highlightedIds.length === 0 ? 'plain' : highlightedIds.includes(server.id) ? 'lit' : 'aside'
+              highlightedIds.length === 0
+                ? 'plain'
+                : highlightedIds.includes(server.id)
+                  ? 'highlighted'
+                  : 'dimmed'
             }
             vote={findVoteInOpenElection(server, servers)}
             group={groups[i] === undefined ? null : 'ABC'.charAt(groups[i])}

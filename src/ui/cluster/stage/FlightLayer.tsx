@@ -32,7 +32,7 @@ function CanvasHost({ layout, stageId }: Props) {
   }, [run])
   useEffect(() => canvas.current?.setLayout(layout), [layout])
   return (
-    <div ref={host} className="stage-flights">
+    <div ref={host} className="stage-messages">
       <RoleLabelOverlay layout={layout} stageId={stageId} />
     </div>
   )

@@ -62,7 +62,7 @@ function FullLegend() {
       </summary>
       <ul>{BASIC_ITEMS.map(renderItem)}</ul>
       {extensions !== '' && (
-        <ul className="legend-later">
+        <ul className="legend-extensions">
           {extensions.split(',').flatMap((kind) => EXTENSION_ITEMS[kind as Extension].map(renderItem))}
         </ul>
       )}

@@ -72,8 +72,8 @@ function CutMark({
     <g
       transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutMarkScale(scale)})`}
     >
-      <line className="wall" x1={0} x2={0} y1={low} y2={high} />
-      {!both && <path className="wall-arrow" transform={`translate(0 ${side})`} d={head} />}
+      <line className="partition" x1={0} x2={0} y1={low} y2={high} />
+      {!both && <path className="partition-arrow" transform={`translate(0 ${side})`} d={head} />}
     </g>
   )
 }

@@ -16,7 +16,7 @@ export function HighlightedLinks({
     const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
     const [x, y] = [(b.x - a.x) * trim, (b.y - a.y) * trim]
     const key = `${target.from}-${target.to}`
-    return <line key={key} className="lit-link" x1={a.x + x} y1={a.y + y} x2={b.x - x} y2={b.y - y} />
+    return <line key={key} className="link-highlight" x1={a.x + x} y1={a.y + y} x2={b.x - x} y2={b.y - y} />
   })
 }
 

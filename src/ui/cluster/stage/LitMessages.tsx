@@ -27,7 +27,7 @@ export function HighlightedMessages({
       return (
         <circle
           key={Object.values(flight.name).join()}
-          className="flight-lit"
+          className="message-highlight"
           cx={x}
           cy={y}
           r={16 * Math.max(0.8, layout.scale)}

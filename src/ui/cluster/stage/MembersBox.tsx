@@ -40,7 +40,7 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
     )
   return (
     <fieldset className="members-box">
-      <legend className="unseen">Members of the cluster</legend>
+      <legend className="visually-hidden">Members of the cluster</legend>
       <Button
         small
         variant={changed ? 'plain' : 'primary'}
@@ -90,7 +90,7 @@ function useAddServer(servers: number): () => void {
     before.current = Infinity
     // The new glyph appears only once the layout transition starts.
     return run.player.onTick(() => {
-      const glyph = document.querySelector<SVGElement>(`.stage-picture [aria-label^="S${servers},"]`)
+      const glyph = document.querySelector<SVGElement>(`.stage-svg [aria-label^="S${servers},"]`)
       glyph?.focus()
       return glyph === null ? requestRedraw() : 'done'
     })

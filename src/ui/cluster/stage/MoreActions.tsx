@@ -29,9 +29,9 @@ export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   return (
     <Menu.Root open onOpenChange={(open) => !open && onClose()}>
       <Menu.Portal>
-        <Menu.Positioner className="more-place" anchor={anchor} side="bottom" align="end" sideOffset={6}>
+        <Menu.Positioner className="menu-positioner" anchor={anchor} side="bottom" align="end" sideOffset={6}>
           <Menu.Popup
-            className="more"
+            className="menu"
             finalFocus={false}
             onKeyDown={suppressShortcuts}
             aria-label={formatNodeName(id)}
@@ -41,9 +41,9 @@ export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
               .map((action) => (
                 <ActionItem key={action.kind} action={action} />
               ))}
-            <Menu.Separator className="more-line" />
+            <Menu.Separator className="menu-separator" />
             <Menu.Group>
-              <Menu.GroupLabel className="more-label">Outside Raft’s assumptions</Menu.GroupLabel>
+              <Menu.GroupLabel className="menu-label">Outside Raft’s assumptions</Menu.GroupLabel>
               {actions.filter(losesStorage).map((action) => (
                 <ActionItem key={action.kind} action={action} />
               ))}
@@ -64,20 +64,20 @@ function suppressShortcuts(event: KeyboardEvent): void {
 function ActionItem({ action: { kind, label, disabledReason, onSelect } }: { action: ServerAction }) {
   if (typeof onSelect === 'function')
     return (
-      <Menu.Item className="more-item" disabled={disabledReason !== null} onClick={onSelect}>
+      <Menu.Item className="menu-item" disabled={disabledReason !== null} onClick={onSelect}>
         {label}
         {disabledReason !== null && <small>{disabledReason}</small>}
       </Menu.Item>
     )
   return (
     <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="more-item" disabled={disabledReason !== null}>
+      <Menu.SubmenuTrigger className="menu-item" disabled={disabledReason !== null}>
         {label}
         {disabledReason === null ? <ChevronRight aria-hidden="true" /> : <small>{disabledReason}</small>}
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner className="more-place" sideOffset={2} alignOffset={-5}>
-          <Menu.Popup className="more" onKeyDown={suppressShortcuts}>
+        <Menu.Positioner className="menu-positioner" sideOffset={2} alignOffset={-5}>
+          <Menu.Popup className="menu" onKeyDown={suppressShortcuts}>
             {kind === 'links' ? <CheckboxItems choices={onSelect} /> : <RadioItems choices={onSelect} />}
           </Menu.Popup>
         </Menu.Positioner>
@@ -91,12 +91,12 @@ const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) 
   choices.map(({ label, checked, onSelect }) => (
     <Menu.CheckboxItem
       key={label}
-      className="more-item"
+      className="menu-item"
       checked={checked === true}
       onCheckedChange={onSelect}
     >
       {label}
-      <Menu.CheckboxItemIndicator className="more-chosen">✓</Menu.CheckboxItemIndicator>
+      <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
     </Menu.CheckboxItem>
   ))
 
@@ -104,13 +104,13 @@ const RadioItems = ({ choices }: { choices: readonly ServerActionChoice[] }) => 
   <Menu.RadioGroup value={choices.find(({ checked }) => checked)?.label}>
     {choices.map(({ label, checked, onSelect }) =>
       checked === null ? (
-        <Menu.Item key={label} className="more-item" onClick={onSelect}>
+        <Menu.Item key={label} className="menu-item" onClick={onSelect}>
           {label}
         </Menu.Item>
       ) : (
-        <Menu.RadioItem key={label} className="more-item" value={label} closeOnClick onClick={onSelect}>
+        <Menu.RadioItem key={label} className="menu-item" value={label} closeOnClick onClick={onSelect}>
           {label}
-          <Menu.RadioItemIndicator className="more-chosen">✓</Menu.RadioItemIndicator>
+          <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
         </Menu.RadioItem>
       ),
     )}

@@ -59,22 +59,24 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
     if (id === null || stage == null) return
     const measure = () => {
       const { left, top } = stage.getBoundingClientRect()
-      const found = [...stage.querySelectorAll('.vitals .chip, .legend[open] .legend-later')].map((one) => {
-        const box = one.getBoundingClientRect()
-        return {
-          left: box.left - left,
-          top: box.top - top,
-          right: box.right - left,
-          bottom: box.bottom - top,
-        }
-      })
+      const found = [...stage.querySelectorAll('.status-chips .chip, .legend[open] .legend-extensions')].map(
+        (one) => {
+          const box = one.getBoundingClientRect()
+          return {
+            left: box.left - left,
+            top: box.top - top,
+            right: box.right - left,
+            bottom: box.bottom - top,
+          }
+        },
+      )
       setBoxes(found)
     }
     // Most chips are not observed for size: the toolbar should not move when a number gains a digit.
     const observer = new ResizeObserver(measure)
     // The majority chip is the exception, because its width varies a lot.
     const watch = () => {
-      for (const one of stage.querySelectorAll('.vitals .majority, .legend')) observer.observe(one)
+      for (const one of stage.querySelectorAll('.status-chips .majority, .legend')) observer.observe(one)
     }
     watch()
     measure()
@@ -83,7 +85,7 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
       watch()
       measure()
     })
-    for (const one of stage.querySelectorAll('.vitals')) chips.observe(one, { childList: true })
+    for (const one of stage.querySelectorAll('.status-chips')) chips.observe(one, { childList: true })
     return () => {
       observer.disconnect()
       chips.disconnect()

@@ -19,7 +19,7 @@ interface Props {
   round: number
   selected: boolean
   /** Whether this server is highlighted, or dimmed because another one is. */
-  emphasis: 'plain' | 'lit' | 'aside'
+  emphasis: 'plain' | 'highlighted' | 'dimmed'
   /** The candidate that it voted for, while that election is undecided. */
   vote: ServerId | null
   /** Its group's letter while the user builds a partition. */
@@ -83,7 +83,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       }}
       onKeyDown={onKey}
     >
-      <circle className="server-reach" r={SERVER_DISC_RADIUS + 14} />
+      <circle className="server-hit-area" r={SERVER_DISC_RADIUS + 14} />
       <circle className="server-halo" r={SERVER_DISC_RADIUS + 7.5} data-on={selected} />
       <circle
         className="server-disc"

@@ -197,7 +197,7 @@ const areLayoutsEqual = (a: StageLayout, b: StageLayout): boolean => JSON.string
 
 /** Whether the pointer is over the stage background or the diagram, rather than over a control. */
 const isOnDiagram = ({ target, currentTarget }: PointerEvent) =>
-  target === currentTarget || (target instanceof Element && target.closest('.stage-picture') !== null)
+  target === currentTarget || (target instanceof Element && target.closest('.stage-svg') !== null)
 
 function messageUnderPointer(run: Run, event: PointerEvent, layout: StageLayout) {
   const { frame } = run.state.getState()

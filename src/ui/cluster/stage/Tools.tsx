@@ -60,7 +60,7 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   )
   return (
     <>
-      <div className="tools-place" ref={container}>
+      <div className="tools-container" ref={container}>
         <ActiveToolControls tool={tool} hasPanel={!presenting && !hideButtons} />
         {!presenting && !hideButtons && bar}
       </div>
@@ -135,7 +135,7 @@ function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (he
       if (element.offsetParent === null) return
       const height = stage.clientHeight - element.offsetTop + GAP_PX
       onHeight(height)
-      stage.style.setProperty('--stage-foot', `${height}px`)
+      stage.style.setProperty('--stage-footer', `${height}px`)
     })
     observer.observe(element)
     return () => observer.disconnect()

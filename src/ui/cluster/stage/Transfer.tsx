@@ -24,9 +24,9 @@ export function LeadershipTransferArrow({ leader, transfer, layout }: TransferAr
   const end = Math.max(start + 2 * ARROWHEAD_PX, length - clearanceFromServer(-dx, -dy, scale))
   const stroke = { stroke: termColor(leader.currentTerm) }
   return (
-    <g className="transfer" data-told={transfer.told}>
+    <g className="transfer" data-notified={transfer.told}>
       <g transform={`translate(${from.x} ${from.y}) rotate(${angle})`} style={stroke}>
-        <path className="transfer-way" d={`M${start} 0H${end}`} />
+        <path className="transfer-path" d={`M${start} 0H${end}`} />
         <path d={`M${end - ARROWHEAD_PX} -7l${ARROWHEAD_PX} 7-${ARROWHEAD_PX} 7`} />
       </g>
       <g transform={`translate(${to.x} ${to.y}) scale(${scale})`}>

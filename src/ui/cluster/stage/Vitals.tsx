@@ -47,7 +47,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
   const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (
-    <div className="vitals" ref={observeHeight}>
+    <div className="status-chips" ref={observeHeight}>
       {/* A presentation already shows these in the diagram and the logs. */}
       {!presenting && (
         <>
@@ -82,7 +82,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
             ) : others === 0 ? (
               <>
                 {held} of {SAFETY_PROPERTY_COUNT}
-                <span className="safety-words">
+                <span className="safety-text">
                   <span className="safety-wide"> safety properties</span> hold
                 </span>
               </>

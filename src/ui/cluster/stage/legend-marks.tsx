@@ -16,7 +16,7 @@ export const BASIC_ITEMS: readonly LegendItem[] = [
       </>
     ),
   },
-  { name: 'Heartbeat', icon: <circle r="3.8" className="legend-beat" /> },
+  { name: 'Heartbeat', icon: <circle r="3.8" className="legend-heartbeat" /> },
   {
     name: 'RequestVote',
     icon: <Diamond />,

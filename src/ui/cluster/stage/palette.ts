@@ -28,7 +28,7 @@ export function readStagePalette(element: Element = document.documentElement): S
   const glyphs = {
     vote,
     append,
-    heartbeat: color('--msg-beat'),
+    heartbeat: color('--msg-heartbeat'),
     accept,
     refuse,
     client: color('--msg-client'),

@@ -27,7 +27,7 @@ export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkers
   const layout = computeTimelineLayout(height, servers, presenting)
   useTimelineMarkerPositions(box)
   return (
-    <div className="broken-marks" ref={box}>
+    <div className="violation-marks" ref={box}>
       {notes.map((note) => {
         if (note.kind === 'Untold') return null
         const { name } = SAFETY_PROPERTY_TEXT[note.kind]
@@ -36,7 +36,7 @@ export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkers
             key={`${note.kind} ${note.event}`}
             type="button"
             data-at={note.at}
-            data-promised={note.kind !== 'ExactlyOnce' || note.promised}
+            data-guaranteed={note.kind !== 'ExactlyOnce' || note.promised}
             hidden
             style={{ height: layout.bandTop }}
             aria-label={`${name} violated: go there`}

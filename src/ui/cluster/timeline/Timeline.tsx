@@ -39,7 +39,7 @@ export function Timeline({ label = 'Timeline', children }: Props) {
   const noteCount = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
   useFitWholeRun(presenting)
   return (
-    <section className={presenting ? 'timeline low' : 'timeline'} aria-label={label}>
+    <section className={presenting ? 'timeline compact' : 'timeline'} aria-label={label}>
       <LaneNames height={height} lanes={servers} presenting={presenting} />
       <Plot key={useCanvasGeneration()} onHeight={setHeight} onServers={setServers}>
         {noteCount > 0 && (

@@ -18,7 +18,7 @@ interface Stroke {
 }
 
 const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
-  heartbeat: { color: 'msg-beat', width: 0.9, alpha: 0.38, dash: [] },
+  heartbeat: { color: 'msg-heartbeat', width: 0.9, alpha: 0.38, dash: [] },
   heartbeatReply: { color: 'msg-accept', width: 0.8, alpha: 0.28, dash: [] },
   client: { color: 'msg-client', width: 1.4, alpha: 0.9, dash: [] },
   append: { color: 'msg-append', width: 1.4, alpha: 0.85, dash: [] },

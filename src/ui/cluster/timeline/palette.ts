@@ -16,7 +16,7 @@ const CSS_VARIABLES = [
   'msg-append',
   'msg-accept',
   'msg-refuse',
-  'msg-beat',
+  'msg-heartbeat',
   'msg-client',
   'font-ui',
 ] as const

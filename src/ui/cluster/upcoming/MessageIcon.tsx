@@ -58,7 +58,7 @@ const SHAPES: Readonly<Record<MessageGlyphKind, React.ReactNode>> = {
       <rect x="-3" y="-3" width="6" height="6" rx="1.5" fill="var(--msg-append)" />
     </>
   ),
-  heartbeat: <circle r="4" fill="var(--surface)" stroke="var(--msg-beat)" strokeWidth="2" />,
+  heartbeat: <circle r="4" fill="var(--surface)" stroke="var(--msg-heartbeat)" strokeWidth="2" />,
   accept: (
     <>
       <circle r="6.5" fill="var(--msg-accept)" />

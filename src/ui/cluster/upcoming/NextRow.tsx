@@ -39,18 +39,18 @@ export const UpcomingEventRow = memo(function NextRow({ next, script, selected }
   )
   const flight = 'flight' in next ? next.flight : null
   return (
-    <li className="next-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
-      <span className="next-time">
-        <span className="next-in">in </span>
+    <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
+      <span className="upcoming-time">
+        <span className="upcoming-delay">in </span>
         <Countdown at={next.at} />
       </span>
-      <span className="next-icon">{iconOf(next)}</span>
+      <span className="upcoming-icon">{iconOf(next)}</span>
       {flight === null ? (
-        <span className="next-words">{description}</span>
+        <span className="upcoming-text">{description}</span>
       ) : (
         <button
           type="button"
-          className="next-words"
+          className="upcoming-text"
           title="Select this message"
           onClick={() => selectAndInspect(run, { kind: 'message', message: flight.name })}
         >
@@ -72,7 +72,7 @@ function NowButton({ next }: { next: UpcomingEvent }) {
   const intervention = triggerIntervention(next)
   if (intervention === null) return null
   return (
-    <span className="next-actions">
+    <span className="upcoming-actions">
       <Button
         small
         variant="quiet"

@@ -16,7 +16,7 @@ export function UpcomingEventsPanel() {
   if (upcoming.length === 0) return <EmptyState />
   return (
     <>
-      <ol className="next-list" aria-label="What comes next">
+      <ol className="upcoming-list" aria-label="What comes next">
         {upcoming.map((next) => {
           const selected = 'flight' in next && isMessageSelected(selection, next.flight.name)
           return (
@@ -35,7 +35,7 @@ function OverflowNote() {
   const drawn = useThrottledRunState((state) => state.frame?.flights.length ?? 0)
   if (all === drawn) return null
   return (
-    <p className="next-crowd">
+    <p className="upcoming-overflow">
       {all.toLocaleString('en')} messages are on their way; the {drawn} that arrive first are drawn.
     </p>
   )
