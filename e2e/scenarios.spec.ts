@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../src/core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../src/core/scenario/scenario.ts'
 import { isClean } from './is-clean.ts'
 import {
   cluster,

@@ -1,9 +1,9 @@
 import { type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '../src/content/library/library.ts'
 import { millis } from '../src/core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../src/core/scenario/fresh.ts'
 import { encodeScenarioLink } from '../src/core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '../src/core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../src/core/scenario/scenario.ts'
 import type { Settings } from '../src/core/simulation/settings.ts'
 import { expect } from './visit.ts'
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { decodeScenarioLink } from '../src/core/scenario/link.ts'
-import type { TourStep } from '../src/core/scenario/stops.ts'
+import type { TourStep } from '../src/core/scenario/tour-step.ts'
 import {
   cluster,
   dialog,

@@ -1,5 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { resolveCommands } from '../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../services/commands/keys.ts'

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { openScenario } from '../services/persistence/current.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'

@@ -1,5 +1,5 @@
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
-import { isLectureFile } from '../core/scenario/lecture-mark.ts'
+import { isLectureFile } from '../core/scenario/lecture.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { importLectureFile } from '../features/lecture/state/lecture-files.ts'
 import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace.ts'

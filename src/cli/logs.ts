@@ -1,7 +1,7 @@
 // `whitewater logs`: reports whether a set of logs is reachable, and which servers could win an election.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/answer.ts'
+import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../analysis/log-board/board.ts'
 import { parseBoard } from '../content/log-board/board-text.ts'
 import { buildBoardHistoryScenario } from '../content/log-board/scenarios.ts'

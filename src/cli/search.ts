@@ -7,9 +7,9 @@ import {
   SEARCHABLE_BUGS,
   type SearchableBug,
   settingsWithBugs,
-} from '../analysis/search/breakages.ts'
-import type { Counterexample, SearchFindingKind } from '../analysis/search/finding.ts'
-import { SEARCH_FINDING_KINDS } from '../analysis/search/finding.ts'
+} from '../analysis/search/bugs.ts'
+import type { Counterexample, SearchFindingKind } from '../analysis/search/counterexample.ts'
+import { SEARCH_FINDING_KINDS } from '../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../analysis/search/search.ts'
 import { shrinkCounterexample } from '../analysis/search/shrink.ts'
 import {

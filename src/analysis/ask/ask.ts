@@ -1,11 +1,31 @@
 import { unreachable } from '../../core/base/assert.ts'
-import type { ServerId } from '../../core/base/ids.ts'
-import type { LogEntryRef } from '../queries/entry.ts'
-import { type CommitAnswer, findCommitConditions } from './commit.ts'
-import { type ElectionAnswer, simulateElection } from './election.ts'
-import { ForkPoint } from './future.ts'
+import { logIndex, type ServerId, type Term } from '../../core/base/ids.ts'
+import { type EntryPayload, isSamePayload } from '../../core/raft/commands.ts'
+import { entriesBetween } from '../../core/raft/log.ts'
+import { hasBrokenRaftAssumptions } from '../../core/simulation/rules-broken.ts'
+import type { World } from '../../core/simulation/world.ts'
+import {
+  type CommitObstacle,
+  clusterConfiguration,
+  countQuorum,
+  currentLeader,
+  findCommitObstacles,
+  getCommitKnowledge,
+  isLeaderRuledOut,
+  type QuorumCount,
+  reachesQuorum,
+} from '../queries/cluster.ts'
+import {
+  findLeaderHost,
+  findServersStoringEntry,
+  getEntryOutcome,
+  type LogEntryRef,
+  logHasEntry,
+  summarizeCluster,
+} from '../queries/world.ts'
+import { baseTimeoutMicros, ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
 import { analyzeEntryLoss, type EntryLossAnswer } from './loss.ts'
-import { analyzeProgress, type ProgressAnswer } from './progress.ts'
+import { findSmallestRemedy, type Remedy, type RemedyStep } from './remedy.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
@@ -32,5 +52,167 @@ export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion
       return analyzeProgress(fork)
     default:
       return unreachable(question)
+  }
+}
+
+/** Whether a server would win an election started now, with a script that plays the election. */
+export interface ElectionAnswer {
+  readonly kind: 'election'
+  readonly wins: boolean
+  readonly future: FutureScript
+}
+
+export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAnswer {
+  const future = fork.createFuture()
+  const wins = future.elect(server)
+  return { kind: 'election', wins, future: future.toScript() }
+}
+
+/** The answer to "What must happen before this entry is committed?" */
+export interface CommitAnswer {
+  readonly kind: 'commit'
+  readonly entry: LogEntryRef
+  readonly fate: 'committed' | 'replaced' | 'open'
+  /** True if no Raft rule has been broken so far in this run. */
+  readonly rulesIntact: boolean
+  /** The running servers whose commitIndex has reached the entry's index. */
+  readonly knownBy: readonly ServerId[]
+  /** How many members have the entry on disk. */
+  readonly stored: QuorumCount
+  /** The total number of servers, including non-members. */
+  readonly servers: number
+  readonly obstacles: readonly CommitObstacle[]
+  readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasIt: boolean } | null
+  /** The smallest remedy that commits the entry, or `null` if none was found. */
+  readonly found: Remedy | null
+  readonly tried: number
+}
+
+export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): CommitAnswer {
+  const { setup, state } = fork
+  const { hosts } = state
+  const fate = getEntryOutcome(state, entry)
+  const leader = findLeaderHost(hosts)
+  const cluster = summarizeCluster(state)
+  const holders = findServersStoringEntry(hosts, entry)
+  const elections = hosts
+    .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
+    .map(({ id }): RemedyStep => ({ kind: 'Elect', server: id }))
+  const extraSteps: readonly RemedyStep[] = [{ kind: 'Command' }, ...elections]
+  const found =
+    fate === 'open'
+      ? findSmallestRemedy(fork, extraSteps, (future, help) => tryToCommitEntry(future, help, entry))
+      : null
+  return {
+    kind: 'commit',
+    entry,
+    fate,
+    rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone }),
+    knownBy: getCommitKnowledge(cluster, entry.index).knownBy,
+    stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
+    servers: hosts.length,
+    obstacles: findCommitObstacles(cluster),
+    leader: leader && {
+      id: leader.id,
+      term: leader.server.currentTerm,
+      hasIt: logHasEntry(leader.server.log, entry),
+    },
+    found,
+    tried: fork.tried,
+  }
+}
+
+function tryToCommitEntry(future: SimulatedFuture, help: readonly RemedyStep[], entry: LogEntryRef): boolean {
+  const timeout = 4 * baseTimeoutMicros(future.world)
+  const isDecided = (world: World) => getEntryOutcome(world, entry) !== 'open'
+  for (const step of help) if (step.kind === 'Elect' && !future.elect(step.server)) return false
+  if (help.some(({ kind }) => kind === 'Command')) {
+    const leads = ({ hosts }: World) => findLeaderHost(hosts) !== null
+    if (!future.runUntil((world) => leads(world) || isDecided(world), timeout)) return false
+    const leader = findLeaderHost(future.world.hosts)
+    if (leader !== null)
+      future.intervene({
+        kind: 'Command',
+        server: leader.id,
+        command: { kind: 'Put', key: 'new', value: '1' },
+      })
+  }
+  return future.runUntil(isDecided, timeout) && getEntryOutcome(future.world, entry) === 'committed'
+}
+
+/** The answer to "Would a command sent now be committed?" */
+export interface ProgressAnswer {
+  readonly kind: 'progress'
+  /** True if it is proven that no new command can be committed without an intervention. */
+  readonly isRuledOut: boolean
+  readonly obstacles: readonly CommitObstacle[]
+  readonly leader: ServerId | null
+  /** The smallest remedy, which has no steps if the cluster commits on its own. `null` if none was found. */
+  readonly found: Remedy | null
+  readonly tried: number
+}
+
+/** Sends a new command, first to the cluster as it is and then with remedies, until one is committed. */
+export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
+  const cluster = summarizeCluster(fork.state)
+  const past = fork.setup.script.slice(0, fork.state.scriptDone)
+  // A membership change in progress could shrink the quorum.
+  const hasFixedMembers = past.every(({ act }) => act.kind !== 'ChangeMembers')
+  const isDisconnected = cluster.servers.every((server) => !reachesQuorum(cluster, server))
+  const values = new Set(
+    past.map(({ act }) =>
+      act.kind === 'Command' && act.command.kind === 'Put' && act.command.key === PROBE_KEY
+        ? act.command.value
+        : null,
+    ),
+  )
+  let unused = 1
+  while (values.has(`${unused}`)) unused++
+  const found = findSmallestRemedy(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
+  return {
+    kind: 'progress',
+    isRuledOut: isLeaderRuledOut(cluster) || (hasFixedMembers && isDisconnected),
+    obstacles: findCommitObstacles(cluster),
+    leader: currentLeader(cluster.servers)?.id ?? null,
+    found,
+    tried: fork.tried,
+  }
+}
+
+const PROBE_KEY = 'new'
+
+/** A leader without a quorum may be replaced, so the command is sent to up to this many successive leaders. */
+const MAX_LEADERS = 4
+
+function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
+  const { world } = future
+  const timeout = 6 * baseTimeoutMicros(world)
+  const command = { kind: 'Put', key: PROBE_KEY, value } as const
+  const isCommitted = watchCommit(world, command)
+  let term = 0
+  const hasNewLeader = () => (findLeaderHost(world.hosts)?.server.currentTerm ?? 0) > term
+  for (let sent = 0; future.runUntil(() => isCommitted() || hasNewLeader(), timeout); sent++) {
+    const leader = findLeaderHost(world.hosts)
+    if (isCommitted() || leader === null || sent === MAX_LEADERS) break
+    term = leader.server.currentTerm
+    future.intervene({ kind: 'Command', server: leader.id, command })
+  }
+  return isCommitted()
+}
+
+/**
+ * Returns a function, to be called after each event, that reports whether `command` has been committed. It
+ * matches by payload because the command's index is not known in advance.
+ */
+function watchCommit({ hosts }: World, command: EntryPayload): () => boolean {
+  const checked = hosts.map(({ server }) => server.commitIndex)
+  let isCommitted = false
+  return () => {
+    for (const { id, server } of hosts) {
+      const fresh = entriesBetween(server.log, logIndex((checked[id - 1] ?? 0) + 1), server.commitIndex)
+      isCommitted ||= fresh.some((entry) => isSamePayload(entry.command, command))
+      checked[id - 1] = server.commitIndex
+    }
+    return isCommitted
   }
 }

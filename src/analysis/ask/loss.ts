@@ -5,13 +5,13 @@ import type { Host } from '../../core/simulation/host.ts'
 import { hasBrokenRaftAssumptions } from '../../core/simulation/rules-broken.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
+  findLeaderHost,
   findServersStoringEntry,
   getEntryOutcome,
   isLogBehind,
   type LogEntryRef,
   logHasEntry,
-} from '../queries/entry.ts'
-import { findLeaderHost } from '../queries/world.ts'
+} from '../queries/world.ts'
 import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
 
 /** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */

@@ -1,12 +1,12 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { MAX_SERVERS, type Micros, millis, type ServerId, serverId } from '../../core/base/ids.ts'
+import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
 import { MANUAL_CLIENT_ID } from '../../core/simulation/clients.ts'
 import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
-import type { SearchRandom } from './draws.ts'
 
 /**
  * An action that the counterexample search can apply to a cluster. Most match an intervention. `Get` sends a
@@ -226,4 +226,34 @@ function pickMessage(flights: readonly InFlightMessage[], random: SearchRandom):
     if (flight.message.kind === 'ClientRequest') return flight
   }
   return flights[first] as InFlightMessage
+}
+
+/** Deterministic random numbers for one run of a search, keyed by the search's seed and the run's number. */
+export class SearchRandom {
+  private readonly seed: number
+  private readonly run: number
+  private n = 0
+
+  constructor(seed: number, run: number) {
+    this.seed = seed
+    this.run = run
+  }
+
+  uint32(): number {
+    return randomUint32(this.seed, RandomPurpose.Search, this.run, this.n++)
+  }
+
+  /** Returns an integer from 0 to `limit` − 1. */
+  below(limit: number): number {
+    return this.uint32() % limit
+  }
+
+  /** Returns true with the given probability, from 0 to 100. */
+  chance(percent: number): boolean {
+    return this.uint32() % 100 < percent
+  }
+
+  pick<T>(choices: readonly T[]): T {
+    return choices[this.below(choices.length)] as T
+  }
 }

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { SearchRandom } from './draws.ts'
-import { FAST_NETWORK_SETTINGS } from './guidance.ts'
-import { planSearchRun, type SearchTarget } from './plan.ts'
+import { SearchRandom } from './moves.ts'
+import { FAST_NETWORK_SETTINGS, planSearchRun, type SearchTarget } from './plan.ts'
 
 /** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(

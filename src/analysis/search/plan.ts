@@ -1,7 +1,7 @@
+import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import type { SearchRandom } from './draws.ts'
-import { SEARCH_STRATEGIES, type SearchFocus, type SearchStrategy } from './guidance.ts'
-import type { SearchMoveKind } from './moves.ts'
+import type { SearchFindingKind } from './counterexample.ts'
+import type { SearchMoveKind, SearchRandom } from './moves.ts'
 
 /** The part of the protocol that a search run stresses, and the settings and faults that it adds. */
 export interface SearchTarget {
@@ -103,3 +103,192 @@ function chooseMoves(
   for (const kind of extraFaults) add(kind, EXTRA_FAULT_WEIGHT)
   return drawn
 }
+
+/** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
+export interface SearchStrategy {
+  /** The relative weight of each move. Each run uses a random subset. */
+  readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
+  /** Moves that every run uses. */
+  readonly always: readonly SearchMoveKind[]
+  readonly servers: readonly number[]
+  /** Safe settings that may help expose a bug. Each run uses a random subset. */
+  readonly optionalSettings: readonly Partial<Settings>[]
+  /** The maximum number of events per run. */
+  readonly events: number
+}
+
+/** The part of the protocol that a search run concentrates on. */
+export type SearchFocus =
+  'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
+
+const NOISE: readonly Partial<Settings>[] = [
+  { duplicate: 300_000 },
+  { reorder: 300_000 },
+  { loss: 150_000 },
+  { latencyMin: millis(1), latencyMax: millis(60) },
+]
+
+/** Makes clients retry with another server quickly. */
+const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), clientBackoff: millis(10) }
+
+/** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
+export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
+
+export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
+  votes: {
+    moves: {
+      TimeOut: 10,
+      Bounce: 5,
+      Crash: 2,
+      Restart: 4,
+      Command: 3,
+      Partition: 4,
+      Isolate: 2,
+      Cut: 2,
+      Heal: 5,
+      Delay: 3,
+      Drop: 2,
+      Duplicate: 2,
+    },
+    always: ['TimeOut'],
+    servers: [3, 3, 3, 5],
+    optionalSettings: [...NOISE, { noOp: false }],
+    events: 110,
+  },
+  commitment: {
+    moves: {
+      TimeOut: 10,
+      Command: 9,
+      Crash: 4,
+      Restart: 6,
+      Isolate: 7,
+      Partition: 4,
+      Heal: 8,
+      Drop: 1,
+      Delay: 1,
+      Cut: 1,
+    },
+    always: ['TimeOut', 'Command'],
+    servers: [3, 3, 3, 5],
+    optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
+    // Figure 8 needs three successive leaders, so one long run finds it much sooner than many short ones.
+    events: 220,
+  },
+  replication: {
+    moves: {
+      Command: 10,
+      TimeOut: 4,
+      Duplicate: 6,
+      Delay: 6,
+      Drop: 3,
+      Deliver: 2,
+      Isolate: 2,
+      Heal: 3,
+      Bounce: 2,
+      Cut: 1,
+    },
+    always: ['TimeOut', 'Command'],
+    servers: [3, 3, 3, 5],
+    optionalSettings: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
+    events: 100,
+  },
+  members: {
+    moves: {
+      ChangeMembers: 9,
+      TimeOut: 10,
+      Command: 2,
+      Partition: 8,
+      Isolate: 3,
+      Heal: 3,
+      Crash: 3,
+      Restart: 5,
+      ClientTimeOut: 5,
+      Transfer: 1,
+    },
+    always: ['TimeOut', 'ChangeMembers'],
+    servers: [3, 4, 4, 4, 4, 4],
+    optionalSettings: [{ noOp: false }, { catchUp: false }],
+    events: 200,
+  },
+  reads: {
+    moves: {
+      Command: 7,
+      Get: 7,
+      TimeOut: 5,
+      Isolate: 6,
+      Partition: 4,
+      Wait: 5,
+      Heal: 2,
+      Cut: 4,
+      Crash: 1,
+      Restart: 2,
+      Pause: 2,
+      Resume: 3,
+      Delay: 2,
+    },
+    always: ['TimeOut', 'Command', 'Get'],
+    servers: [3, 3, 3, 5],
+    optionalSettings: [{ reorder: 200_000 }, SHORT_CLIENT_TIMEOUTS, FAST_NETWORK_SETTINGS],
+    events: 150,
+  },
+  retries: {
+    moves: {
+      Command: 10,
+      Get: 6,
+      ClientTimeOut: 6,
+      Duplicate: 7,
+      Delay: 5,
+      TimeOut: 1,
+      Isolate: 1,
+      Heal: 2,
+      Drop: 1,
+    },
+    always: ['TimeOut', 'Command', 'Get', 'Duplicate'],
+    servers: [3],
+    optionalSettings: [{ duplicate: 300_000 }, { reorder: 500_000 }, SHORT_CLIENT_TIMEOUTS],
+    events: 100,
+  },
+  snapshots: {
+    moves: {
+      Command: 10,
+      TimeOut: 5,
+      Isolate: 5,
+      Partition: 3,
+      Crash: 3,
+      Restart: 4,
+      Heal: 7,
+      Bounce: 2,
+      Duplicate: 4,
+      Delay: 5,
+      Drop: 2,
+    },
+    always: ['TimeOut', 'Command'],
+    servers: [3, 3, 3, 5],
+    optionalSettings: [
+      { snapshotAt: 1 },
+      { snapshotAt: 2 },
+      { snapshotChunk: 20 },
+      { duplicate: 300_000 },
+      { reorder: 300_000 },
+    ],
+    events: 140,
+  },
+}
+
+/** Where to search for each kind of violation when no rule is broken. Unlisted kinds use every focus. */
+export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
+  Partial<Record<SearchFindingKind, readonly SearchFocus[]>>
+> = {
+  ElectionSafety: ['votes', 'members'],
+  TwoLeaders: ['votes', 'members'],
+  OneVote: ['votes'],
+  TermsRise: ['votes'],
+  LeaderAppendOnly: ['replication', 'commitment'],
+  LeaderCompleteness: ['commitment', 'members', 'snapshots'],
+  LogMatching: ['replication', 'snapshots'],
+  LogTermsRise: ['replication', 'snapshots'],
+  StoreFollowsLog: ['snapshots', 'retries'],
+  Linearizability: ['reads', 'retries'],
+}
+
+export const ALL_SEARCH_FOCUSES = Object.keys(SEARCH_STRATEGIES) as SearchFocus[]

@@ -1,12 +1,22 @@
+import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { bugsEnabledBy, NO_SESSIONS_VARIANT_ID, SEARCHABLE_BUGS, type SearchableBug } from './breakages.ts'
-import { SearchRandom } from './draws.ts'
-import type { Counterexample, SearchFindingKind, ViolationFilter } from './finding.ts'
-import { SEARCH_FINDING_KINDS } from './finding.ts'
-import { ALL_SEARCH_FOCUSES, SEARCH_FOCUSES_BY_VIOLATION } from './guidance.ts'
-import type { SearchMoveKind } from './moves.ts'
-import { planSearchRun, type SearchTarget } from './plan.ts'
-import { executePlan } from './trial.ts'
+import { bugsEnabledBy, NO_SESSIONS_VARIANT_ID, SEARCHABLE_BUGS, type SearchableBug } from './bugs.ts'
+import {
+  CheckedSearchRun,
+  type Counterexample,
+  SEARCH_FINDING_KINDS,
+  type SearchFindingKind,
+  type ViolationFilter,
+  violationFilterFor,
+} from './counterexample.ts'
+import { interventionsForMove, type SearchMoveKind, SearchRandom } from './moves.ts'
+import {
+  ALL_SEARCH_FOCUSES,
+  planSearchRun,
+  SEARCH_FOCUSES_BY_VIOLATION,
+  type SearchRunPlan,
+  type SearchTarget,
+} from './plan.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
 export interface CounterexampleSearchOptions {
@@ -108,3 +118,43 @@ function suspectedBugs({ settings, wanted, beyond = [] }: CounterexampleSearchOp
 
 const isEnabledByFaults = (bug: SearchableBug, allowed: readonly SearchMoveKind[]): boolean =>
   bug.extraFaults.some((move) => allowed.includes(move))
+
+/** Durations of the `Wait` move, on the order of an election timeout. */
+const WAIT_MICROS = [50_000, 100_000, 200_000]
+
+export interface PlanResult {
+  readonly events: number
+  readonly counterexample: Counterexample | null
+}
+
+/** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
+export function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
+  const { seed, servers, settings, moves, maxGap, events } = plan
+  const script: ScriptItem[] = []
+  const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
+  const run = new CheckedSearchRun(setup, filter)
+  const { world } = run
+  const act = (intervention: Intervention): boolean => {
+    script.push({ at: world.now, skip: world.eventsNow, act: intervention })
+    return run.advance(1)
+  }
+  let isRunning = true
+  // Start with an election, since little can happen without a leader.
+  let move: SearchMoveKind = 'TimeOut'
+  while (isRunning && world.events < events) {
+    for (const intervention of interventionsForMove(move, world, random)) isRunning &&= act(intervention)
+    if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
+    isRunning &&= run.advance(random.below(maxGap + 1))
+    move = random.pick(moves)
+  }
+  const { finding } = run
+  if (finding === null) return { events: world.events, counterexample: null }
+  return {
+    events: world.events,
+    counterexample: {
+      setup,
+      finding,
+      filter: violationFilterFor(finding.kind, filter.continueAfterDuplicate),
+    },
+  }
+}

@@ -2,13 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
-import { type Counterexample, violationFilterFor } from './finding.ts'
-import { shrinkWithOtherSeeds } from './other-luck.ts'
-import { reproduceViolation } from './run.ts'
-import { shrinkCounterexample, shrinkIncrementally } from './shrink.ts'
-import { shrinkClusterSize, shrinkSettings } from './simpler-cluster.ts'
-import { roundScriptTimes } from './simpler-times.ts'
-import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
+import { type Counterexample, reproduceViolation, violationFilterFor } from './counterexample.ts'
+import {
+  roundScriptTimes,
+  shrinkByRemovingChunks,
+  shrinkByRemovingPairs,
+  shrinkClusterSize,
+  shrinkCounterexample,
+  shrinkIncrementally,
+  shrinkSettings,
+  shrinkWithOtherSeeds,
+} from './shrink.ts'
 
 const at = (time: number, act: Intervention) => ({ at: millis(time), skip: 0, act })
 const timeOut = (server: number): Intervention => ({ kind: 'TimeOut', server: serverId(server) })

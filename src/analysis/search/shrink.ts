@@ -1,12 +1,7 @@
-import type { SimulationConfig } from '../../core/simulation/script.ts'
+import { isServer, type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import type { Counterexample } from './finding.ts'
-import { shrinkWithOtherSeeds } from './other-luck.ts'
-import { reproduceViolation } from './run.ts'
-import { simplifyInterventions } from './simpler-acts.ts'
-import { shrinkClusterSize, shrinkSettings } from './simpler-cluster.ts'
-import { roundScriptTimes, shortenGaps } from './simpler-times.ts'
-import { shrinkByRemovingChunks, shrinkByRemovingPairs } from './without.ts'
+import { type Counterexample, reproduceViolation } from './counterexample.ts'
 
 /**
  * Yields simpler candidates. Each `yield` evaluates to the accepted candidate, or `null` if the violation is
@@ -76,3 +71,265 @@ export function shrinkCounterexample(counterexample: Counterexample, options: Sh
     if (step.done === true) return step.value
   }
 }
+
+/** A shrinking pass that removes ever smaller chunks of the script, as in Zeller's delta debugging. */
+export function* shrinkByRemovingChunks(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (let size = best.script.length; size >= 1; size >>= 1) {
+    let from = Math.max(0, best.script.length - size)
+    for (;;) {
+      const accepted: SimulationConfig | null = yield {
+        ...best,
+        script: removeRange(best.script, from, size),
+      }
+      if (accepted !== null) best = accepted
+      if (from === 0) break
+      from = Math.min(Math.max(0, from - size), Math.max(0, best.script.length - size))
+    }
+  }
+}
+
+/** Trying all pairs is quadratic, so longer scripts are skipped. */
+const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
+
+/** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
+export function* shrinkByRemovingPairs(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  if (best.script.length > MAX_SCRIPT_LENGTH_FOR_PAIRS) return
+  for (let i = 0; i < best.script.length; i++) {
+    for (let j = i + 2; j < best.script.length; j++) {
+      const script = best.script.filter((_, at) => at !== i && at !== j)
+      const accepted: SimulationConfig | null = yield { ...best, script }
+      if (accepted === null) continue
+      best = accepted
+      j = i + 1
+    }
+  }
+}
+
+const removeRange = (script: readonly ScriptItem[], from: number, count: number): ScriptItem[] => [
+  ...script.slice(0, from),
+  ...script.slice(from + count),
+]
+
+const SEED_ATTEMPTS = 16
+
+/**
+ * A shrinking pass that removes one intervention at a time while trying other seeds. An intervention often
+ * only compensates for a particular random latency or timeout.
+ */
+export function* shrinkWithOtherSeeds(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (let i = best.script.length - 1; i >= 0; i--) {
+    for (let seed = 1; seed <= SEED_ATTEMPTS; seed++) {
+      const script = best.script.filter((_, at) => at !== i)
+      const accepted: SimulationConfig | null = yield { ...best, seed, script }
+      if (accepted === null) continue
+      best = accepted
+      break
+    }
+  }
+}
+
+/** A shrinking pass that resets settings to `baseline`, first all at once and then one at a time. */
+export function* shrinkSettings(
+  setup: SimulationConfig,
+  baseline: Settings,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  const all: SimulationConfig | null = yield { ...setup, settings: baseline }
+  if (all !== null) return
+  let best = setup
+  for (const key of Object.keys(baseline) as (keyof Settings)[]) {
+    if (best.settings[key] === baseline[key]) continue
+    const accepted: SimulationConfig | null = yield {
+      ...best,
+      settings: { ...best.settings, [key]: baseline[key] },
+    }
+    if (accepted !== null) best = accepted
+  }
+}
+
+/** A shrinking pass that removes a server and its interventions, and renumbers the remaining servers. */
+export function* shrinkClusterSize(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (let removed = best.servers; removed >= 1 && best.servers > 1; removed--) {
+    const script = best.script.flatMap((item) => withoutServer(item, removed))
+    const accepted: SimulationConfig | null = yield { ...best, servers: best.servers - 1, script }
+    if (accepted !== null) best = accepted
+  }
+}
+
+function withoutServer(item: ScriptItem, removed: number): ScriptItem[] {
+  const act = renumberIntervention(item.act, removed)
+  return act === null ? [] : [{ ...item, act }]
+}
+
+/** Renumbers the servers in an intervention. Returns `null` if it depends on the removed server. */
+function renumberIntervention(act: Intervention, removed: number): Intervention | null {
+  const isRemoved = (server: number) => server === removed
+  const remaining = (servers: readonly ServerId[]) =>
+    servers.filter((id) => !isRemoved(id)).map((id) => renumber(id, removed))
+  switch (act.kind) {
+    case 'Partition':
+      return { ...act, groups: act.groups.map(remaining).filter((group) => group.length > 0) }
+    case 'ChangeMembers': {
+      const changed = { ...act, add: remaining(act.add), remove: remaining(act.remove) }
+      return changed.add.length + changed.remove.length === 0 ? null : changed
+    }
+    case 'Drop':
+    case 'Delay':
+    case 'Duplicate':
+    case 'Deliver':
+      if (isRemoved(act.message.from) || isRemoved(act.message.to)) return null
+      return { ...act, message: renumberMessage(act.message, removed) }
+    case 'Cut':
+    case 'Mend':
+    case 'SetLink':
+      if (isRemoved(act.from) || isRemoved(act.to)) return null
+      return { ...act, from: renumber(act.from, removed), to: renumber(act.to, removed) }
+    case 'Transfer':
+      if (isRemoved(act.server) || isRemoved(act.to)) return null
+      return { ...act, server: renumber(act.server, removed), to: renumber(act.to, removed) }
+    case 'Command':
+      if (act.server === null) return act
+      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
+    case 'Retry':
+      if (isRemoved(act.server) || isRemoved(act.peer)) return null
+      return { ...act, server: renumber(act.server, removed), peer: renumber(act.peer, removed) }
+    case 'Heal':
+    case 'Change':
+    case 'ClientTimeOut':
+      return act
+    default:
+      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
+  }
+}
+
+function renumber<Id extends number>(id: Id, removed: number): Id {
+  return (isServer(serverId(id)) && id > removed ? id - 1 : id) as Id
+}
+
+const renumberMessage = (name: MessageId, removed: number): MessageId => ({
+  ...name,
+  from: renumber(name.from, removed),
+  to: renumber(name.to, removed),
+})
+
+/** A shrinking pass that replaces interventions with simpler ones, such as a long delay with a drop. */
+export function* simplifyInterventions(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (let i = 0; i < best.script.length; i++) {
+    const item = best.script[i]
+    for (const act of item === undefined ? [] : simplerThan(item.act)) {
+      const script = best.script.map((other, at) =>
+        at === i && item !== undefined ? { ...item, act } : other,
+      )
+      const accepted: SimulationConfig | null = yield { ...best, script }
+      if (accepted === null) continue
+      best = accepted
+      break
+    }
+  }
+}
+
+function simplerThan(act: Intervention): Intervention[] {
+  switch (act.kind) {
+    case 'Partition': {
+      const alone = act.groups.find((group) => group.length === 1)
+      const server: ServerId | undefined = alone?.[0]
+      return server === undefined ? [] : [{ kind: 'Isolate', server }]
+    }
+    case 'ChangeMembers': {
+      const { kind, add, remove } = act
+      if (add.length + remove.length < 2) return []
+      const fewerAdded = add.map((one) => ({ kind, add: add.filter((id) => id !== one), remove }))
+      const fewerRemoved = remove.map((one) => ({ kind, add, remove: remove.filter((id) => id !== one) }))
+      return [...fewerAdded, ...fewerRemoved]
+    }
+    case 'Delay':
+      return act.by % 50_000 === 0 ? [{ kind: 'Drop', message: act.message }] : []
+    case 'Command':
+      if (act.command.key === 'x') return []
+      return [{ ...act, command: { ...act.command, key: 'x' } }]
+    default:
+      return []
+  }
+}
+
+/** The granularities to which times are rounded, coarsest first. */
+const ROUNDING_MICROS = [10_000, 5_000, 1_000]
+/** Gaps up to this length are not shortened. */
+const SHORT_GAP_MICROS = 20_000
+
+/** A shrinking pass that reduces the idle time between interventions. */
+export function* shortenGaps(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (let i = 0; i < best.script.length; i++) {
+    for (const part of [1, 0.5]) {
+      const gap = gapBefore(best.script, i)
+      if (gap <= SHORT_GAP_MICROS) break
+      const by = Math.floor((gap - SHORT_GAP_MICROS / 2) * part)
+      const accepted: SimulationConfig | null = yield { ...best, script: shiftedFrom(best.script, i, by) }
+      if (accepted !== null) best = accepted
+    }
+  }
+}
+
+/** A shrinking pass that rounds intervention times, first all at once and then one at a time. */
+export function* roundScriptTimes(
+  setup: SimulationConfig,
+): Generator<SimulationConfig, void, SimulationConfig | null> {
+  let best = setup
+  for (const grid of ROUNDING_MICROS) {
+    const script = best.script.map((item) => withTime(item, Math.round(item.at / grid) * grid))
+    if (script.every((item, i) => isSameTime(item, best.script[i]))) break
+    const accepted: SimulationConfig | null = yield { ...best, script }
+    if (accepted === null) continue
+    best = accepted
+    break
+  }
+  for (let i = 0; i < best.script.length; i++) {
+    for (const at of rounderThan(best.script, i)) {
+      const script = best.script.map((item, j) => (i === j ? withTime(item, at) : item))
+      const accepted: SimulationConfig | null = yield { ...best, script }
+      if (accepted === null) continue
+      best = accepted
+      break
+    }
+  }
+}
+
+/** Yields nearby, rounder times for item `i` that preserve the order of the script. */
+function* rounderThan(script: readonly ScriptItem[], i: number): Generator<number> {
+  const item = script[i]
+  if (item === undefined) return
+  const after = script[i - 1]?.at ?? 0
+  const before = script[i + 1]?.at ?? Infinity
+  for (const grid of ROUNDING_MICROS) {
+    if (item.at % grid === 0 && item.skip === 0) return
+    const below = Math.floor(item.at / grid) * grid
+    for (const at of [below, below + grid]) if (at >= after && at <= before) yield at
+  }
+}
+
+const withTime = (item: ScriptItem, at: number): ScriptItem => ({ ...item, at: at as Micros, skip: 0 })
+
+const isSameTime = (a: ScriptItem, b: ScriptItem | undefined): boolean => a.at === b?.at && a.skip === b.skip
+
+const gapBefore = (script: readonly ScriptItem[], i: number): number =>
+  (script[i]?.at ?? 0) - (script[i - 1]?.at ?? 0)
+
+const shiftedFrom = (script: readonly ScriptItem[], from: number, by: number): ScriptItem[] =>
+  script.map((item, i) => (i < from ? item : withTime(item, item.at - by)))

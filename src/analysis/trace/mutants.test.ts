@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { rolldown } from 'rolldown'
 import { expect, test } from 'vitest'
 import type { Micros } from '../../core/base/ids.ts'
-import { safeFuzzPlans } from '../../core/check/testing/plans-kit.ts'
-import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/test-kit.ts'
+import { safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
+import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { RAFT_MUTANTS, type RaftMutant } from './testing/mutants.ts'
@@ -25,7 +25,7 @@ async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof 
     return code.replace(from, () => to)
   }
   const build = await rolldown({
-    input: join(SRC, 'core/check/testing/test-kit.ts'),
+    input: join(SRC, 'core/check/testing/fuzz-run.ts'),
     platform: 'node',
     plugins: [{ name: 'mistake', transform: replace }],
   })
@@ -34,7 +34,7 @@ async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof 
   mkdirSync(CACHE, { recursive: true })
   const path = join(CACHE, `${name.replaceAll(' ', '-')}.mjs`)
   writeFileSync(path, output[0].code)
-  return (await import(pathToFileURL(path).href)).runPlan
+  return (await import(pathToFileURL(path).href)).runFuzzPlan
 }
 
 /** How often a mistake showed in a trace, and how often the first problem was named in the lines of that event. */

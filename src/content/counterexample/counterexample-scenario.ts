@@ -1,4 +1,8 @@
-import type { Counterexample, SearchFinding, SearchFindingKind } from '../../analysis/search/finding.ts'
+import type {
+  Counterexample,
+  SearchFinding,
+  SearchFindingKind,
+} from '../../analysis/search/counterexample.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
 import {
@@ -6,7 +10,7 @@ import {
   MAX_STEP_TEXT_LENGTH,
   MAX_TOUR_STEPS,
   type TourStep,
-} from '../../core/scenario/stops.ts'
+} from '../../core/scenario/tour-step.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'

@@ -1,26 +1,26 @@
 import { describe, expect, it, test } from 'vitest'
+import { LastEventRecorder } from '../../analysis/likelihood/sampling.ts'
 import {
   findBugByName,
   SEARCH_HINTS_BY_VARIANT,
   SEARCHABLE_BUGS,
   type SearchableBug,
   settingsWithBugs,
-} from '../../analysis/search/breakages.ts'
+} from '../../analysis/search/bugs.ts'
 import {
   type Counterexample,
+  reproduceViolation,
   SEARCH_FINDING_KINDS,
   type SearchFindingKind,
   violationFilterFor,
-} from '../../analysis/search/finding.ts'
-import { LastEventRecorder } from '../../analysis/search/last-event.ts'
-import { reproduceViolation } from '../../analysis/search/run.ts'
+} from '../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
-import { RunChecker } from '../../core/check/judges.ts'
+import { RunChecker } from '../../core/check/run-checker.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import { decodeScenarioLink } from '../../core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/unsafe-ways.ts'
+import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'

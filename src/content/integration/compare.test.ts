@@ -1,14 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { rescheduleScriptItem, subtractScript } from '../../analysis/compare/change.ts'
-import { compareRunsUntil } from '../../analysis/compare/course.ts'
-import { findStatusDiffIntervals } from '../../analysis/compare/lanes.ts'
-import { findLeaderDivergenceTime, summarizeLeadership } from '../../analysis/compare/leadership.ts'
-import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/moment.ts'
+import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
+import { rescheduleScriptItem, subtractScript } from '../../analysis/compare/script-diff.ts'
+import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/state-diff.ts'
+import {
+  findLeaderDivergenceTime,
+  findStatusDiffIntervals,
+  summarizeLeadership,
+} from '../../analysis/compare/status-diff.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
 import { listVoters } from '../../core/raft/configuration.ts'
 import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
 import { currentConfiguration } from '../../core/raft/server.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'

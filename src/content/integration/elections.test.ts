@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { forecastElections } from '../../analysis/search/elections.ts'
+import { forecastElections } from '../../analysis/ask/elections.ts'
 import { type Micros, millis } from '../../core/base/ids.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'

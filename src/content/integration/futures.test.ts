@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { createSamplingPlan, type SamplingPlan } from '../../analysis/search/course.ts'
-import { LikelihoodCurve, type LikelihoodPoint, MAX_SAMPLES_PER_POINT } from '../../analysis/search/curve.ts'
-import { OutcomeSampler } from '../../analysis/search/futures.ts'
-import type { SampledOutcome } from '../../analysis/search/outcome.ts'
-import { findTurningPoint } from '../../analysis/search/turn.ts'
+import {
+  findTurningPoint,
+  LikelihoodCurve,
+  type LikelihoodPoint,
+  MAX_SAMPLES_PER_POINT,
+} from '../../analysis/likelihood/curve.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import { createSamplingPlan, OutcomeSampler, type SamplingPlan } from '../../analysis/likelihood/sampling.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'

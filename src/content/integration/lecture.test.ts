@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
-import { decodeLectureLink, encodeLectureLink } from '../../core/scenario/lecture-link.ts'
-import { isLectureFile } from '../../core/scenario/lecture-mark.ts'
+import {
+  decodeLectureLink,
+  encodeLectureLink,
+  isLectureFile,
+  parseLectureFile,
+  serializeLecture,
+} from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 

@@ -4,9 +4,8 @@ import { describe, expect, it, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { sanitizeName } from '../../core/base/visible.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
-import { toBase64url } from '../../core/scenario/base64url.ts'
-import { ByteWriter } from '../../core/scenario/bytes.ts'
-import { crc32 } from '../../core/scenario/crc.ts'
+import { ByteWriter } from '../../core/scenario/encoding/bytes.ts'
+import { crc32, toBase64url } from '../../core/scenario/encoding/url-fragment.ts'
 import {
   decodeScenarioLink,
   describeReplayMismatch,
@@ -14,10 +13,10 @@ import {
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
 } from '../../core/scenario/link.ts'
-import { encodeScenarioBytes } from '../../core/scenario/payload.ts'
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
-import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings-table.ts'
+import { encodeScenarioBytes } from '../../core/scenario/scenario-codec.ts'
+import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
+import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'

@@ -1,6 +1,6 @@
 import { millis } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
 
 /** An exercise in which the user has to steer the cluster into a goal state. */

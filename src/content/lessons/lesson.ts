@@ -1,7 +1,7 @@
 import { micros, serverId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
-import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/stops.ts'
+import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 
 /** The course's chapter titles, in order. */

@@ -11,7 +11,7 @@ import {
   putCommand,
   setClockRate,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { defineLibraryVariants } from './entry.ts'
 

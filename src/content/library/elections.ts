@@ -10,7 +10,7 @@ import {
   putCommand,
   restartServer,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants, toLibraryEntry } from './entry.ts'
 
 const firstElectionScenario = buildScenario({

@@ -1,9 +1,9 @@
 import { millis } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
-import type { SettingKey } from '../../core/scenario/setting-row.ts'
-import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
-import { highlightServers } from '../../core/scenario/target-builders.ts'
+import type { SettingKey } from '../../core/scenario/settings/definition.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/tour-step.ts'
+import { highlightServers } from '../../core/scenario/tour-step.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 
 /** The scenario library's chapter titles, in recommended order. */

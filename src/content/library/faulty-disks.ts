@@ -11,7 +11,7 @@ import {
   restartServer,
   restartWithDataLoss,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'

@@ -10,7 +10,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** An isolated server rejoins. Without PreVote, its higher term deposes a healthy leader (Thesis §9.6). */

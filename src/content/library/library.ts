@@ -1,4 +1,4 @@
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import {
   firstElectionExample,

@@ -14,7 +14,7 @@ import {
   putCommand,
   restartServer,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Membership changes'

@@ -9,7 +9,7 @@ import {
   restartServer,
   setDiskLatency,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Performance'

@@ -13,7 +13,7 @@ import {
   putCommand,
   restartServer,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { defineLibraryVariants, toLibraryEntry } from './entry.ts'
 

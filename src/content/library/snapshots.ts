@@ -6,7 +6,7 @@ import {
   restartServer,
   settingsChange,
 } from '../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
 
 /** A follower catches up after a long outage, from the log, a snapshot or a chunked snapshot (Raft §7). */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { MessageId } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { boardFromLogs } from '../../analysis/log-board/testing/test-kit.ts'
+import { boardFromLogs } from '../../analysis/log-board/testing/boards.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl, formatBoard, parseBoard } from './board-text.ts'
 
 test.each([

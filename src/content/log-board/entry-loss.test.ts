@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import { analyzeLogBoard, computeCommitStatuses } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { computeCommitStatuses } from '../../analysis/log-board/committed.ts'
-import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
-import { findBoardHistory } from '../../analysis/log-board/past.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { findBoardHistory } from '../../analysis/log-board/history.ts'
 import {
   boardFromLogs,
   boardFromWorld,
   enumerateLogs,
   logCombinations,
-} from '../../analysis/log-board/testing/test-kit.ts'
+} from '../../analysis/log-board/testing/boards.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
+import { forecastElections } from '../../analysis/ask/elections.ts'
 import {
   analyzeLogBoard,
   type LogBoardAnalysis,
   type ReachableBoardAnalysis,
-} from '../../analysis/log-board/answer.ts'
+} from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/test-kit.ts'
-import { forecastElections } from '../../analysis/search/elections.ts'
+import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/boards.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'

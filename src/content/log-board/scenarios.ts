@@ -1,10 +1,14 @@
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/lose.ts'
-import type { BoardReplay } from '../../analysis/log-board/play.ts'
+import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
+import type { BoardReplay } from '../../analysis/log-board/replay.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/stops.ts'
+import {
+  DEFAULT_SCENARIO,
+  ENGINE_VERSION,
+  type Scenario,
+  slowdownForDuration,
+} from '../../core/scenario/scenario.ts'
+import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { describeLeaderTerm } from '../narration/log-board.ts'
 
 /** Builds the scenario that leads from empty logs to a board's logs. It opens at its end and has one tour step per leader. */

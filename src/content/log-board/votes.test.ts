@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
-import { compareWithMessageModel } from '../../analysis/log-board/testing/everywhere-kit.ts'
-import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/wander-kit.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
+import { compareWithMessageModel } from '../../analysis/log-board/testing/message-model.ts'
+import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/random-walk.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl } from './board-text.ts'
 
 const answerTo = (encoded: string) => {

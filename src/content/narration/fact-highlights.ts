@@ -1,5 +1,5 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/base/ids.ts'
-import type { HighlightTarget } from '../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { factImportance } from '../../core/simulation/notable.ts'
 

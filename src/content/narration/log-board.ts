@@ -1,9 +1,12 @@
-import type { LogBoardAnalysis, ReachableBoardAnalysis } from '../../analysis/log-board/answer.ts'
-import type { CommitStatus } from '../../analysis/log-board/committed.ts'
-import type { BoardElectionResult } from '../../analysis/log-board/electable.ts'
-import type { UnreachableBoardReason } from '../../analysis/log-board/impossible.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
-import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/reign.ts'
+import type {
+  CommitStatus,
+  LogBoardAnalysis,
+  ReachableBoardAnalysis,
+} from '../../analysis/log-board/analyze.ts'
+import type { BoardElectionResult } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/history.ts'
+import type { UnreachableBoardReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, logIndex } from '../../core/base/ids.ts'
 import type { PaperSection } from '../../core/raft/facts.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { formatClientCommand } from '../../core/raft/format-command.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { parseClientCommand } from './parse-command.ts'
 

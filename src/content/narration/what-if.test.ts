@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ClusterStateDiff } from '../../analysis/compare/moment.ts'
+import type { ClusterStateDiff } from '../../analysis/compare/state-diff.ts'
 import { millis, serverId, term } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import {

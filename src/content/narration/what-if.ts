@@ -1,5 +1,5 @@
-import type { LeadershipSummary } from '../../analysis/compare/leadership.ts'
-import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/moment.ts'
+import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
+import type { LeadershipSummary } from '../../analysis/compare/status-diff.ts'
 import { formatNodeName, type Micros, type ServerId } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'

@@ -9,7 +9,7 @@ import {
 } from '../simulation/testing/test-kit.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
-import { SafetyChecker } from './watch.ts'
+import { SafetyChecker } from './safety-checker.ts'
 
 /** Returns all violations within `until` ms, in order, up to and including the first fatal one. */
 function allViolations(

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { SimulationConfig } from '../simulation/script.ts'
 import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
+import { SafetyChecker } from './safety-checker.ts'
 import {
   computeCheckpointHashes,
   computeCorpusHashes,
@@ -9,7 +10,6 @@ import {
   HASH_CHECKPOINTS,
 } from './testing/corpus.ts'
 import { EXPECTED_HASHES } from './testing/expected-hashes.ts'
-import { SafetyChecker } from './watch.ts'
 
 const corpus = Object.entries(DETERMINISM_CORPUS)
 const END = HASH_CHECKPOINTS.at(-1) as number

@@ -14,8 +14,8 @@ import { DEFAULT_SETTINGS, EXTENSION_SETTING_KEYS } from '../simulation/settings
 import { hashWorldState } from '../simulation/state-hash.ts'
 import type { SimulationObserver } from '../simulation/trace.ts'
 import { World } from '../simulation/world.ts'
-import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/plans-kit.ts'
-import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/test-kit.ts'
+import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/fuzz-plans.ts'
+import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
 // The long suite (properties.long.ts) checks the same properties with more runs and a random seed.
 const LONG = process.env['WHITEWATER_LONG'] === '1'

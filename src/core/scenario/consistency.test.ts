@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../base/ids.ts'
-import { findScenarioInconsistency } from './consistency.ts'
-import { DEFAULT_SCENARIO } from './fresh.ts'
 import type { Scenario } from './scenario.ts'
+import { DEFAULT_SCENARIO } from './scenario.ts'
 import { initialDiskState } from './script-builders.ts'
+import { findScenarioInconsistency } from './validate.ts'
 
 /** Builds a scenario from each server's initial term and log. */
 function starting(...servers: readonly (readonly [currentTerm: number, log: string])[]): Scenario {

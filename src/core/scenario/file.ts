@@ -1,6 +1,6 @@
-import { diffSettings } from './differences.ts'
-import { isJsonObject } from './part.ts'
+import { isJsonObject } from './encoding/codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
+import { diffSettings } from './settings/definition.ts'
 import { type ScenarioValidationResult, validateScenario } from './validate.ts'
 
 /** Increment when older versions of the app can no longer read new files. */

@@ -1,15 +1,21 @@
 import { revealInvisibleChars, sanitizeName } from '../base/visible.ts'
-import { createValidationIssue, formatValidationIssue } from './fault.ts'
+import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
   type Codec,
+  createValidationIssue,
   type FieldCodecs,
+  formatValidationIssue,
+  isJsonObject,
+  objectCodec,
   stringCodec,
   taggedUnionCodec,
   validateFields,
-} from './part.ts'
-import { decodeScenarioBytes, encodeScenarioBytes } from './payload.ts'
+} from './encoding/codec.ts'
+import { decodeUrlFragment, encodeUrlFragment, type FragmentDecodeFailure } from './encoding/url-fragment.ts'
+import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from './file.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from './scenario.ts'
+import { decodeScenarioBytes, encodeScenarioBytes } from './scenario-codec.ts'
 import { validateScenario } from './validate.ts'
 
 /** A sequence of lessons and scenarios that a teacher presents or shares. */
@@ -103,4 +109,80 @@ export function validateLecture(value: unknown, errorPrefix: string): LectureVal
   }
   const lecture = value as Lecture
   return { ok: true, lecture: { ...lecture, name: sanitizeName(lecture.name) } }
+}
+
+/** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
+export const VERSION_FIELD = 'whitewaterLecture'
+
+/** Whether a file's text starts like a lecture file. Does not validate it. */
+export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)
+
+/** Increment when older versions of the app can no longer read new files. */
+const FILE_VERSION = 1
+
+/** Formats a lecture as a JSON file, including the speaker notes. */
+export function serializeLecture({ name, about, parts }: Lecture): string {
+  const written = parts.map((part) =>
+    part.kind === 'own' ? { ...part, scenario: JSON.parse(serializeScenario(part.scenario)) } : part,
+  )
+  return `${JSON.stringify({ [VERSION_FIELD]: FILE_VERSION, name, about, parts: written }, null, 1)}\n`
+}
+
+/** Parses and validates a lecture file. Errors are returned, not thrown. */
+export function parseLectureFile(text: string): LectureValidationResult {
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure('This file is too long for a lecture.')
+  let json: unknown
+  try {
+    json = JSON.parse(text)
+  } catch {
+    return failure('This file is not a lecture: it is not JSON.')
+  }
+  if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
+    return failure('This file is not a lecture.')
+  const { [VERSION_FIELD]: version, ...fields } = json
+  if (version > FILE_VERSION)
+    return failure('This file was made by a newer version of the program. Reload the page to get it.')
+  const lecture = { name: '', about: '', parts: [], ...fields }
+  const parts =
+    Array.isArray(lecture.parts) && lecture.parts.length <= MAX_LECTURE_PARTS
+      ? lecture.parts.map(readPart)
+      : lecture.parts
+  return validateLecture({ ...lecture, parts }, 'This file cannot be read as a lecture.')
+}
+
+/** Fills in a part's defaults. An invalid scenario is left unchanged for `validateLecture` to report. */
+function readPart(part: unknown): unknown {
+  if (!isJsonObject(part)) return part
+  const read = part['kind'] === 'own' ? scenarioFromJson(part['scenario']) : null
+  return { notes: '', ...part, ...(read?.ok === true ? { scenario: read.scenario } : {}) }
+}
+
+const failure = (sentence: string): LectureValidationResult => ({ ok: false, sentence })
+
+const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
+
+const LINK_ERRORS: Readonly<Record<FragmentDecodeFailure, string>> = {
+  'cut short': 'This link was cut short: its end is missing. Ask for it again, or for a file.',
+  'newer version': 'This link was made by a newer version of the program. Reload the page to get it.',
+  damaged: 'This link does not hold a lecture.',
+  'too long': 'This link does not hold a lecture. It is too long.',
+}
+
+/** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */
+export async function encodeLectureLink(lecture: Lecture): Promise<string> {
+  const to = new ByteWriter()
+  lectureCodec.write(to, lecture)
+  return (await encodeUrlFragment('l', to.toBytes())).slice(1)
+}
+
+/** Decodes and validates the output of `encodeLectureLink`. Errors are returned, not thrown. */
+export async function decodeLectureLink(text: string): Promise<LectureValidationResult> {
+  const payload = await decodeUrlFragment('l', text)
+  if (typeof payload === 'string') return { ok: false, sentence: LINK_ERRORS[payload] }
+  try {
+    return validateLecture(lectureCodec.read(new ByteReader(payload)), LINK_ERRORS.damaged)
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    return { ok: false, sentence: LINK_ERRORS[error.reason === 'newer' ? 'newer version' : 'damaged'] }
+  }
 }

@@ -1,8 +1,8 @@
 import type { Micros } from '../base/ids.ts'
-import { DecodeError } from './bytes.ts'
-import { decodeUrlFragment, encodeUrlFragment } from './envelope.ts'
-import { decodeScenarioBytes, encodeScenarioBytes } from './payload.ts'
+import { DecodeError } from './encoding/bytes.ts'
+import { decodeUrlFragment, encodeUrlFragment } from './encoding/url-fragment.ts'
 import type { Scenario } from './scenario.ts'
+import { decodeScenarioBytes, encodeScenarioBytes } from './scenario-codec.ts'
 import { validateScenario } from './validate.ts'
 
 /** The longest URL, in characters, that is safe to share. Some chat apps truncate messages at 2,000. */

@@ -1,7 +1,7 @@
-import type { Micros, ServerId } from '../base/ids.ts'
+import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import type { MessageId, SimulationConfig } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
-import type { TourStep } from './stops.ts'
+import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/settings.ts'
+import type { TourStep } from './tour-step.ts'
 
 /**
  * The version of the simulator's behavior. Increment it when a change alters the history of existing
@@ -65,4 +65,21 @@ export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
 /** Returns the total number of servers in a scenario, including those that its script adds. */
 export function countScenarioServers({ servers, script }: Pick<Scenario, 'servers' | 'script'>): number {
   return Math.max(servers, ...script.flatMap(({ act }) => (act.kind === 'ChangeMembers' ? act.add : [])))
+}
+
+export const DEFAULT_SERVER_COUNT = 5
+
+/**
+ * The scenario that the app opens with: five servers and no script. With this seed, S3 is the only candidate.
+ */
+export const DEFAULT_SCENARIO: Scenario = {
+  engine: ENGINE_VERSION,
+  name: 'Fresh cluster',
+  seed: 31,
+  servers: DEFAULT_SERVER_COUNT,
+  settings: DEFAULT_SETTINGS,
+  initial: null,
+  script: [],
+  view: { at: millis(0), skip: null, selection: null, slowdown: 10 },
+  stops: [],
 }

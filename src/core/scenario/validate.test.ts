@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from './fresh.ts'
-import { ENGINE_VERSION } from './scenario.ts'
+import { DEFAULT_SCENARIO, ENGINE_VERSION } from './scenario.ts'
 import { validateScenario } from './validate.ts'
 
 const S1 = { kind: 'Crash', server: 1 }

@@ -1,9 +1,9 @@
 import { sanitizeName } from '../base/visible.ts'
-import { findScenarioInconsistency } from './consistency.ts'
-import { formatValidationIssue } from './fault.ts'
-import { validateFields } from './part.ts'
-import type { Scenario } from './scenario.ts'
-import { SCENARIO_FIELD_CODECS } from './shape.ts'
+import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
+import { formatValidationIssue, validateFields } from './encoding/codec.ts'
+import { interventionCodec } from './intervention-codec.ts'
+import { countScenarioServers, type Scenario } from './scenario.ts'
+import { SCENARIO_FIELD_CODECS } from './scenario-codec.ts'
 
 /** A valid scenario, or a user-facing error message in `sentence`. */
 export type ScenarioValidationResult =
@@ -18,4 +18,107 @@ export function validateScenario(value: unknown): ScenarioValidationResult {
   if (problem !== null) return { ok: false, sentence: problem }
   // Sanitize the name rather than rejecting the whole scenario over it.
   return { ok: true, scenario: { ...scenario, name: sanitizeName(scenario.name) } }
+}
+
+/**
+ * Checks that a scenario's fields agree with each other. Returns a user-facing error message, or `null` if
+ * they do.
+ */
+export function findScenarioInconsistency(scenario: Scenario): string | null {
+  const { servers, initial, script, view, stops } = scenario
+  const problem = checkInitialState(initial, servers) ?? checkScript(script, servers)
+  if (problem !== null) return problem
+  const selected = checkServersExist(
+    SCENARIO_FIELD_CODECS.view.referencedServers(view),
+    countScenarioServers(scenario),
+  )
+  if (selected !== null) return `view.selection: ${selected}.`
+  const pointedAt = checkServersExist(
+    SCENARIO_FIELD_CODECS.stops.referencedServers(stops),
+    countScenarioServers(scenario),
+  )
+  return pointedAt === null ? null : `stops: ${pointedAt}.`
+}
+
+function checkInitialState(initial: readonly InitialServerState[] | null, servers: number): string | null {
+  if (initial === null) return null
+  if (initial.length !== servers)
+    return `initial describes ${initial.length} servers, but the cluster has ${servers}.`
+  for (const [i, server] of initial.entries()) {
+    const problem = checkInitialServer(server, servers)
+    if (problem !== null) return `Initial state of S${i + 1}: ${problem}.`
+  }
+  return checkLatestTerm(initial) ?? checkLogMatching(initial)
+}
+
+/** A term with an entry had a leader, so a majority must have reached that term (§5.2). */
+function checkLatestTerm(initial: readonly InitialServerState[]): string | null {
+  const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
+  const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
+  if (reached > initial.length / 2) return null
+  return (
+    `Only ${reached} of ${initial.length} servers have reached term ${latest}, but a log has an entry of it. ` +
+    'Its leader needed the votes of a majority.'
+  )
+}
+
+function checkInitialServer(
+  { currentTerm, votedFor, log }: InitialServerState,
+  servers: number,
+): string | null {
+  if (votedFor !== null && votedFor > servers) return checkServersExist([votedFor], servers)
+  if (votedFor !== null && currentTerm === 0) return 'there are no votes in term 0'
+  let last = 0
+  for (const [i, { term }] of log.entries()) {
+    if (term < last) return `entry ${i + 1} has term ${term}, but the entry before it has term ${last}`
+    if (term > currentTerm) return `entry ${i + 1} has term ${term}, above currentTerm ${currentTerm}`
+    last = term
+  }
+  return null
+}
+
+/**
+ * The Log Matching Property (§5.3): if two logs have an entry with the same index and term, they are the same up to that
+ * entry. By induction it is enough to compare each entry and the term before it.
+ */
+function checkLogMatching(initial: readonly InitialServerState[]): string | null {
+  const seen = new Map<string, { readonly entry: string; readonly server: number }>()
+  for (const [s, { log }] of initial.entries()) {
+    let before = 0
+    for (const [i, { term, command }] of log.entries()) {
+      const entry = `${before} ${JSON.stringify(Object.entries(command).sort())}`
+      const key = `${i + 1} ${term}`
+      const other = seen.get(key)
+      if (other === undefined) seen.set(key, { entry, server: s + 1 })
+      else if (other.entry !== entry)
+        return `The initial logs of S${other.server} and S${s + 1} both have an entry of term ${term} at index ${i + 1}, so they must match up to there (Log Matching, §5.3).`
+      before = term
+    }
+  }
+  return null
+}
+
+function checkScript(script: readonly ScriptItem[], servers: number): string | null {
+  let last = 0
+  let known = servers
+  for (const [i, { at, act }] of script.entries()) {
+    // A membership change can add servers.
+    if (act.kind === 'ChangeMembers') known = Math.max(known, ...act.add)
+    const problem = at < last ? 'it is earlier than the line above it' : checkIntervention(act, known)
+    if (problem !== null) return `Script line ${i + 1}: ${problem}.`
+    last = at
+  }
+  return null
+}
+
+function checkIntervention(act: Intervention, servers: number): string | null {
+  if (act.kind === 'ChangeMembers' && act.add.length + act.remove.length === 0) return 'it changes no members'
+  const named = interventionCodec.referencedServers(act)
+  const twice = named.find((id, i) => named.indexOf(id) !== i)
+  return twice === undefined ? checkServersExist(named, servers) : `it names S${twice} twice`
+}
+
+function checkServersExist(named: readonly number[], servers: number): string | null {
+  const found = named.find((id) => id > servers)
+  return found === undefined ? null : `there is no S${found} in a cluster of ${servers}`
 }

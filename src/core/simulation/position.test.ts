@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { DEFAULT_SCENARIO } from '../scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../scenario/scenario.ts'
 import { advanceWorldTo } from './position.ts'
 import type { ScriptItem } from './script.ts'
 import { World } from './world.ts'

@@ -12,7 +12,7 @@ export interface MessageId {
   readonly copy: number
 }
 
-/** What a field of an intervention can hold. `src/core/scenario/intervention.ts` says how each is checked and written. */
+/** What a field of an intervention can hold. `src/core/scenario/intervention-codec.ts` says how each is checked and written. */
 export interface InterventionFieldTypes {
   readonly server: ServerId
   /** `null` for whichever the client chooses. */

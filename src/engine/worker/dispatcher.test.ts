@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { FrameSource, WorkerRequest } from '../protocol/protocol.ts'
 import type { EncodedResponse } from '../protocol/wire.ts'
 import { createRequestDispatcher } from './dispatcher.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { RecordCache } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'

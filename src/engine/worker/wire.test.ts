@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { atMillis } from '../../core/simulation/testing/test-kit.ts'
 import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'
 import type { InternTableUpdate } from '../protocol/sent-once.ts'

@@ -1,5 +1,5 @@
 import { Check, Play, X } from 'lucide-react'
-import type { ElectionForecast } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import {
   describeCandidacy,
   describeCommitAnswer,

@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import type { LogEntryRef } from '../../analysis/queries/entry.ts'
+import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatEntryPayload } from '../../core/raft/format-command.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'

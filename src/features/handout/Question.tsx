@@ -1,4 +1,4 @@
-import type { TourQuestion } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 import { TourMarkupText } from '../../ui/tour/Marked.tsx'

@@ -1,6 +1,6 @@
-import type { ElectionForecast } from '../../analysis/search/elections.ts'
+import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
-import type { TourQuestion } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 import { TourMarkupText } from '../../ui/tour/Marked.tsx'
 import { HandoutFigure } from './Still.tsx'

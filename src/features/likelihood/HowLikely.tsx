@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { SampledOutcome } from '../../analysis/search/outcome.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
 import { SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatInteger, formatMillis } from '../../ui/components/format.ts'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
-import type { SampledOutcome } from '../../analysis/search/outcome.ts'
+import type { LikelihoodPoint } from '../../analysis/likelihood/curve.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
 import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'

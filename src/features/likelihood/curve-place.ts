@@ -1,5 +1,5 @@
 import { area, line } from 'd3'
-import type { LikelihoodPoint } from '../../analysis/search/curve.ts'
+import type { LikelihoodPoint } from '../../analysis/likelihood/curve.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'

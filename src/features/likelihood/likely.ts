@@ -1,9 +1,12 @@
 import { createStore } from 'zustand/vanilla'
-import type { SamplePosition } from '../../analysis/search/course.ts'
-import { LikelihoodCurve, type LikelihoodPoint } from '../../analysis/search/curve.ts'
-import type { SampleBatch } from '../../analysis/search/futures.ts'
-import type { SampledOutcome } from '../../analysis/search/outcome.ts'
-import { findTurningPoint, type LikelihoodTurningPoint } from '../../analysis/search/turn.ts'
+import {
+  findTurningPoint,
+  LikelihoodCurve,
+  type LikelihoodPoint,
+  type LikelihoodTurningPoint,
+} from '../../analysis/likelihood/curve.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import type { SampleBatch, SamplePosition } from '../../analysis/likelihood/sampling.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'

@@ -1,8 +1,7 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
-import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
-import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { BoardElectionResult } from '../../analysis/log-board/electable.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
+import type { LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
+import type { BoardElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import { buildBoardHistoryScenario, buildBoardStartScenario } from '../../content/log-board/scenarios.ts'
 import {
   describeBoardCandidate,

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
+import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'

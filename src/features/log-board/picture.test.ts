@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { LIGHT_THEME_TERM_COLORS, renderBoardImage } from './picture.ts'
 

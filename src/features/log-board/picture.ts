@@ -1,6 +1,5 @@
-import type { LogBoardAnalysis } from '../../analysis/log-board/answer.ts'
+import type { CommitStatus, LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import type { CommitStatus } from '../../analysis/log-board/committed.ts'
 import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/log-board.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 

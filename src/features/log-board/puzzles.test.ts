@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '../../analysis/log-board/answer.ts'
-import { findEntryLossPlan } from '../../analysis/log-board/lose.ts'
+import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { LOG_PUZZLES } from './puzzles.ts'

@@ -1,6 +1,6 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/tour-step.ts'
 
 const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const

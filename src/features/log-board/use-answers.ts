@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
 import { BoardWorkerClient } from './desk.ts'

@@ -1,6 +1,6 @@
+import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell } from '../../analysis/log-board/board.ts'
-import type { CommitStatus } from '../../analysis/log-board/committed.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/lose.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   describeBoardCandidate,
   describeEntrySafety,

@@ -1,6 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
-import type { SettingDefinition } from '../../core/scenario/setting-row.ts'
+import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PaperSectionLink } from '../../ui/components/Section.tsx'

@@ -1,6 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
-import type { SettingsWarning } from '../../core/scenario/rule-warnings.ts'
+import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
   changeRunSettings,

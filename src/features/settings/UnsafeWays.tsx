@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import type { UnsafeRaftVariant } from '../../core/scenario/unsafe-ways.ts'
+import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
 import { OnOffSwitch } from '../../ui/components/Switch.tsx'

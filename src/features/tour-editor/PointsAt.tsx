@@ -1,6 +1,6 @@
 import { MousePointerClick, X } from 'lucide-react'
 import { serverId } from '../../core/base/ids.ts'
-import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/tour-step.ts'
 import { toggleStageTool } from '../../services/selection/tools.ts'
 import { toggleStepHighlight } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'

@@ -5,7 +5,7 @@ import {
   MAX_STEP_TEXT_LENGTH,
   type TourQuestion,
   type TourStep,
-} from '../../core/scenario/stops.ts'
+} from '../../core/scenario/tour-step.ts'
 import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatServerName } from '../../ui/components/format.ts'

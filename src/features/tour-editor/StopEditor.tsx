@@ -5,7 +5,7 @@ import {
   MAX_STEP_TEXT_LENGTH,
   type TourPanelId,
   type TourStep,
-} from '../../core/scenario/stops.ts'
+} from '../../core/scenario/tour-step.ts'
 import {
   deleteTourStep,
   moveTourStepToPlayhead,

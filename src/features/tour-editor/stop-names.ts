@@ -1,4 +1,4 @@
-import type { HighlightTarget, TourStep } from '../../core/scenario/stops.ts'
+import type { HighlightTarget, TourStep } from '../../core/scenario/tour-step.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 
 /** Returns the first line of a step's text, or of its question if it has no text. */

@@ -1,4 +1,4 @@
-import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/moment.ts'
+import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
 import { isSameMessageId } from '../../ui/cluster/selectors/is-selected.ts'
 import { messageProgressAt } from '../../ui/cluster/stage/flights.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import type { StatusDiffInterval } from '../../analysis/compare/lanes.ts'
+import type { StatusDiffInterval } from '../../analysis/compare/status-diff.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
 import { presentationMinFontSize } from '../../ui/cluster/stage/geometry.ts'

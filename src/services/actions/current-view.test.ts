@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { getViewStateAt, getViewStateToSave } from '../../engine/client/run/current-view.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'

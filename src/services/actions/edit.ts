@@ -1,7 +1,7 @@
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '../../core/base/ids.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/stops.ts'
+import type { TourStep } from '../../core/scenario/tour-step.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import {
   applyEditOperation,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { buildInitialFrame } from '../../engine/worker/testing/first-frame.ts'

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { reportErrorOnce } from '../../engine/client/run/report.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'

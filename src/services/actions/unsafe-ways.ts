@@ -3,7 +3,7 @@ import {
   isUnsafeVariantActive,
   UNSAFE_RAFT_VARIANTS,
   type UnsafeRaftVariant,
-} from '../../core/scenario/unsafe-ways.ts'
+} from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { RAFT_RULE_SECTIONS } from './settings.ts'
 

@@ -1,4 +1,7 @@
-import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '../../core/scenario/unsafe-ways.ts'
+import {
+  findUnsafeSettingKeys,
+  listActiveUnsafeVariants,
+} from '../../core/scenario/settings/unsafe-variants.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 
 /** How many settings, at the moment on the screen, break what Raft promises. */

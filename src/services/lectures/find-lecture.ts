@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { decodeLectureLink } from '../../core/scenario/lecture-link.ts'
+import { decodeLectureLink } from '../../core/scenario/lecture.ts'
 import { lectureStore, loadSavedLectures } from './lectures.ts'
 
 /** A lecture by its id in this browser, or by what a link holds of it; or a sentence about why there is none. */

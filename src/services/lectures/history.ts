@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
+import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
 
 /** One undo or redo step: replaces `count` parts at `start` with those in `file`, and takes its name and description. */
 export interface LecturePatch {

@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture-file.ts'
+import { parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 import { type LecturePatch, parseLecturePatches } from './history.ts'
 

@@ -1,7 +1,6 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { type Lecture, MAX_LECTURE_PARTS } from '../../core/scenario/lecture.ts'
-import { serializeLecture } from '../../core/scenario/lecture-file.ts'
+import { type Lecture, MAX_LECTURE_PARTS, serializeLecture } from '../../core/scenario/lecture.ts'
 import { uiStore } from '../ui-state/page.ts'
 import { lectureRepository } from './kept-lectures.ts'
 import {

@@ -4,8 +4,8 @@ import {
   type LecturePart,
   MAX_LECTURE_NOTES_LENGTH,
   MAX_LECTURE_PARTS,
+  serializeLecture,
 } from '../../core/scenario/lecture.ts'
-import { serializeLecture } from '../../core/scenario/lecture-file.ts'
 import { createSafeStore } from '../../engine/client/run/create-state.ts'
 import { createRandomId } from '../persistence/chance.ts'
 import type { RepositoryContents, UnreadableRecord } from '../persistence/repository.ts'

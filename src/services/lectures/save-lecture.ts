@@ -1,5 +1,5 @@
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { serializeLecture } from '../../core/scenario/lecture-file.ts'
+import { serializeLecture } from '../../core/scenario/lecture.ts'
 import { downloadFile } from '../persistence/files.ts'
 import { toScenarioFileName } from '../persistence/names.ts'
 import { showToast } from '../ui-state/page.ts'

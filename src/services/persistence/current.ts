@@ -1,5 +1,5 @@
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { getViewStateToSave } from '../../engine/client/run/current-view.ts'
 import type { EditHistory } from '../../engine/client/run/edits.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'

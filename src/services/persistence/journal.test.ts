@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import {
   applyEditOperation,
   createEditHistory,

@@ -1,5 +1,5 @@
 import { parseScenarioFile, withDefaultStepNotes } from '../../core/scenario/file.ts'
-import { countCodec, timestampCodec } from '../../core/scenario/intervention.ts'
+import { countCodec, timestampCodec } from '../../core/scenario/intervention-codec.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import { type ScenarioValidationResult, validateScenario } from '../../core/scenario/validate.ts'
 import {

@@ -1,7 +1,7 @@
 import { LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 
 interface LibraryGroup {
   readonly name: string

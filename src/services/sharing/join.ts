@@ -1,4 +1,4 @@
-import { encodeLectureLink } from '../../core/scenario/lecture-link.ts'
+import { encodeLectureLink } from '../../core/scenario/lecture.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { getScenarioAfterSeek } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'

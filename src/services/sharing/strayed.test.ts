@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/fresh.ts'
-import { ENGINE_VERSION } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, ENGINE_VERSION } from '../../core/scenario/scenario.ts'
 import { describeReplayMismatch } from './strayed.ts'
 
 const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(1842.6) } }

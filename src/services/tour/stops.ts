@@ -6,7 +6,7 @@ import {
   MAX_TOUR_STEPS,
   type TourQuestion,
   type TourStep,
-} from '../../core/scenario/stops.ts'
+} from '../../core/scenario/tour-step.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { editScenario } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/navigate.ts'

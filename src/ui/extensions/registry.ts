@@ -5,7 +5,7 @@
 
 import type { LucideIcon } from 'lucide-react'
 import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
-import type { LogEntryRef } from '../../analysis/queries/entry.ts'
+import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'

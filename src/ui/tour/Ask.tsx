@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
-import type { TourQuestion } from '../../core/scenario/stops.ts'
+import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import { chooseTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
 import { formatServerName } from '../components/format.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'

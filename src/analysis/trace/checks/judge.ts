@@ -1,5 +1,5 @@
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import { SafetyChecker } from '../../../core/check/watch.ts'
+import { SafetyChecker } from '../../../core/check/safety-checker.ts'
 import type { TraceEvent } from '../event.ts'
 import type { ParsedTrace } from '../reading/reading.ts'
 import type { TraceMessage } from '../recorded.ts'

@@ -1,6 +1,6 @@
-import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import { atMillis, clientRequest, crashServer, putCommand } from '../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
 import { actionPrompt, type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../lesson.ts'
 
 export const raftInThreeMinutesLesson: Lesson = {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import type { CommitAnswer } from '../../../analysis/ask/commit.ts'
-import type { RemedyStep } from '../../../analysis/ask/help.ts'
+import type { CommitAnswer, ProgressAnswer } from '../../../analysis/ask/ask.ts'
 import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
-import type { ProgressAnswer } from '../../../analysis/ask/progress.ts'
+import type { RemedyStep } from '../../../analysis/ask/remedy.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import {
   describeCommitAnswer,

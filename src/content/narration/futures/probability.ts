@@ -1,4 +1,4 @@
-import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
+import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
 
 interface OutcomeText {
   /** The option label in the outcome picker. */

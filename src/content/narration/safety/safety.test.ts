@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { ClientOperation } from '../../../core/check/client-operation.ts'
+import type { ClientOperation } from '../../../core/check/linearizability/client-operation.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import type { KeyValueCommand } from '../../../core/raft/commands.ts'
 import { describeClientOperation, describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
 import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import type { Frame, LogWindow, Position, WorkerRequest, WorkerResponseMap } from '../../protocol/protocol.ts'
 import { RECORDED_EPOCH } from '../../protocol/protocol.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'

@@ -1,4 +1,4 @@
-import type { SearchFindingKind } from '../../../analysis/search/finding.ts'
+import type { SearchFindingKind } from '../../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 

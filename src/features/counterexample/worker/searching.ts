@@ -1,9 +1,5 @@
-import {
-  expectedViolationKinds,
-  listActiveBugs,
-  type SearchableBug,
-} from '../../../analysis/search/breakages.ts'
-import type { Counterexample, SearchFindingKind } from '../../../analysis/search/finding.ts'
+import { expectedViolationKinds, listActiveBugs, type SearchableBug } from '../../../analysis/search/bugs.ts'
+import type { Counterexample, SearchFindingKind } from '../../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../../analysis/search/search.ts'
 import { shrinkIncrementally } from '../../../analysis/search/shrink.ts'
 import {

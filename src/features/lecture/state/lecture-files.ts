@@ -1,4 +1,4 @@
-import { parseLectureFile } from '../../../core/scenario/lecture-file.ts'
+import { parseLectureFile } from '../../../core/scenario/lecture.ts'
 import { addLecture } from '../../../services/lectures/lectures.ts'
 import { navigate } from '../../../services/routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../../../services/routing/routes.ts'

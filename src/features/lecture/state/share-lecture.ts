@@ -1,5 +1,5 @@
 import type { Lecture } from '../../../core/scenario/lecture.ts'
-import { encodeLectureLink } from '../../../core/scenario/lecture-link.ts'
+import { encodeLectureLink } from '../../../core/scenario/lecture.ts'
 import { fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import { downloadLecture } from '../../../services/lectures/save-lecture.ts'
 import { toAbsoluteUrl } from '../../../services/routing/navigation.ts'

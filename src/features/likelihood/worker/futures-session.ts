@@ -1,6 +1,11 @@
-import { createSamplingPlan, type SamplingPlan } from '../../../analysis/search/course.ts'
-import { OutcomeSampler, type SampleBatch, type SampleBatchResult } from '../../../analysis/search/futures.ts'
-import type { SampledOutcome } from '../../../analysis/search/outcome.ts'
+import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
+import {
+  createSamplingPlan,
+  OutcomeSampler,
+  type SampleBatch,
+  type SampleBatchResult,
+  type SamplingPlan,
+} from '../../../analysis/likelihood/sampling.ts'
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'

@@ -1,9 +1,16 @@
-import { getLogEnd, isLogEndUpToDate, type LogBoardState } from '../../../analysis/log-board/board.ts'
-import { computeCommitStatuses } from '../../../analysis/log-board/committed.ts'
-import { predictBoardElections } from '../../../analysis/log-board/electable.ts'
-import { findUnreachableReason, type UnreachableBoardReason } from '../../../analysis/log-board/impossible.ts'
-import { findBoardHistory } from '../../../analysis/log-board/past.ts'
-import { randomWalk } from '../../../analysis/log-board/testing/wander-kit.ts'
+import { computeCommitStatuses } from '../../../analysis/log-board/analyze.ts'
+import {
+  getLogEnd,
+  isLogEndUpToDate,
+  type LogBoardState,
+  predictBoardElections,
+} from '../../../analysis/log-board/board.ts'
+import { findBoardHistory } from '../../../analysis/log-board/history.ts'
+import { randomWalk } from '../../../analysis/log-board/testing/random-walk.ts'
+import {
+  findUnreachableReason,
+  type UnreachableBoardReason,
+} from '../../../analysis/log-board/unreachable.ts'
 import { encodeBoardForUrl } from '../../../content/log-board/board-text.ts'
 import { term } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'

@@ -1,6 +1,6 @@
-import type { LogBoardAnalysis } from '../../../analysis/log-board/answer.ts'
+import type { LogBoardAnalysis } from '../../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '../../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../../analysis/log-board/lose.ts'
+import type { EntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** A request to the log board's worker: analyze a board, or demonstrate how an entry can be lost. */

@@ -1,6 +1,6 @@
-import { analyzeLogBoard } from '../../../analysis/log-board/answer.ts'
+import { analyzeLogBoard } from '../../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../../analysis/log-board/board.ts'
-import { findEntryLossPlan } from '../../../analysis/log-board/lose.ts'
+import { findEntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'

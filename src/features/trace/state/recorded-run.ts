@@ -1,6 +1,5 @@
 import type { Micros } from '../../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
-import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
 import { pausePlayback, seekToEvent } from '../../../services/actions/navigate.ts'

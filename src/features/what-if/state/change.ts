@@ -1,6 +1,6 @@
-import { subtractScript } from '../../../analysis/compare/change.ts'
-import { diffSettings } from '../../../core/scenario/differences.ts'
+import { subtractScript } from '../../../analysis/compare/script-diff.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { diffSettings } from '../../../core/scenario/settings/definition.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { RunDifferences } from '../../../analysis/compare/course.ts'
-import { type ClusterStateDiff, diffClusterStates } from '../../../analysis/compare/moment.ts'
+import type { RunDifferences } from '../../../analysis/compare/run-diff.ts'
+import { type ClusterStateDiff, diffClusterStates } from '../../../analysis/compare/state-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'

@@ -1,5 +1,5 @@
 import type { Draft } from 'immer'
-import { subtractScript } from '../../../analysis/compare/change.ts'
+import { subtractScript } from '../../../analysis/compare/script-diff.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { toSeekPosition } from '../../../engine/client/run/run.ts'
 import { editScenario, undoEdit } from '../../../services/actions/edit.ts'

@@ -1,4 +1,4 @@
-import { findStatusDiffIntervals, type StatusDiffInterval } from '../../../analysis/compare/lanes.ts'
+import { findStatusDiffIntervals, type StatusDiffInterval } from '../../../analysis/compare/status-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { RunComparison } from './pair.ts'
 

@@ -1,4 +1,4 @@
-import { rescheduleScriptItem } from '../../../analysis/compare/change.ts'
+import { rescheduleScriptItem } from '../../../analysis/compare/script-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'

@@ -1,5 +1,5 @@
-import type { ComparedMetric, TimingLag } from '../../../analysis/compare/lag.ts'
-import { findLeaderDivergenceTime, summarizeLeadership } from '../../../analysis/compare/leadership.ts'
+import type { ComparedMetric, TimingLag } from '../../../analysis/compare/run-diff.ts'
+import { findLeaderDivergenceTime, summarizeLeadership } from '../../../analysis/compare/status-diff.ts'
 import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import {

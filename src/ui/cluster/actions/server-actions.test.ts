@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { buildInitialFrame } from '../../../engine/worker/testing/first-frame.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { findHighlightTargets } from '../../../content/narration/fact-highlights.ts'
-import type { HighlightTarget } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
 import { findCaptionFact } from './caption-at.ts'

@@ -1,5 +1,5 @@
 import { serverId } from '../../../core/base/ids.ts'
-import type { HighlightTarget } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import type { StageLayout } from './geometry.ts'
 
 export function HighlightedLinks({

@@ -1,4 +1,4 @@
-import type { HighlightTarget } from '../../../core/scenario/stops.ts'
+import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import { reducedMotionQuery } from '../../hooks/media-query.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { isSameMessageId } from '../selectors/is-selected.ts'

@@ -3,13 +3,12 @@
 // futures.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { findCommitConditions } from '../../../analysis/ask/commit.ts'
+import { analyzeProgress, findCommitConditions } from '../../../analysis/ask/ask.ts'
+import { forecastElections } from '../../../analysis/ask/elections.ts'
 import { ForkPoint, type FutureScript } from '../../../analysis/ask/future.ts'
-import type { Remedy } from '../../../analysis/ask/help.ts'
 import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
-import { analyzeProgress } from '../../../analysis/ask/progress.ts'
+import type { Remedy } from '../../../analysis/ask/remedy.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
-import { forecastElections } from '../../../analysis/search/elections.ts'
 import {
   describeCandidacy,
   describeCommitAnswer,

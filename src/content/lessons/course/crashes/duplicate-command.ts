@@ -6,7 +6,7 @@ import {
   forceElectionTimeout,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** Drops S1's nth reply to C1 at time `ms`, so C1 retries x←1. */

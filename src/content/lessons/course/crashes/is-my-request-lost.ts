@@ -1,5 +1,5 @@
 import { clientId } from '../../../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
   atMillis,
   clientRequest,
@@ -11,7 +11,7 @@ import {
   putCommand,
   restartServer,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }

@@ -1,4 +1,4 @@
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
   atMillis,
   clientRequest,
@@ -6,7 +6,7 @@ import {
   putCommand,
   restartServer,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 export const moreThanHalfDownLesson: Lesson = {

@@ -1,4 +1,4 @@
-import { highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { splitVoteScenario } from '../../../library/elections.ts'
 import {
   type Lesson,

@@ -1,7 +1,7 @@
 import { millis } from '../../../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/fresh.ts'
+import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import { atMillis, settingsChange } from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const SHORT_TIMEOUTS = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }

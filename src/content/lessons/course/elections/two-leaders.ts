@@ -7,7 +7,7 @@ import {
   partitionNetwork,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 export const twoLeadersLesson: Lesson = {

@@ -1,5 +1,5 @@
 import { atMillis, crashServer } from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
   type Lesson,
   lessonScene,

@@ -1,4 +1,4 @@
-import { highlightEntry } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 

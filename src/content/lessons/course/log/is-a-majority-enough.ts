@@ -7,7 +7,7 @@ import {
   putCommand,
   restartServer,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure8Cluster, figure8ScriptPrefix } from '../../../library/replication.ts'
 import {
   electionWinnersQuestion,

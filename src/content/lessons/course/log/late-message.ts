@@ -6,7 +6,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 

@@ -8,7 +8,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/target-builders.ts'
+import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }

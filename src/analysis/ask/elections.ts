@@ -1,0 +1,217 @@
+import { type Micros, NEVER, type ServerId, type Term } from '../../core/base/ids.ts'
+import type { VoteRefusal } from '../../core/raft/election-facts.ts'
+import type { Message } from '../../core/raft/messages.ts'
+import { currentConfiguration, findPeer } from '../../core/raft/server.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { type Host, updateWakeTime } from '../../core/simulation/host.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { SimulationObserver } from '../../core/simulation/trace.ts'
+import { World } from '../../core/simulation/world.ts'
+import type { WorldState } from '../../core/simulation/world-state.ts'
+import {
+  countQuorum,
+  isElectionRuledOut,
+  isQuorum,
+  reachesQuorum,
+  type ServerStatus,
+} from '../queries/cluster.ts'
+import { lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
+import { maxRoundTripMicros } from './future.ts'
+
+/** The simulated result of one server starting an election while no other server times out. */
+export interface ElectionForecast extends ElectionTrial {
+  /** Whether the server can currently exchange messages with a quorum. */
+  readonly reachesQuorum: boolean
+  readonly lacksCommitted: boolean
+  /**
+   * True if it is proven that this server cannot be the next winner. Losing the simulated election is no
+   * proof.
+   */
+  readonly isRuledOut: boolean
+}
+
+/** The result of simulating one server's election. */
+interface ElectionTrial {
+  readonly server: ServerId
+  readonly wins: boolean
+  /**
+   * Why it started no election; `null` if it did. A server in the leader role `leads` if a quorum acknowledged its next
+   * heartbeats, and is `unconfirmed` if none did and it won no later term either.
+   */
+  readonly instead: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
+  /** Whether its vote requests were still waiting for its disk when an election timed out. */
+  readonly waitedForDisk: boolean
+  /** The other servers that voted for it in the deciding election. */
+  readonly voters: readonly ServerId[]
+  readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusal }[]
+  /** The term of the deciding election, or `null` if there was none. */
+  readonly term: Term | null
+}
+
+/** The first attempt can fail because the others have already voted in that term, so allow several. */
+const MAX_TIMEOUTS = 6
+const MAX_EVENTS = 5_000
+
+/**
+ * Simulates a separate election for each server from state `from`, and returns the results by server (§5.2).
+ */
+export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
+  const cluster = summarizeCluster(from)
+  return cluster.servers.map((server) => ({
+    ...tryCandidate(setup, from, server),
+    reachesQuorum: reachesQuorum(cluster, server),
+    lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
+    isRuledOut: isElectionRuledOut(cluster, server),
+  }))
+}
+
+function tryCandidate(
+  setup: SimulationConfig,
+  from: WorldState,
+  { id, state, role }: ServerStatus,
+): ElectionTrial {
+  if (state !== 'up') return abstention(id, state)
+  const trial = playElection(setup, from, id, role !== 'leader')
+  if (trial.wins) return trial
+  if (role === 'leader') return { ...trial, instead: 'unconfirmed' }
+  // A new election discards the votes that a candidate has already been given.
+  const ongoing = role === 'candidate' ? playElection(setup, from, id, false) : trial
+  return ongoing.wins ? ongoing : trial
+}
+
+function playElection(
+  setup: SimulationConfig,
+  from: WorldState,
+  id: ServerId,
+  timesOutNow: boolean,
+): ElectionTrial {
+  const script = setup.script.slice(0, from.scriptDone)
+  if (timesOutNow) script.push({ at: from.now, skip: from.eventsNow, act: { kind: 'TimeOut', server: id } })
+  const world = new World({ ...setup, script })
+  world.restore(from)
+  const host = world.hostOf(id) as Host
+  const { server } = host
+  const { currentTerm, lastRpcId } = server
+  const hasAcknowledged = (peer: ServerId) =>
+    peer === id || (findPeer(server, peer)?.ackedRpc ?? 0) > lastRpcId
+  const ballots = new VoteObserver(host)
+  world.observer = ballots
+  const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
+  for (let events = 0; events < MAX_EVENTS && !ballots.isDecided(world); events++) {
+    const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
+    if (stillLeads && isQuorum(countQuorum(currentConfiguration(server), world.settings, hasAcknowledged)))
+      return { ...abstention(id, 'leads'), wins: true }
+    disableOtherElectionTimers(world, id)
+    if (world.nextAt() > horizon || !world.advance()) break
+  }
+  return ballots.result()
+}
+
+const abstention = (server: ServerId, instead: ElectionForecast['instead']): ElectionTrial => ({
+  server,
+  wins: false,
+  instead,
+  waitedForDisk: false,
+  voters: [],
+  refusals: [],
+  term: null,
+})
+
+/** The question is whether this server can win, not whether it is the fastest. */
+function disableOtherElectionTimers(world: World, id: ServerId): void {
+  for (const host of world.hosts) {
+    if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue
+    host.server.electionDue = NEVER as Micros
+    updateWakeTime(host, world.now)
+  }
+}
+
+/** Collects the votes and refusals that one candidate receives. */
+class VoteObserver implements SimulationObserver {
+  private readonly id: ServerId
+  private readonly host: Host
+  private waitedForDisk = false
+  private term: Term | null = null
+  private voters: ServerId[] = []
+  private refusals: ElectionForecast['refusals'][number][] = []
+  private wins = false
+  private waits = false
+  /** The result of the previous election, in case the current one does not finish in time. */
+  private before: ElectionTrial | null = null
+
+  constructor(host: Host) {
+    this.id = host.id
+    this.host = host
+  }
+
+  fact(fact: Fact): void {
+    switch (fact.kind) {
+      case 'BecameCandidate':
+      case 'PreVoteStarted':
+        if (fact.server === this.id) this.begin(fact.term)
+        return
+      case 'VoteGranted':
+      case 'PreVoteGranted':
+        if (fact.candidate === this.id && fact.term === this.term && !this.voters.includes(fact.server))
+          this.voters.push(fact.server)
+        return
+      case 'VoteRefused':
+      case 'PreVoteRefused':
+        if (
+          fact.candidate === this.id &&
+          fact.term === this.term &&
+          this.refusals.every(({ voter }) => voter !== fact.server)
+        )
+          this.refusals.push({ voter: fact.server, why: fact.why })
+        return
+      case 'BecameLeader':
+        if (fact.server !== this.id) return
+        this.wins = true
+        this.term = fact.term
+        this.voters = fact.voters.filter((voter) => voter !== this.id)
+        return
+      case 'NotStanding':
+        if (fact.server === this.id) this.waits = true
+    }
+  }
+
+  event(): void {}
+  sent(): void {}
+  ended(): void {}
+  redirected(): void {}
+
+  private begin(term: Term): void {
+    this.waitedForDisk ||= this.host.writing.held.some(
+      ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
+    )
+    if (this.voters.length + this.refusals.length > 0) this.before = this.result()
+    this.term = term
+    this.voters = []
+    this.refusals = []
+  }
+
+  /** Whether the candidate has won, declines to run, or has a log too outdated to win in any term. */
+  isDecided({ settings, network }: World): boolean {
+    if (this.wins || this.waits) return true
+    if (this.refusals.length === 0) return false
+    const mayVote = (id: ServerId) =>
+      !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
+    if (isQuorum(countQuorum(currentConfiguration(this.host.server), settings, mayVote))) return false
+    // Wait for all requests to arrive, so that the result matches what a student gets by comparing the logs.
+    return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
+  }
+
+  private isOwnVoteRequest({ kind, from }: Message): boolean {
+    return from === this.id && (kind === 'RequestVote' || kind === 'PreVote')
+  }
+
+  result(): ElectionTrial {
+    const { id: server, wins, waits, waitedForDisk, voters, refusals, term } = this
+    const { before } = this
+    // The trial can end in the middle of an election, before all the answers are in.
+    const isCutShort =
+      before !== null && voters.length + refusals.length < before.voters.length + before.refusals.length
+    if (!wins && isCutShort && !refusals.some(({ why }) => why.kind === 'LogBehind')) return before
+    return { server, wins, instead: waits ? 'waits' : null, waitedForDisk, voters, refusals, term }
+  }
+}

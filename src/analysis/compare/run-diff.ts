@@ -1,0 +1,148 @@
+import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '../../core/base/ids.ts'
+import { entryAt, type Log } from '../../core/raft/log.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { factImportance } from '../../core/simulation/notable.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import { isLeaderHost } from '../queries/world.ts'
+
+/** The maximum number of events simulated per run. */
+const MAX_EVENTS = 100_000
+
+/** The times at which two runs diverge, and the intervals in which one merely lags behind the other. */
+export interface RunDifferences {
+  /** The time of the first difference, followed by each time at which only one run has a notable event. */
+  readonly times: readonly Micros[]
+  /** The differences that are only a matter of timing. */
+  readonly lags: readonly TimingLag[]
+}
+
+/**
+ * Simulates two configurations up to `until` and compares them. Random draws are keyed by purpose, so a
+ * change in one run does not shift unrelated draws.
+ */
+export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
+  const [first, second] = [recordRun(a, until), recordRun(b, until)]
+  const [factsA, factsB] = [first.facts, second.facts]
+  const times = [...new Set([...factsA.keys(), ...factsB.keys()])].sort((x, y) => x - y)
+  const found: Micros[] = []
+  for (const at of times) {
+    const [some, others] = [factsA.get(at) ?? [], factsB.get(at) ?? []]
+    const differing = [...subtractFacts(some, others), ...subtractFacts(others, some)]
+    if (found.length === 0 ? differing.length > 0 : differing.some((fact) => factImportance(fact) === 'beat'))
+      found.push(at)
+  }
+  return { times: found, lags: findLags(first.milestones, second.milestones) }
+}
+
+/** Simulates a run and returns its milestones and its facts, grouped by time. */
+function recordRun(
+  setup: SimulationConfig,
+  until: Micros,
+): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
+  const world = new World(setup)
+  const facts = new Map<Micros, Fact[]>()
+  const active = new Set(world.hosts.map(({ id }) => id))
+  world.observer = {
+    event: () => undefined,
+    fact(fact) {
+      if ('server' in fact && fact.server !== null) active.add(fact.server)
+      const now = facts.get(world.now)
+      if (now === undefined) facts.set(world.now, [fact])
+      else now.push(fact)
+    },
+    sent: () => undefined,
+    ended: () => undefined,
+    redirected: () => undefined,
+  }
+  const milestones = new Milestones()
+  do {
+    milestones.observe(world, active)
+    active.clear()
+  } while (world.events < MAX_EVENTS && world.nextAt() <= until && world.advance())
+  return { facts, milestones }
+}
+
+function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
+  const known = new Set(others.map((fact) => JSON.stringify(fact)))
+  return facts.filter((fact) => !known.has(JSON.stringify(fact)))
+}
+
+/** A longer delay is reported as a different outcome. This is the default heartbeat interval. */
+const MAX_LAG_MICROS = millis(50)
+
+/** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
+export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
+
+/** During `[from, to)`, one run shows a value of `measure` that the other reaches shortly afterward. */
+export interface TimingLag {
+  readonly measure: ComparedMetric
+  readonly from: Micros
+  readonly to: Micros
+  /** How much later the second run reaches the value, in µs; negative if it gets there first. */
+  readonly delay: number
+}
+
+/** Records when each measure of a run takes each of its values. */
+export class Milestones {
+  readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
+  private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
+
+  /** Call at the start and after every event, with the servers that may have changed. */
+  observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
+    for (const host of hosts) {
+      const { id, log, currentTerm, commitIndex } = host.server
+      if (!servers.has(id)) continue
+      this.record(`term ${id}`, now, String(currentTerm))
+      this.record(`leads ${id}`, now, isLeaderHost(host) ? String(currentTerm) : 'no')
+      this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
+      if (commitIndex === committed && committed <= log.length)
+        this.recordEntries('committed', now, log, committed)
+    }
+  }
+
+  /** Entries that arrive together in one run may arrive one by one in the other, so each is a milestone. */
+  private recordEntries(measure: ComparedMetric, at: Micros, log: Log, last: LogIndex): void {
+    if (last <= log.base) return
+    const before = this.positions.get(measure) ?? { index: 0, term: 0 }
+    const position = { index: last, term: entryAt(log, last).term }
+    if (before.index === position.index && before.term === position.term) return
+    this.positions.set(measure, position)
+    for (let index = Math.min(Math.max(before.index, log.base) + 1, last); index <= last; index++) {
+      const { term, command } = entryAt(log, logIndex(index))
+      this.record(measure, at, JSON.stringify([index, term, command]))
+    }
+  }
+
+  private record(measure: ComparedMetric, at: Micros, value: string): void {
+    const changes = this.changes.get(measure)
+    if (changes === undefined) this.changes.set(measure, [{ at, value }])
+    else if (changes.at(-1)?.value !== value) changes.push({ at, value })
+  }
+}
+
+/** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
+export function findLags(first: Milestones, second: Milestones): TimingLag[] {
+  return [
+    ...findLagsBehind(first, second),
+    ...Array.from(findLagsBehind(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
+  ]
+}
+
+function* findLagsBehind(ahead: Milestones, behind: Milestones): Generator<TimingLag> {
+  for (const [measure, changes] of ahead.changes) {
+    const others = behind.changes.get(measure) ?? []
+    let start = 0
+    for (const [i, { at, value }] of changes.entries()) {
+      while (start < others.length && others[start]!.at <= at) start++
+      if (others[start - 1]?.value === value) continue
+      for (let j = start; j < others.length && others[j]!.at <= at + MAX_LAG_MICROS; j++) {
+        const other = others[j]!
+        if (other.value !== value) continue
+        const to = Math.min(other.at, changes[i + 1]?.at ?? Infinity) as Micros
+        if (at < to) yield { measure, from: at, to, delay: other.at - at }
+        break
+      }
+    }
+  }
+}

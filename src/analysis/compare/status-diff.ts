@@ -1,0 +1,136 @@
+import type { Micros, ServerId, Term } from '../../core/base/ids.ts'
+import type { ServerStatusChange } from '../../core/simulation/columns.ts'
+import { currentLeader } from '../queries/cluster.ts'
+
+/** A time interval during which a server's role, term or process state differed between two runs. */
+export interface StatusDiffInterval {
+  readonly server: ServerId
+  readonly from: Micros
+  readonly to: Micros
+}
+
+/**
+ * Returns the intervals, up to time `to`, in which a server's role, term or process state differed between
+ * two runs. `a` and `b` are the runs' status changes.
+ */
+export function findStatusDiffIntervals(
+  a: readonly ServerStatusChange[],
+  b: readonly ServerStatusChange[],
+  to: Micros,
+): readonly StatusDiffInterval[] {
+  const all = [
+    ...a.map((condition) => ({ condition, side: 0 })),
+    ...b.map((condition) => ({ condition, side: 1 })),
+  ]
+    .filter(({ condition }) => condition.at <= to)
+    .sort((x, y) => x.condition.at - y.condition.at)
+  const latest = [new Map<ServerId, string>(), new Map<ServerId, string>()] as const
+  const since = new Map<ServerId, Micros>()
+  const found: StatusDiffInterval[] = []
+  const end = (server: ServerId, at: Micros) => {
+    const from = since.get(server)
+    since.delete(server)
+    if (from !== undefined && from < at) found.push({ server, from, to: at })
+  }
+  for (const { condition, side } of all) {
+    const { server, role, term, state, at } = condition
+    latest[side as 0 | 1].set(server, `${role} ${term} ${state}`)
+    if (latest[0].get(server) === latest[1].get(server)) end(server, at)
+    else if (!since.has(server)) since.set(server, at)
+  }
+  for (const server of [...since.keys()]) end(server, to)
+  return found
+}
+
+export interface LeaderAndTerm {
+  readonly server: ServerId
+  readonly term: number
+}
+
+/** Who led a run at the start and end of a time interval, and how long it had no leader. */
+export interface LeadershipSummary {
+  /** The leader at the start of the interval (the one with the highest term), or `null` if there was none. */
+  readonly first: LeaderAndTerm | null
+  readonly last: LeaderAndTerm | null
+  readonly leaderlessMicros: number
+}
+
+/** Summarizes a run's leadership between `from` and `to`. `statusChanges` must be sorted by time. */
+export function summarizeLeadership(
+  statusChanges: readonly ServerStatusChange[],
+  from: Micros,
+  to: Micros,
+): LeadershipSummary {
+  const leaderChanges = listLeaderChanges(statusChanges, to)
+  const ends = leaderChanges.slice(1).map(({ at }) => at)
+  const leaderlessMicros = leaderChanges
+    .map(({ at, leader }, i) => (leader === null ? Math.max(0, (ends[i] ?? to) - Math.max(at, from)) : 0))
+    .reduce((sum, time) => sum + time, 0)
+  return {
+    first: leaderChanges.findLast(({ at }) => at < from)?.leader ?? null,
+    last: leaderChanges.at(-1)?.leader ?? null,
+    leaderlessMicros,
+  }
+}
+
+/**
+ * Returns the last time, up to `to`, at which two runs had the same leader and term, or both had no leader.
+ * Returns `null` if they never did.
+ */
+export function findLeaderDivergenceTime(
+  a: readonly ServerStatusChange[],
+  b: readonly ServerStatusChange[],
+  to: Micros,
+): Micros | null {
+  const [changesA, changesB] = [listLeaderChanges(a, to), listLeaderChanges(b, to)]
+  const times = [...changesA, ...changesB].map(({ at }) => at).sort((x, y) => y - x)
+  let until = to
+  for (const time of times) {
+    const [one, other] = [changesA, changesB].map(
+      (leaderChanges) => leaderChanges.findLast(({ at }) => at <= time)?.leader ?? null,
+    )
+    if (one?.server === other?.server && one?.term === other?.term) return until
+    until = time
+  }
+  return null
+}
+
+interface LeaderChange {
+  readonly at: Micros
+  readonly leader: LeaderAndTerm | null
+}
+
+/** Returns every change of leader up to time `to`, in chronological order. */
+function listLeaderChanges(
+  statusChanges: readonly ServerStatusChange[],
+  to: Micros,
+): readonly LeaderChange[] {
+  const latest = new Map<ServerId, ServerStatusChange>()
+  const leaderChanges: { at: Micros; leader: LeaderAndTerm | null }[] = []
+  for (const condition of statusChanges) {
+    if (condition.at > to) break
+    latest.set(condition.server, condition)
+    const leader = leaderIn(latest)
+    const before = leaderChanges.at(-1)
+    if (before?.at === condition.at) before.leader = leader
+    else if (
+      before === undefined ||
+      before.leader?.term !== leader?.term ||
+      before.leader?.server !== leader?.server
+    )
+      leaderChanges.push({ at: condition.at, leader })
+  }
+  return leaderChanges
+}
+
+function leaderIn(latest: ReadonlyMap<ServerId, ServerStatusChange>): LeaderAndTerm | null {
+  const leader = currentLeader(
+    [...latest.values()].map(({ server, role, state, term }) => ({
+      id: server,
+      role,
+      state,
+      currentTerm: term as Term,
+    })),
+  )
+  return leader && { server: leader.id, term: leader.currentTerm }
+}

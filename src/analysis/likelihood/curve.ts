@@ -1,0 +1,204 @@
+import type { Micros } from '../../core/base/ids.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { SampleBatch, SampleBatchResult, SamplePosition, SamplingPlan } from './sampling.ts'
+
+/** The estimated probability of an outcome at one position in a run: `hits` out of `tried` sampled futures. */
+export interface LikelihoodPoint {
+  readonly events: number
+  readonly at: Micros
+  /** The facts of the event just before this position. */
+  readonly facts: readonly Fact[]
+  readonly tried: number
+  readonly hits: number
+  /** The fraction of futures that reached the outcome, from 0 to 1. */
+  readonly share: number
+  /** True if the outcome has already occurred, so no sampling is needed. */
+  readonly certain: boolean
+}
+
+/** The total number of samples per point at the end of each round. */
+const SAMPLES_BY_ROUND = [40, 120, 300] as const
+/** The number of futures sampled for each point of a finished likelihood curve. */
+export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
+const BATCH_SIZE = 10
+const MAX_POINTS = 48
+/** The maximum number of gaps bisected in one pass. */
+const MAX_BISECTIONS = 4
+/** The smallest probability difference between adjacent points that is worth locating. */
+const MIN_SIGNIFICANT_STEP = 0.05
+/** The number of standard deviations at which a difference counts as significant. */
+const MIN_Z_SCORE = 2.5
+
+/**
+ * A Monte Carlo estimate of an outcome's probability over the course of a run. It schedules sample batches to
+ * get a coarse curve first, then adds points where the curve jumps, then adds samples for precision. Batches
+ * may run on any worker and finish in any order.
+ */
+export class LikelihoodCurve {
+  private readonly byEvents = new Map<number, LikelihoodPoint>()
+  private readonly happened: SamplePosition | null
+  private queue: SampleBatch[] = []
+  private inProgress = 0
+  private round = 0
+  private firstPassDone = false
+  private futures = 0
+
+  constructor({ positions, happened }: SamplingPlan) {
+    this.happened = happened
+    for (const position of positions) if (this.isOpen(position)) this.add(position)
+    if (happened !== null)
+      this.byEvents.set(happened.events, { ...happened, tried: 0, hits: 0, share: 1, certain: true })
+    this.enqueueUpTo(this.goal)
+    if (this.queue.length === 0) this.round = SAMPLES_BY_ROUND.length
+  }
+
+  /** Returns the points that have data, in event order. */
+  points(): readonly LikelihoodPoint[] {
+    const known = [...this.byEvents.values()].filter(({ tried, certain }) => tried > 0 || certain)
+    return known.sort((a, b) => a.events - b.events)
+  }
+
+  /** The total number of futures sampled. */
+  get tried(): number {
+    return this.futures
+  }
+
+  /** Whether every initial point has an estimate. */
+  get isFirstPassDone(): boolean {
+    return this.firstPassDone
+  }
+
+  get isDone(): boolean {
+    return this.round === SAMPLES_BY_ROUND.length
+  }
+
+  /** Returns the next batch to run, or `null` if the curve is finished or is waiting for results. */
+  next(): SampleBatch | null {
+    const batch = this.queue.shift() ?? null
+    if (batch !== null) this.inProgress++
+    return batch
+  }
+
+  addResult({ batch, at, facts, hits }: SampleBatchResult): void {
+    this.inProgress--
+    const { events, count } = batch
+    const before = this.byEvents.get(events)
+    if (before === undefined) return
+    this.futures += count
+    const tried = before.tried + count
+    const all = before.hits + hits
+    this.byEvents.set(events, { ...before, at, facts, tried, hits: all, share: all / tried })
+    if (this.inProgress === 0 && this.queue.length === 0) this.scheduleNextPass()
+  }
+
+  /** Returns a batch to the front of the queue after its worker has failed. */
+  requeue(batch: SampleBatch): void {
+    this.inProgress--
+    this.queue.unshift(batch)
+  }
+
+  /** Adds a point and queues all of its samples ahead of other work. */
+  sampleAt(position: SamplePosition): void {
+    if (this.byEvents.has(position.events) || !this.isOpen(position)) return
+    this.add(position)
+    this.queue.unshift(...batchesOf(position.events, 0, MAX_SAMPLES_PER_POINT))
+  }
+
+  private get goal(): number {
+    return SAMPLES_BY_ROUND[this.round] ?? 0
+  }
+
+  private scheduleNextPass(): void {
+    this.firstPassDone = true
+    if (this.isDone) return
+    this.bisectGaps()
+    this.enqueueUpTo(this.goal)
+    while (this.queue.length === 0 && !this.isDone) {
+      this.round++
+      this.enqueueUpTo(this.goal)
+    }
+  }
+
+  private isOpen({ events }: SamplePosition): boolean {
+    return this.happened === null || events < this.happened.events
+  }
+
+  private add({ events, at }: SamplePosition): void {
+    this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
+  }
+
+  /** Queues batches, interleaved across points, to bring every point up to `goal` samples. */
+  private enqueueUpTo(goal: number): void {
+    for (const { events, tried, certain } of this.byEvents.values())
+      if (!certain) this.queue.push(...batchesOf(events, tried, goal))
+    this.queue.sort((a, b) => a.first - b.first)
+  }
+
+  /** Adds a point in the middle of each of the largest significant jumps. */
+  private bisectGaps(): void {
+    const points = this.points()
+    const gaps = points.slice(1).flatMap((b, i) => {
+      const a = points[i] as LikelihoodPoint
+      return b.events - a.events > 1 && isSignificantStep(a, b)
+        ? [{ a, b, step: Math.abs(a.share - b.share) }]
+        : []
+    })
+    gaps.sort((one, other) => other.step - one.step)
+    const room = Math.max(0, MAX_POINTS - points.length)
+    for (const { a, b } of gaps.slice(0, Math.min(MAX_BISECTIONS, room)))
+      this.add({ events: (a.events + b.events) >> 1, at: a.at })
+  }
+}
+
+function batchesOf(events: number, from: number, to: number): SampleBatch[] {
+  const batches: SampleBatch[] = []
+  for (let first = from; first < to; first += BATCH_SIZE)
+    batches.push({ events, first, count: Math.min(BATCH_SIZE, to - first) })
+  return batches
+}
+
+/** Whether two estimates differ by more than sampling noise. */
+export function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
+  const step = Math.abs(a.share - b.share)
+  return (
+    step >= MIN_SIGNIFICANT_STEP && step * step > MIN_Z_SCORE * MIN_Z_SCORE * (varianceOf(a) + varianceOf(b))
+  )
+}
+
+/** The variance of an estimate, with Laplace smoothing so that a few identical samples do not look certain. */
+function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
+  if (certain) return 0
+  const share = (hits + 1) / (tried + 2)
+  return (share * (1 - share)) / (tried + 2)
+}
+
+/** The two adjacent points of a likelihood curve between which the outcome's probability rose decisively. */
+export interface LikelihoodTurningPoint {
+  readonly before: LikelihoodPoint
+  readonly after: LikelihoodPoint
+  /** True if at least 99% of the sampled futures reach the outcome from `after` onward. */
+  readonly unavoidable: boolean
+}
+
+/** The smallest rise in probability that is reported as a turning point. */
+const MIN_TURNING_STEP = 0.1
+const UNAVOIDABLE_SHARE = 0.99
+
+/**
+ * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
+ * there is no notable rise. `points` must be in event order.
+ */
+export function findTurningPoint(points: readonly LikelihoodPoint[]): LikelihoodTurningPoint | null {
+  const last = points.findLastIndex(({ share }) => share < UNAVOIDABLE_SHARE)
+  const [before, after] = [points[last], points[last + 1]]
+  if (before !== undefined && after !== undefined && isSignificantStep(before, after))
+    return { before, after, unavoidable: true }
+  let best: LikelihoodTurningPoint | null = null
+  for (const [i, next] of points.slice(1).entries()) {
+    const here = points[i] as LikelihoodPoint
+    const step = next.share - here.share
+    if (step >= (best === null ? MIN_TURNING_STEP : best.after.share - best.before.share))
+      best = { before: here, after: next, unavoidable: false }
+  }
+  return best
+}

@@ -1,0 +1,123 @@
+import { unreachable } from '../../core/base/assert.ts'
+import { type CheckerNote, violatesGuarantee } from '../../core/check/properties.ts'
+import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/run-checker.ts'
+import type { World } from '../../core/simulation/world.ts'
+import { isLeaderHost } from '../queries/world.ts'
+
+/** An outcome of a run whose probability can be estimated by sampling futures. */
+export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
+
+/** How long the cluster must lack a leader for the `no leader` outcome. */
+const MIN_LEADERLESS_MICROS = 1_000_000
+
+/**
+ * Detects whether a run has reached an outcome. Use `checkpoint` and `restore` together with world snapshots.
+ */
+export interface OutcomeDetector {
+  /** Call after every event. Returns true if the outcome has occurred. */
+  afterEvent(world: World): boolean
+  /** Whether the outcome occurs by time `at` (µs) if there are no events until then. */
+  occursBy(at: number): boolean
+  checkpoint(): unknown
+  restore(checkpoint: unknown, world: World): void
+}
+
+/** Creates the detector for an outcome. `world` must not have executed any events yet. */
+export function createOutcomeDetector(outcome: SampledOutcome, world: World): OutcomeDetector {
+  switch (outcome) {
+    case 'violation':
+      return new ViolationDetector(world)
+    case 'two leaders':
+      return new TwoLeadersDetector()
+    case 'no leader':
+      return new NoLeaderDetector(world)
+    default:
+      return unreachable(outcome)
+  }
+}
+
+/** Detects a harmful safety violation or a failed server invariant. */
+class ViolationDetector implements OutcomeDetector {
+  private readonly checker: RunChecker
+
+  constructor(world: World) {
+    this.checker = new RunChecker(world)
+  }
+
+  afterEvent(world: World): boolean {
+    const violation = this.checker.afterEvent(world)
+    return (
+      violation !== null || this.checker.notes.some(isHarmful) || world.halted?.fact.kind === 'Impossible'
+    )
+  }
+
+  occursBy(): boolean {
+    return false
+  }
+
+  checkpoint(): RunCheckerCheckpoint {
+    return this.checker.checkpoint()
+  }
+
+  restore(checkpoint: unknown, world: World): void {
+    this.checker.restore(checkpoint as RunCheckerCheckpoint, world)
+  }
+}
+
+/** Detects two simultaneous leaders. This is not a violation as long as their terms differ. */
+class TwoLeadersDetector implements OutcomeDetector {
+  afterEvent(world: World): boolean {
+    return countLeaders(world) > 1
+  }
+
+  occursBy(): boolean {
+    return false
+  }
+
+  checkpoint(): null {
+    return null
+  }
+
+  restore(): void {}
+}
+
+class NoLeaderDetector implements OutcomeDetector {
+  /** The time since which there has been no leader, or Infinity while there is one. */
+  private since: number
+
+  constructor({ now }: World) {
+    this.since = now
+  }
+
+  afterEvent(world: World): boolean {
+    const { now } = world
+    const isOver = this.occursBy(now)
+    this.since = countLeaders(world) > 0 ? Infinity : Math.min(this.since, now)
+    return isOver
+  }
+
+  occursBy(at: number): boolean {
+    return at - this.since >= MIN_LEADERLESS_MICROS
+  }
+
+  checkpoint(): number {
+    return this.since
+  }
+
+  restore(checkpoint: unknown): void {
+    this.since = checkpoint as number
+  }
+}
+
+/** Counts running leaders only. */
+function countLeaders({ hosts }: World): number {
+  let count = 0
+  for (const host of hosts) if (isLeaderHost(host)) count++
+  return count
+}
+
+/** These violations, such as a double vote, count only once they lead to a harmful one. */
+const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
+
+const isHarmful = (note: CheckerNote): boolean =>
+  note.kind !== 'Untold' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)

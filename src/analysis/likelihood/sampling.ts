@@ -1,0 +1,233 @@
+import type { Micros } from '../../core/base/ids.ts'
+import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { EventTrigger, SimulationObserver } from '../../core/simulation/trace.ts'
+import { World } from '../../core/simulation/world.ts'
+import type { WorldState } from '../../core/simulation/world-state.ts'
+import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
+
+/** A unit of sampling work: `count` futures, numbered from `first`, that branch off after `events` events. */
+export interface SampleBatch {
+  readonly events: number
+  readonly first: number
+  readonly count: number
+}
+
+/** How many futures in a `SampleBatch` reached the outcome. */
+export interface SampleBatchResult {
+  readonly batch: SampleBatch
+  /** The time at which the futures branch off. */
+  readonly at: Micros
+  /** The facts of the last event before they branch off. */
+  readonly facts: readonly Fact[]
+  readonly hits: number
+}
+
+/** A saved state from which many futures can be started. */
+interface StartState {
+  readonly world: World
+  readonly detector: OutcomeDetector
+  readonly snapshot: WorldState
+  readonly checkpoint: unknown
+  readonly facts: readonly Fact[]
+}
+
+/** The capacity of the LRU cache of start states. */
+const MAX_CACHED_STARTS = 48
+
+/**
+ * Samples futures of a scenario by running the rest of its script with different seeds. Running timers and
+ * in-flight messages are preserved; only later random draws change.
+ */
+export class OutcomeSampler {
+  private readonly setup: SimulationConfig
+  private readonly outcome: SampledOutcome
+  /** The time up to which each future is simulated. */
+  private readonly horizon: Micros
+  private readonly starts = new Map<number, StartState>()
+
+  constructor(setup: SimulationConfig, outcome: SampledOutcome, horizon: Micros) {
+    this.setup = setup
+    this.outcome = outcome
+    this.horizon = horizon
+  }
+
+  runBatch(batch: SampleBatch): SampleBatchResult {
+    const { events, first, count } = batch
+    const start = this.startAfter(events)
+    let hits = 0
+    for (let i = first; i < first + count; i++) if (this.reachesOutcome(start, i)) hits++
+    return { batch, at: start.snapshot.now, facts: start.facts, hits }
+  }
+
+  /** Simulates future number `n` from a start state and returns whether it reaches the outcome. */
+  private reachesOutcome({ world, detector, snapshot, checkpoint }: StartState, n: number): boolean {
+    const { horizon } = this
+    world.restore(snapshot)
+    detector.restore(checkpoint, world)
+    world.reseed(randomUint32(this.setup.seed, RandomPurpose.Future, snapshot.events, n))
+    for (let next = world.nextAt(); next <= horizon; next = world.nextAt()) {
+      if (detector.occursBy(next)) return true
+      world.advance()
+      if (detector.afterEvent(world)) return true
+    }
+    return world.halted === null && detector.occursBy(horizon)
+  }
+
+  private startAfter(events: number): StartState {
+    const start = this.starts.get(events) ?? this.makeStart(events)
+    this.starts.delete(events)
+    this.starts.set(events, start)
+    const [oldest] = this.starts.keys()
+    if (this.starts.size > MAX_CACHED_STARTS && oldest !== undefined) this.starts.delete(oldest)
+    return start
+  }
+
+  private makeStart(events: number): StartState {
+    const world = new World(this.setup)
+    const detector = createOutcomeDetector(this.outcome, world)
+    const last = new LastEventRecorder()
+    world.observer = last
+    while (world.events < events && world.advance()) detector.afterEvent(world)
+    world.observer = null
+    return {
+      world,
+      detector,
+      snapshot: world.snapshot(),
+      checkpoint: detector.checkpoint(),
+      facts: last.facts,
+    }
+  }
+}
+
+/** Records the facts of the most recent event. */
+export class LastEventRecorder implements SimulationObserver {
+  facts: Fact[] = []
+
+  event(_index: number, _at: Micros, _cause: number, _what: EventTrigger): void {
+    this.facts = []
+  }
+
+  fact(fact: Fact): void {
+    this.facts.push(fact)
+  }
+
+  sent(): void {}
+  ended(): void {}
+  redirected(): void {}
+}
+
+/**
+ * A position in a run from which futures are sampled: the number of events executed, and the time of the
+ * last.
+ */
+export interface SamplePosition {
+  readonly events: number
+  readonly at: Micros
+}
+
+/** The positions in a run from which to sample futures, and how far to simulate them. */
+export interface SamplingPlan {
+  /** The initial positions, in order: the start, the end, and decisive events in between. */
+  readonly positions: readonly SamplePosition[]
+  /** Where the outcome occurred in the original run, or `null` if it did not. From there on it is certain. */
+  readonly happened: (SamplePosition & { readonly facts: readonly Fact[] }) | null
+  /** The time up to which each future is simulated. */
+  readonly horizon: Micros
+}
+
+const INITIAL_POSITIONS = 12
+/** How far past the end of the original run each future is simulated. */
+const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
+  violation: 1_000_000,
+  'two leaders': 1_000_000,
+  'no leader': 2_000_000,
+}
+
+/**
+ * Simulates a scenario up to `until`, or the end of its script if that is later, and chooses the positions at
+ * which to estimate the probability of `outcome`.
+ */
+export function createSamplingPlan(
+  setup: SimulationConfig,
+  outcome: SampledOutcome,
+  until: Micros,
+): SamplingPlan {
+  const world = new World(setup)
+  const recorder = new DecisionRecorder()
+  world.observer = recorder
+  const detector = createOutcomeDetector(outcome, world)
+  const end = Math.max(until, setup.script.at(-1)?.at ?? 0)
+  const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
+  let here: SamplePosition = { events: 0, at: 0 as Micros }
+  let last = here
+  let happened: SamplePosition | null = null
+  for (let next = world.nextAt(); next <= horizon && happened === null; next = world.nextAt()) {
+    if (detector.occursBy(next)) happened = here
+    else {
+      world.advance()
+      here = { events: world.events, at: world.now }
+      if (detector.afterEvent(world)) happened = here
+      if (next <= end) last = here
+    }
+  }
+  if (happened === null && world.halted === null && detector.occursBy(horizon)) happened = here
+  return {
+    positions: choosePositions(recorder, happened ?? last),
+    happened: happened === null ? null : { ...happened, facts: recorder.facts },
+    horizon,
+  }
+}
+
+/** Records the time of every event, and the positions of interventions, election wins and commits. */
+class DecisionRecorder extends LastEventRecorder {
+  readonly times: Micros[] = []
+  readonly decisions: SamplePosition[] = []
+
+  override event(index: number, at: Micros, cause: number, what: EventTrigger): void {
+    super.event(index, at, cause, what)
+    this.times.push(at)
+    if (what.kind === 'Act') this.decide()
+  }
+
+  override fact(fact: Fact): void {
+    super.fact(fact)
+    if (fact.kind === 'BecameLeader' || fact.kind === 'Committed') this.decide()
+  }
+
+  private decide(): void {
+    const events = this.times.length
+    const at = this.times[events - 1]
+    if (at !== undefined && this.decisions.at(-1)?.events !== events) this.decisions.push({ events, at })
+  }
+}
+
+/** Spreads positions evenly over the run, snapping each to a nearby decisive event if there is one. */
+function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePosition): SamplePosition[] {
+  const chosen = new Map<number, SamplePosition>([[0, { events: 0, at: 0 as Micros }]])
+  const spacing = last.at / (INITIAL_POSITIONS - 1)
+  for (let i = 1; i < INITIAL_POSITIONS - 1; i++) {
+    const wanted = i * spacing
+    const near = nearest(decisions, wanted)
+    const position =
+      near !== null && Math.abs(near.at - wanted) <= spacing / 2 ? near : positionAt(times, wanted)
+    if (position !== null && position.events < last.events) chosen.set(position.events, position)
+  }
+  chosen.set(last.events, last)
+  return [...chosen.values()].sort((a, b) => a.events - b.events)
+}
+
+function nearest(positions: readonly SamplePosition[], at: number): SamplePosition | null {
+  let best: SamplePosition | null = null
+  for (const position of positions)
+    if (best === null || Math.abs(position.at - at) < Math.abs(best.at - at)) best = position
+  return best
+}
+
+/** Returns the position after the last event at or before `at`, or `null` if there is none. */
+function positionAt(times: readonly Micros[], at: number): SamplePosition | null {
+  const events = times.findLastIndex((time) => time <= at) + 1
+  const time = times[events - 1]
+  return time === undefined ? null : { events, at: time }
+}

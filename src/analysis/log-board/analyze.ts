@@ -1,0 +1,112 @@
+import { type BoardElectionResult, type LogBoardState, predictBoardElections } from './board.ts'
+import {
+  type BoardHistory,
+  commonPrefixLength,
+  findBoardHistory,
+  MAX_SERVERS_FOR_EXACT_SEARCH,
+} from './history.ts'
+import { type BoardReplay, minimizeReplayScript, replayBoardHistory } from './replay.ts'
+import { simplifyBoardHistory } from './simplify-history.ts'
+import { findUnreachableReason, type UnreachableBoardReason } from './unreachable.ts'
+
+/** All that the log board says about some logs. `src/content/narration/log-board.ts` puts it into words. */
+export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
+
+/** The analysis of logs that a correct cluster can reach, including a history that produces them. */
+export interface ReachableBoardAnalysis extends BoardDetails {
+  readonly kind: 'possible'
+  readonly history: BoardHistory
+  /** A simulated run from empty logs to these logs. */
+  readonly replay: BoardReplay
+}
+
+export interface UnreachableBoardAnalysis {
+  readonly kind: 'impossible'
+  readonly why: UnreachableBoardReason
+}
+
+/** No history was found, but one may exist: the search is incomplete for more than five servers. */
+export interface UndecidedBoardAnalysis extends BoardDetails {
+  readonly kind: 'undecided'
+}
+
+interface BoardDetails {
+  readonly candidates: readonly BoardElectionResult[]
+  /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
+  readonly fates: readonly (readonly (CommitStatus | null)[])[]
+}
+
+/**
+ * Determines whether a correct cluster can reach the board's logs. If so, also finds which servers can be
+ * elected and which entries are committed.
+ */
+export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
+  const candidates = predictBoardElections(board)
+  const found = findBoardHistory(board)
+  const history = found === null ? null : simplifyBoardHistory(board, found)
+  const played = history === null ? null : replayBoardHistory(board, history)
+  if (history !== null && played !== null)
+    return {
+      kind: 'possible',
+      history,
+      replay: minimizeReplayScript(board, played),
+      candidates,
+      fates: computeCommitStatuses(board),
+    }
+  const why = found === null ? findUnreachableReason(board) : null
+  if (why !== null) return { kind: 'impossible', why }
+  return { kind: 'undecided', candidates, fates: board.map(({ log }) => log.map(() => null)) }
+}
+
+/**
+ * Whether an entry is committed in all (`yes`), some (`maybe`) or none (`no`) of the histories that lead to a
+ * board.
+ */
+export type CommitStatus = 'yes' | 'maybe' | 'no'
+
+/** `null` when the cluster is too large for a failed search to prove anything. */
+type StatusOrUnknown = CommitStatus | null
+
+/**
+ * Returns the commit status of every entry on a reachable board, by server and then by log position. A
+ * committed entry stays on a majority, so only the prefix that a majority shares needs to be searched.
+ */
+export function computeCommitStatuses(board: LogBoardState): readonly (readonly StatusOrUnknown[])[] {
+  const common = findMajorityPrefix(board)
+  const statuses = statusesOfPrefix(board, common)
+  return board.map(({ log }) => {
+    const shared = commonPrefixLength(log, common.log)
+    return log.map((_, i) => (i < shared ? (statuses[i] as StatusOrUnknown) : 'no'))
+  })
+}
+
+/** The longest log prefix stored on a majority, and the 0-based index of a server that has it. */
+interface MajorityPrefix {
+  readonly server: number
+  readonly log: LogBoardState[number]['log']
+}
+
+function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
+  let best: MajorityPrefix = { server: 0, log: [] }
+  for (const [server, { log }] of board.entries()) {
+    const shared = board.map((other) => commonPrefixLength(log, other.log)).sort((a, b) => b - a)
+    const length = shared[Math.floor(board.length / 2)] as number
+    if (length > best.log.length) best = { server, log: log.slice(0, length) }
+  }
+  return best
+}
+
+function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
+  const statuses: StatusOrUnknown[] = []
+  const isExact = board.length <= MAX_SERVERS_FOR_EXACT_SEARCH
+  // Committing an entry also commits all earlier ones.
+  let mayBeCommitted = false
+  for (let length = log.length; length > 0; length--) {
+    const entry = { server, length }
+    mayBeCommitted ||= findBoardHistory(board, { committed: entry }) !== null
+    const mustBeCommitted = mayBeCommitted && findBoardHistory(board, { uncommitted: entry }) === null
+    if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
+    else statuses[length - 1] = isExact ? (mayBeCommitted ? 'yes' : 'no') : null
+  }
+  return statuses
+}

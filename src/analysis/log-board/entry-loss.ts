@@ -1,0 +1,63 @@
+import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { LogBoardCell, LogBoardState } from './board.ts'
+import { type BoardElectionResult, predictBoardElections } from './board.ts'
+import { commonPrefixLength } from './history.ts'
+import { ScriptedCluster } from './scripted-cluster.ts'
+
+/** An election that would overwrite an entry on the log board, because its winner lacks that entry. */
+export interface EntryLossPlan {
+  readonly winner: ServerId
+  readonly voters: readonly ServerId[]
+  /** Whether the winner must restart first. With `needsOthers`, other crashed servers must restart to vote. */
+  readonly comesBack: boolean
+  readonly needsOthers: boolean
+}
+
+/**
+ * Finds a server that lacks the entry at `cell` and can win an election, preferring fewer restarts. Returns
+ * `null` if there is none, although an uncommitted entry could still be lost later.
+ */
+export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): EntryLossPlan | null {
+  const lacks = ({ server, wins }: BoardElectionResult) => wins && !hasEntry(board, server, cell)
+  const winner = predictBoardElections(board).find(lacks)
+  if (winner !== undefined)
+    return { winner: winner.server, voters: winner.voters, comesBack: false, needsOthers: false }
+  for (const [s, { up }] of board.entries()) {
+    const back = board.map((one, other) => (other === s ? { ...one, up: true } : one))
+    const one = predictBoardElections(back)[s]
+    if (!up && one !== undefined && lacks(one))
+      return { winner: one.server, voters: one.voters, comesBack: true, needsOthers: false }
+  }
+  const last = predictBoardElections(board.map((one) => ({ ...one, up: true }))).find(lacks)
+  if (last === undefined) return null
+  const comesBack = board[last.server - 1]?.up === false
+  return { winner: last.server, voters: last.voters, comesBack, needsOthers: true }
+}
+
+function hasEntry(board: LogBoardState, server: ServerId, { server: holder, index }: LogBoardCell): boolean {
+  return commonPrefixLength(board[server - 1]?.log ?? [], board[holder - 1]?.log ?? []) >= index
+}
+
+/**
+ * Builds a run that starts from the `initial` disks, restarts all crashed servers and lets the plan's winner
+ * overwrite the entry everywhere. Returns the run's configuration and end time.
+ */
+export function simulateEntryLoss(
+  board: LogBoardState,
+  initial: SimulationConfig['initial'],
+  { winner }: EntryLossPlan,
+): { setup: SimulationConfig; end: Micros } {
+  const cluster = new ScriptedCluster(board.length, { initial })
+  for (const [s, { up }] of board.entries())
+    if (!up) cluster.intervene({ kind: 'Crash', server: serverId(s + 1) })
+  for (const [s, { up }] of board.entries())
+    if (!up) cluster.intervene({ kind: 'Restart', server: serverId(s + 1) })
+  const latest = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
+  cluster.startElection(winner, (latest + 1) as Term, cluster.ids)
+  cluster.runUntil(() => cluster.server(winner).role === 'leader')
+  const length = cluster.server(winner).log.length + 1
+  cluster.write(winner, length)
+  cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(length, id, winner)))
+  return { setup: cluster.setup, end: cluster.now }
+}

@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest'
+import { findBoardHistory } from './history.ts'
+import { boardFromLogs, compareWithTermModel } from './testing/boards.ts'
+
+const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
+  findBoardHistory(boardFromLogs(logs, currentTerms)) !== null
+
+describe('the history search matches an exhaustive search on reachability and commit status', () => {
+  // More than two terms after the last entry would not change the result.
+  test.each([
+    { until: [5, 5, 5], entries: 3, written: 3 },
+    { until: [3, 3, 3], entries: 3, written: 3 },
+    { until: [2, 3, 4], entries: 2, written: 4 },
+    { until: [3, 3, 3, 3], entries: 2, written: 3 },
+    { until: [2, 3, 3, 3, 3], entries: 2, written: 2 },
+  ])('last terms $until, $entries entries, written up to term $written', ({ until, entries, written }) => {
+    expect(compareWithTermModel(until, entries, written)).toEqual([])
+  })
+})
+
+test('the logs of Figure 7 are reachable', () => {
+  const followers = ['111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333']
+  expect(isReachable(['1114455666', ...followers])).toBe(true)
+})
+
+test('every stage of Figure 8 is reachable', () => {
+  expect(isReachable(['12', '12', '1', '1', '1'])).toBe(true)
+  expect(isReachable(['12', '12', '1', '1', '13'])).toBe(true)
+  expect(isReachable(['124', '12', '12', '1', '13'])).toBe(true)
+  expect(isReachable(['13', '13', '13', '13', '13'])).toBe(true)
+  expect(isReachable(['124', '124', '124', '1', '13'])).toBe(true)
+})
+
+test('electing three leaders with empty logs requires five servers', () => {
+  expect(isReachable(['1', '2', '3'])).toBe(false)
+  expect(isReachable(['1', '2', '3', ''])).toBe(false)
+  expect(isReachable(['1', '2', '3', '', ''])).toBe(true)
+})
+
+test('current terms can make a board unreachable', () => {
+  expect(isReachable(['1', '1', '2'])).toBe(true)
+  // S1 or S2 voted for S3 with an empty log, so it must have received its entry in a later term.
+  expect(isReachable(['1', '1', '2'], [2, 2, 2])).toBe(false)
+  expect(isReachable(['1', '1', '2'], [3, 3, 2])).toBe(true)
+})

@@ -1,0 +1,425 @@
+import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
+import { boardVotesInTerm, canBeCandidate, canHaveVoted, findServersNeedingReply } from './votes.ts'
+
+/** One term in a reconstructed history: its leader, its voters, and how it changed the logs. */
+export interface LeaderTerm {
+  readonly term: Term
+  readonly leader: ServerId
+  /** The leader's log length when it was elected. `to` is the length at the end of the term. */
+  readonly from: number
+  readonly to: number
+  /** The other servers that could have voted for the leader. */
+  readonly voters: readonly ServerId[]
+  /** The followers that received entries, with their resulting log lengths. */
+  readonly recipients: readonly { readonly server: ServerId; readonly length: number }[]
+}
+
+/** The terms that lead from empty logs to the logs on a board, oldest first. */
+export type BoardHistory = readonly LeaderTerm[]
+
+/** Identifies an entry by a server that stores it (0-based) and the length of the prefix that it ends. */
+export interface EntryLocation {
+  readonly server: number
+  readonly length: number
+}
+
+/**
+ * Restricts which histories are accepted. An entry is committed once it, or a later entry, reaches a majority
+ * during the term that created it (§5.4.2).
+ */
+export interface HistoryConstraints {
+  /** An entry that must reach a majority in its own term. */
+  readonly committed?: EntryLocation
+  /** An entry that must never be committed. */
+  readonly uncommitted?: EntryLocation
+}
+
+/** An election that the logs on a board require, but in which the leader could not have won a majority. */
+export interface ElectionObstacle {
+  readonly term: Term
+  readonly leader: ServerId
+  /** The leader's log length at the time of the election. */
+  readonly from: number
+  /** The servers with more up-to-date logs, and their log lengths at that time. */
+  readonly newer: readonly { readonly server: ServerId; readonly length: number }[]
+  /** Servers that never reached the term. */
+  readonly absent: readonly ServerId[]
+}
+
+/**
+ * Finds a history in which a correct cluster reaches the board, or returns `null`. The search runs backward
+ * from the last term to empty logs.
+ *
+ * An event never affects an earlier term, so a history can be described term by term: a leader elected by a
+ * majority, the entries it appends, and the followers that receive part of its log. Each backward step undoes
+ * one term. The leader loses its entries of that term. A follower whose entire log could have come from this
+ * leader may have had any log before, and an empty one is the best assumption: it votes for every candidate
+ * and has no entries to explain. The only remaining choice is who led, so the search space is small.
+ *
+ * For boards without votes, the search is proven complete for up to five servers, and `history.test.ts`
+ * compares it with an exhaustive search. Claim: if a board is reachable by some term, so is any board D
+ * obtained by truncating its logs, provided that a server able to vote in that term has an empty log in D. By
+ * induction, consider the last leader, elected with log B, and the followers that received entries from it.
+ * - If one of these servers still has all of B, make it the leader. The others may have been empty before.
+ * - If at most one of them has entries, the previous term has a board like D with longer logs.
+ * - Otherwise, the one with the most entries leads that term and appends nothing. It gets its own vote, that
+ * of another of these servers, and that of the server with the empty log: a majority of five.
+ *
+ * A vote specified on the board may require a nonempty log, because the candidate's log had to be as
+ * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
+ * (`choicesFor`). Random walks check that this suffices (`testing/random-walk.ts`).
+ */
+export function findBoardHistory(
+  board: LogBoardState,
+  constraints: HistoryConstraints = {},
+): BoardHistory | null {
+  const before: readonly PriorLogs[] = board.some(({ votedFor }) => votedFor !== null)
+    ? ['nothing', 'logs', 'lost entries']
+    : ['nothing']
+  for (const one of before) {
+    const history = new HistorySearch(board, constraints, one).result()
+    if (history !== null) return history
+  }
+  return null
+}
+
+/**
+ * Which logs a follower may have had before receiving a leader's log, from the cheapest search to the widest.
+ */
+type PriorLogs = 'nothing' | 'logs' | 'lost entries'
+
+/** Returns the election that makes the board's logs unreachable, ignoring votes, or `null` if there is none. */
+export function findElectionObstacle(board: LogBoardState): ElectionObstacle | null {
+  const search = new HistorySearch(
+    board.map((server) => ({ ...server, votedFor: null })),
+    {},
+    'nothing',
+  )
+  return search.result() === null ? search.obstacle : null
+}
+
+/** The largest cluster for which a failed `findBoardHistory` proves that the board is unreachable. */
+export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
+/** For larger clusters, the search gives up after this many backward steps. */
+const MAX_ATTEMPTS = 20_000
+
+/** A history as a linked list, last term first. `cost` estimates how many interventions it takes to replay. */
+interface Path {
+  readonly cost: number
+  readonly leaderTerm: LeaderTerm | null
+  readonly before: Path | null
+}
+const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
+
+/** The cluster at the end of a term. */
+interface State {
+  readonly logs: readonly LogPrefix[]
+  /** Servers that must already have been candidate or leader, because they later receive a reply. */
+  readonly asking: readonly ServerId[]
+}
+
+class HistorySearch {
+  obstacle: ElectionObstacle | null = null
+  private readonly board: LogBoardState
+  private readonly committed: LogPrefix | null
+  private readonly uncommitted: LogPrefix | null
+  private readonly finalLogs: readonly LogPrefix[]
+  /** The highest term that each server may have reached. */
+  private readonly maxTerms: readonly number[]
+  /** The terms that may have had a leader. */
+  private readonly terms: readonly number[]
+  private readonly memo = new Map<string, Path | null>()
+  private readonly before: PriorLogs
+  private tried = 0
+
+  constructor(board: LogBoardState, { committed, uncommitted }: HistoryConstraints, before: PriorLogs) {
+    this.board = board
+    this.before = before
+    const empty = new LogPrefix()
+    this.finalLogs = board.map(({ log }) => log.reduce((start, term) => start.append(term), empty))
+    this.committed = committed ? this.finalLogs[committed.server]!.upTo(committed.length) : null
+    this.uncommitted = uncommitted ? this.finalLogs[uncommitted.server]!.upTo(uncommitted.length) : null
+    this.maxTerms = board.map(({ currentTerm }) => currentTerm ?? Infinity)
+    this.terms = relevantTerms(
+      board.map(({ log }) => log),
+      this.maxTerms,
+    )
+  }
+
+  result(): BoardHistory | null {
+    const history: LeaderTerm[] = []
+    let path = this.findPath({ logs: this.finalLogs, asking: [] }, this.terms.length - 1)
+    if (path === null) return null
+    for (; path !== null; path = path.before) if (path.leaderTerm !== null) history.push(path.leaderTerm)
+    return history.reverse()
+  }
+
+  /** Returns the cheapest path from empty logs to `state` using terms up to `this.terms[i]`, or `null`. */
+  private findPath(state: State, i: number): Path | null {
+    const { logs, asking } = state
+    const last = this.terms[i] ?? 0
+    // In a term without a leader, any server may have been a candidate.
+    const isAsked = asking.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
+    const rest = isAsked ? [] : asking
+    const isEmpty = logs.every((log) => log.index === 0)
+    const isBefore = last < (this.committed?.term ?? Infinity)
+    if (isEmpty && rest.length === 0 && !this.hasVotes(last) && isBefore) return EMPTY_PATH
+    if (i < 0) return null
+    const key = `${i} ${logs.map(({ id }) => id)} ${rest}`
+    const known = this.memo.get(key)
+    if (known !== undefined) return known
+    const found = this.search({ logs, asking: rest }, i)
+    this.memo.set(key, found)
+    return found
+  }
+
+  /** Whether the board specifies a vote in `term` or earlier. */
+  private hasVotes(term: number): boolean {
+    return this.board.some(({ votedFor }, s) => votedFor !== null && (this.maxTerms[s] as number) <= term)
+  }
+
+  private search(state: State, i: number): Path | null {
+    const term = this.terms[i] as Term
+    const { logs } = state
+    const latest = Math.max(...logs.map((log) => log.term))
+    if (latest > term || (this.committed?.term === term && !this.isOnMajority(this.committed, logs, term)))
+      return null
+    let best: Path | null = null
+    if (latest < term) {
+      const asking = findServersNeedingReply(this.board, term, logs, null)
+      if (asking !== null) best = this.findPath({ logs, asking }, i - 1)
+    } else if (this.commitsForbiddenEntry(logs, term)) return null
+    for (let leader = 0; leader < logs.length; leader++) {
+      for (const step of this.undo(state, term, leader)) {
+        const before = this.findPath(step, i - 1)
+        if (before === null) continue
+        // Reelecting a leader requires deposing it first, and skipping a term requires a failed election.
+        const again = before.leaderTerm?.leader === step.leaderTerm.leader ? 2 : 0
+        const cost = before.cost + 3 + again + (term - (before.leaderTerm?.term ?? 0) - 1)
+        if (best === null || cost < best.cost) best = { cost, leaderTerm: step.leaderTerm, before }
+      }
+    }
+    return best
+  }
+
+  /** Yields the states that could have preceded a term led by the server with 0-based index `leader`. */
+  private *undo(
+    { logs, asking }: State,
+    term: Term,
+    leader: number,
+  ): Generator<State & { leaderTerm: LeaderTerm }> {
+    const id = serverId(leader + 1)
+    if (!canBeCandidate(this.board, id, term)) return
+    const log = logs[leader] as LogPrefix
+    const base = log.before(term)
+    const choices = logs.map((one, s) => {
+      if (s === leader) return [base]
+      const isRecipient = one.index > 0 && one.isPrefixOf(log) && (this.maxTerms[s] as number) >= term
+      return isRecipient ? this.choicesFor(s, one, term, asking) : [one]
+    })
+    for (const before of combinations(choices)) {
+      if (this.board.length > MAX_SERVERS_FOR_EXACT_SEARCH && this.tried++ > MAX_ATTEMPTS) return
+      const step = this.stepTo(before, logs, asking, term, id)
+      if (step !== null) yield step
+    }
+  }
+
+  private stepTo(
+    before: readonly LogPrefix[],
+    logs: readonly LogPrefix[],
+    asking: readonly ServerId[],
+    term: Term,
+    id: ServerId,
+  ) {
+    const log = logs[id - 1] as LogPrefix
+    const base = before[id - 1] as LogPrefix
+    const changes = before.some((one, s) => one !== logs[s])
+    if (!changes && asking.length === 0 && boardVotesInTerm(this.board, term).length === 0) return null
+    const lowest = before.map((one, s) =>
+      one === logs[s] || s === id - 1 ? one : one.replacedBy(logs[s] as LogPrefix),
+    )
+    if (findServersNeedingReply(this.board, term, before, id, lowest) === null) return null
+    const present = this.board.flatMap((_, s) =>
+      canHaveVoted(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
+    )
+    const refusing = present.filter((one) => !isLogEndUpToDate(base, before[one - 1] as LogPrefix))
+    const votes = present.length - refusing.length
+    const needed = Math.floor(before.length / 2) + 1
+    if (votes < needed) {
+      if (base !== log)
+        this.noteObstacle({
+          term,
+          leader: id,
+          from: base.index,
+          newer: refusing.map((server) => ({ server, length: (before[server - 1] as LogPrefix).index })),
+          absent: this.absentIn(term),
+        })
+      return null
+    }
+    const voters = present.filter((one) => one !== id && !refusing.includes(one))
+    const takers = before.flatMap((one, s) =>
+      s === id - 1 || one === logs[s]
+        ? []
+        : [{ server: serverId(s + 1), length: (logs[s] as LogPrefix).index }],
+    )
+    // Servers whose votes were not needed may have voted for themselves.
+    let spare = votes - needed
+    const rest = asking.filter((one) => one !== id && voters.includes(one) && spare-- <= 0)
+    return {
+      logs: before,
+      asking: rest,
+      reign: { term, leader: id, from: base.index, to: log.index, voters, takers },
+    }
+  }
+
+  /**
+   * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
+   * but the votes on the board may require the follower to have been a candidate with a nonempty log.
+   */
+  private choicesFor(
+    server: number,
+    log: LogPrefix,
+    term: Term,
+    asking: readonly ServerId[],
+  ): readonly LogPrefix[] {
+    const { committed, uncommitted } = this
+    // A server keeps a committed entry. With votes, it may instead have received the entry later.
+    const keeps = committed !== null && committed.term < term && committed.isPrefixOf(log)
+    const shortest = keeps ? committed : log.upTo(0)
+    const isNamed =
+      asking.length > 0 || boardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
+    if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
+    // A leader never erases entries that match its own.
+    const isOther = (one: LogPrefix) => one === log || !log.isPrefixOf(one)
+    const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(isOther)
+    // The longest prefix with which the follower would not have helped commit the entry.
+    if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
+    if (this.before === 'lost entries')
+      choices.push(...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(isOther))
+    return [...new Set([shortest, log.upTo(0), ...choices])]
+  }
+
+  /** Extends each of `bases` by one entry from a term that no longer appears in any log. */
+  private lostEntries(bases: readonly LogPrefix[], before: Term): readonly LogPrefix[] {
+    const lost = this.terms.filter(
+      (term) => term < before && !this.finalLogs.some((final) => final.has(term)),
+    )
+    return lost.flatMap((term) =>
+      bases.filter((base) => base.term < term).map((base) => base.append(term as Term)),
+    )
+  }
+
+  /** Keeps the best explanation: the obstacle with the earliest term, then with the fewest refusing servers. */
+  private noteObstacle(found: ElectionObstacle): void {
+    const { obstacle } = this
+    const isBetter =
+      obstacle === null ||
+      found.term < obstacle.term ||
+      (found.term === obstacle.term && found.newer.length < obstacle.newer.length)
+    if (isBetter) this.obstacle = found
+  }
+
+  private readonly absentIn = (term: Term): ServerId[] =>
+    this.maxTerms.flatMap((until, s) => (until < term ? [serverId(s + 1)] : []))
+
+  /** Whether this term commits the entry that the constraints require to stay uncommitted. */
+  private commitsForbiddenEntry(logs: readonly LogPrefix[], term: Term): boolean {
+    return this.uncommitted !== null && this.isOnMajority(this.uncommitted, logs, term)
+  }
+
+  /** Whether a majority of the logs start with `part` and end in an entry of `term`. */
+  private isOnMajority(part: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
+    return logs.filter((log) => log.term === term && part.isPrefixOf(log)).length * 2 > logs.length
+  }
+}
+
+function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonly T[]> {
+  const [first, ...rest] = choices
+  if (first === undefined) return yield []
+  for (const others of combinations(rest)) for (const one of first) yield [one, ...others]
+}
+
+/** Returns the number of leading entries that two logs, given as lists of terms, have in common. */
+export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): number {
+  let length = 0
+  while (length < a.length && length < b.length && a[length] === b[length]) length++
+  return length
+}
+
+/**
+ * Returns the terms on the board and enough terms after each. A leader that appends nothing matters only if
+ * it supplies a follower's entire log, so at most one such term per server is needed in a row.
+ */
+function relevantTerms(logs: readonly (readonly Term[])[], until: readonly number[]): number[] {
+  const marks = [0, ...logs.flat(), ...until.filter((term) => term < Infinity)]
+  const last = Math.max(...until)
+  const terms = new Set<number>()
+  for (const mark of marks)
+    for (let more = 0; more <= logs.length; more++) if (mark + more <= last) terms.add(mark + more)
+  terms.delete(0)
+  return [...terms].sort((a, b) => a - b)
+}
+
+/** A log prefix, interned in a trie so that equal prefixes can be compared by identity. */
+export class LogPrefix implements LogEndPosition {
+  readonly id: number
+  /** The term of the last entry, or 0 if the prefix is empty. */
+  readonly term: number
+  /** The number of entries. */
+  readonly index: number
+  /** All prefixes of this one, including itself, indexed by length. */
+  private readonly prefixes: readonly LogPrefix[]
+  private readonly children = new Map<number, LogPrefix>()
+  private readonly count: { value: number }
+
+  constructor(before: LogPrefix | null = null, term = 0) {
+    this.count = before?.count ?? { value: 0 }
+    this.id = this.count.value++
+    this.term = term
+    this.index = before === null ? 0 : before.index + 1
+    this.prefixes = [...(before?.prefixes ?? []), this]
+  }
+
+  append(term: Term): LogPrefix {
+    const known = this.children.get(term) ?? new LogPrefix(this, term)
+    this.children.set(term, known)
+    return known
+  }
+
+  upTo(index: number): LogPrefix {
+    return this.prefixes[index] as LogPrefix
+  }
+
+  /** Returns this prefix without its trailing entries of `term`. */
+  before(term: Term): LogPrefix {
+    let { index } = this
+    while (this.upTo(index).term === term) index--
+    return this.upTo(index)
+  }
+
+  /** Returns the longest prefix whose entries all have a term of at most `term`. */
+  upToTerm(term: number): LogPrefix {
+    return this.prefixes.findLast((part) => part.term <= term) as LogPrefix
+  }
+
+  has(term: number): boolean {
+    return this.prefixes.some((part) => part.term === term)
+  }
+
+  /**
+   * Returns the result of overwriting the first entry that conflicts with `log`, if that is less up-to-date
+   * than this prefix. Otherwise returns this prefix.
+   */
+  replacedBy(log: LogPrefix): LogPrefix {
+    let shared = 0
+    while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])
+      shared++
+    const next = log.upTo(Math.min(shared + 1, log.index))
+    return next.term < this.term || (next.term === this.term && next.index < this.index) ? next : this
+  }
+
+  isPrefixOf(other: LogPrefix): boolean {
+    return other.prefixes[this.index] === this
+  }
+}

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import { type Micros, millis } from '../../core/base/ids.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
+import { World } from '../../core/simulation/world.ts'
+import type { LogBoardState } from './board.ts'
+import { findBoardHistory } from './history.ts'
+import { minimizeReplayScript, replayBoardHistory } from './replay.ts'
+import { simplifyBoardHistory } from './simplify-history.ts'
+import {
+  boardFromLogs,
+  boardFromWorld,
+  createFaultyWorld,
+  enumerateLogs,
+  logCombinations,
+} from './testing/boards.ts'
+
+test('finds a history for every state that the simulator reaches', () => {
+  const seen = new Set<string>()
+  for (let seed = 1; seed <= 30; seed++) {
+    const world = createFaultyWorld(seed)
+    while (world.nextAt() < millis(2500)) {
+      world.advance()
+      const board = boardFromWorld(world)
+      const key = JSON.stringify(board)
+      if (seen.has(key)) continue
+      seen.add(key)
+      expect(findBoardHistory(board), `seed ${seed}, event ${world.event}: ${key}`).not.toBeNull()
+    }
+  }
+  expect(seen.size).toBeGreaterThan(2000)
+})
+
+test('replaying a history produces exactly the logs on the board', () => {
+  const all = enumerateLogs(3, 3)
+  let count = 0
+  for (const logs of logCombinations([all, all, all])) {
+    if (count++ % 19 > 0) continue
+    const board = boardFromLogs(logs)
+    if (findBoardHistory(board) === null) continue
+    expect(replayedBoard(board).map(({ log }) => log)).toEqual(board.map(({ log }) => log))
+  }
+})
+
+test('replaying a history also reproduces terms, votes and crashed servers', () => {
+  for (let seed = 101; seed <= 130; seed++) {
+    const world = createFaultyWorld(seed)
+    for (const time of [700, 1500]) {
+      advanceWorldTo(world, millis(time), null)
+      const board = boardFromWorld(world)
+      expect(replayedBoard(board), `seed ${seed} at ${time} ms`).toEqual(board)
+      const votes = board.map(({ votedFor }) => votedFor)
+      const open = board.map((server) => ({ ...server, votedFor: null }))
+      const reached = replayedBoard(open).map((server, s) => ({ ...server, votedFor: votes[s] }))
+      expect(reached, `seed ${seed} at ${time} ms, with any votes`).toEqual(board)
+    }
+  }
+})
+
+/** Replays a history of `board`, asserts that the final state is stable, and returns that state. */
+function replayedBoard(board: LogBoardState): LogBoardState {
+  const history = findBoardHistory(board)
+  if (history === null) throw new Error('it has no past')
+  const replay = replayBoardHistory(board, simplifyBoardHistory(board, history))
+  if (replay === null) throw new Error('it cannot be played')
+  const { setup, end } = minimizeReplayScript(board, replay)
+  const world = new World(setup)
+  advanceWorldTo(world, end, null)
+  const reached = boardFromWorld(world)
+  advanceWorldTo(world, (end + 1_000_000) as Micros, null)
+  expect(boardFromWorld(world)).toEqual(reached)
+  return reached
+}

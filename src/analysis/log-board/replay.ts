@@ -1,0 +1,356 @@
+import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import type { Host } from '../../core/simulation/host.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  ScriptItem,
+  SimulationConfig,
+} from '../../core/simulation/script.ts'
+import { World } from '../../core/simulation/world.ts'
+import type { LogBoardState } from './board.ts'
+import type { BoardHistory, LeaderTerm } from './history.ts'
+import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'
+import { boardVotesInTerm, canBeCandidate, canHaveVoted, findRejectedCandidate } from './votes.ts'
+
+/** The simulated time at which a leader's term ends in a replay. */
+export interface TermEnd {
+  readonly at: Micros
+  readonly leaderTerm: LeaderTerm
+}
+
+/** A simulated run that starts with empty logs and ends in the state shown on a log board. */
+export interface BoardReplay {
+  readonly setup: SimulationConfig
+  /** The time of the last event. */
+  readonly end: Micros
+  readonly termEnds: readonly TermEnd[]
+  /** Each server's persistent state at `end`. */
+  readonly disks: readonly InitialServerState[]
+}
+
+/**
+ * Drives the simulator through `history` and records the interventions needed. Returns `null` if the run
+ * cannot reproduce the votes on the board.
+ */
+export function replayBoardHistory(board: LogBoardState, history: BoardHistory): BoardReplay | null {
+  const early: EarlyRequest[] = []
+  for (;;)
+    try {
+      return new ReplayBuilder(board, history, early).result()
+    } catch (error) {
+      if (!(error instanceof ScriptDivergedError)) throw error
+      const found =
+        error instanceof MissingRequestError ? planEarlyRequest(board, history, early, error) : null
+      if (found === null) return null
+      early.push(found)
+    }
+}
+
+/** A request that is delayed so that its reply later tells the sender of a new term without making it vote. */
+interface EarlyRequest {
+  readonly server: ServerId
+  readonly to: ServerId
+  readonly term: Term
+}
+
+/** Thrown when a server can only learn a term from the reply to a request that it has not sent in time. */
+class MissingRequestError extends ScriptDivergedError {
+  readonly server: ServerId
+  readonly to: ServerId
+  readonly term: Term
+  constructor(server: ServerId, to: ServerId, term: Term) {
+    super()
+    this.server = server
+    this.to = to
+    this.term = term
+  }
+}
+
+/** Schedules the missing request in the last term in which the server led or its vote was not needed. */
+function planEarlyRequest(
+  board: LogBoardState,
+  history: BoardHistory,
+  early: readonly EarlyRequest[],
+  { server, to, term }: MissingRequestError,
+): EarlyRequest | null {
+  if (early.some((one) => one.server === server)) return null
+  for (let t = term - 1; t > 0; t--) {
+    const leaderTerm = history.find((one) => one.term === t)
+    const isBusy = (id: ServerId) => id === server || early.some((one) => one.server === id && one.term === t)
+    const votes = leaderTerm?.voters.filter((id) => !isBusy(id)) ?? []
+    if (leaderTerm === undefined || leaderTerm.leader === server || (votes.length + 1) * 2 > board.length)
+      return { server, to, term: t as Term }
+  }
+  return null
+}
+
+/** Whether some follower must receive only part of the log that its leader was elected with. */
+const needsSmallSteps = (history: BoardHistory): boolean =>
+  history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
+
+type Recipient = LeaderTerm['recipients'][number]
+
+class ReplayBuilder {
+  private readonly board: LogBoardState
+  private readonly history: BoardHistory
+  private readonly early: readonly EarlyRequest[]
+  private readonly cluster: ScriptedCluster
+
+  constructor(board: LogBoardState, history: BoardHistory, early: readonly EarlyRequest[]) {
+    this.board = board
+    this.history = history
+    this.early = early
+    this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
+  }
+
+  result(): BoardReplay {
+    const { board, history, cluster } = this
+    const voted = board.flatMap(({ currentTerm, votedFor }) => (votedFor === null ? [] : [currentTerm ?? 0]))
+    const asked = this.early.map(({ term }) => term)
+    const terms = new Set([...history.map(({ term }) => term), ...voted, ...asked].sort((a, b) => a - b))
+    const termEnds: TermEnd[] = []
+    for (const term of terms as Set<Term>) {
+      const leaderTerm = history.find((one) => one.term === term)
+      this.loseElections(term, leaderTerm?.leader ?? null)
+      const asking = this.early.filter((one) => one.term === term)
+      for (const one of asking) if (one.server !== leaderTerm?.leader) this.sendEarlyRequest(one)
+      if (leaderTerm === undefined) {
+        this.learnLeaderlessTerm(term)
+        continue
+      }
+      this.lead(leaderTerm)
+      for (const one of asking) if (one.server === leaderTerm.leader) this.sendEarlyRequest(one)
+      termEnds.push({ at: cluster.now, leaderTerm })
+    }
+    for (const [s, { currentTerm, up }] of board.entries()) {
+      if (currentTerm !== null) cluster.raiseTerm(serverId(s + 1), currentTerm)
+      if (!up) cluster.intervene({ kind: 'Crash', server: serverId(s + 1) })
+    }
+    this.checkVotes()
+    return { setup: cluster.setup, end: cluster.now, termEnds, disks: captureDiskStates(cluster.world) }
+  }
+
+  private checkVotes(): void {
+    for (const [s, { votedFor }] of this.board.entries())
+      if (votedFor !== null && (this.cluster.server(serverId(s + 1)).votedFor ?? 'nobody') !== votedFor)
+        throw new ScriptDivergedError()
+  }
+
+  private lead(leaderTerm: LeaderTerm): void {
+    const { cluster } = this
+    const { term, leader, recipients } = leaderTerm
+    // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
+    const late = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+      votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
+    )
+    cluster.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
+    for (const voter of late) cluster.delay(leader, voter)
+    cluster.runUntil(() => cluster.server(leader).role === 'leader')
+    const silent = boardVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
+    if (silent.length > 0) {
+      cluster.connectNow([
+        leader,
+        ...recipients.map(({ server }) => server),
+        ...silent.map(({ server }) => server),
+      ])
+      cluster.runUntil(() => silent.every(({ server }) => cluster.server(server).currentTerm === term))
+    }
+    this.replicate(leaderTerm, late)
+  }
+
+  /**
+   * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
+   */
+  private replicate({ leader, to, recipients }: LeaderTerm, late: readonly ServerId[]): void {
+    const { cluster } = this
+    let rest = recipients
+    let voting = late
+    for (;;) {
+      cluster.connectNow([leader, ...rest.map(({ server }) => server)])
+      const now = cluster.server(leader).log.length
+      const isDone = ({ server, length }: Recipient) =>
+        cluster.isEqualUpTo(Math.min(length, now), server, leader)
+      // Such a follower would receive too many entries if it stayed connected.
+      const isFull = (recipient: Recipient) => recipient.length < now && isDone(recipient)
+      cluster.runUntil(() => rest.some(isFull) || rest.every(isDone))
+      const ready = rest.filter((recipient) => voting.includes(recipient.server) && isDone(recipient))
+      for (const { server } of ready) cluster.release(leader, server)
+      voting = voting.filter((id) => !ready.some(({ server }) => server === id))
+      const leaving = rest.some(isFull) ? isFull : ({ length }: Recipient) => length === now && length < to
+      if (rest.some(leaving)) rest = rest.filter((recipient) => !leaving(recipient))
+      else if (now === to) return
+      else cluster.write(leader, Math.min(to, ...rest.map(({ length }) => length)))
+    }
+  }
+
+  /**
+   * Returns the servers that receive the vote requests. Prefers just the followers that will receive entries,
+   * so the partition need not change. Otherwise uses all eligible voters, so none has to learn the term
+   * later.
+   */
+  private electorate({ term, leader, voters, recipients }: LeaderTerm): readonly ServerId[] {
+    const isAsking = (id: ServerId) => this.early.some((one) => one.server === id && one.term === term)
+    const all = this.cluster.ids.filter(
+      (id) => id === leader || (canHaveVoted(this.board, id, leader, term) && !isAsking(id)),
+    )
+    const taking = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
+    const next = this.history.find((later) => later.term > term)?.leader
+    const needed = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+      votedFor === leader ? [server] : [],
+    )
+    if (next !== undefined) needed.push(next)
+    const votes = taking.filter((id) => id === leader || voters.includes(id))
+    const isEnough = votes.length * 2 > this.board.length && needed.every((id) => taking.includes(id))
+    return isEnough ? taking : all
+  }
+
+  /** Plays the failed candidacies of a term, to reproduce the votes that did not go to its leader. */
+  private loseElections(term: Term, leader: ServerId | null): void {
+    const { board, cluster } = this
+    const votes = boardVotesInTerm(board, term)
+    for (const candidate of new Set(votes.map(({ votedFor }) => votedFor))) {
+      if (candidate === 'nobody' || candidate === leader) continue
+      const voters = votes.flatMap(({ server, votedFor }) =>
+        votedFor === candidate && server !== candidate ? [server] : [],
+      )
+      cluster.startElection(candidate, term, voters)
+      cluster.runUntil(() => voters.every((voter) => cluster.server(voter).currentTerm === term))
+      cluster.connect([candidate])
+    }
+  }
+
+  /** Makes the server send a request, and holds that request in the network. */
+  private sendEarlyRequest({ server, to, term }: EarlyRequest): void {
+    const { cluster } = this
+    const { currentTerm, role } = cluster.server(server)
+    if (currentTerm < term) cluster.startElection(server, term, [to])
+    else {
+      cluster.connect([server, to])
+      cluster.intervene(
+        role === 'leader' ? { kind: 'Heartbeat', server } : { kind: 'Retry', server, peer: to },
+      )
+    }
+    cluster.hold(server, to)
+  }
+
+  private learnLeaderlessTerm(term: Term): void {
+    for (const { server, votedFor } of boardVotesInTerm(this.board, term))
+      if (votedFor === 'nobody') this.learnTerm(term, server)
+  }
+
+  /**
+   * Moves a server to `term` without a vote: it rejects a candidate, or a server in that term rejects its
+   * request.
+   */
+  private learnTerm(term: Term, server: ServerId): void {
+    const { board, cluster } = this
+    const lasts = cluster.ids.map((id) => cluster.logEnd(id))
+    const refused = findRejectedCandidate(board, term, lasts, server)
+    const isThere = () => cluster.server(server).currentTerm === term
+    if (refused !== null) {
+      if (cluster.server(refused).currentTerm < term) cluster.startElection(refused, term, [server])
+      else {
+        cluster.connect([refused, server])
+        cluster.intervene({ kind: 'Retry', server: refused, peer: server })
+      }
+      return cluster.runUntil(isThere)
+    }
+    const others = cluster.ids.filter((id) => id !== server && canBeCandidate(board, id, term))
+    const asked = this.early.find((one) => one.server === server)
+    const other = asked?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
+    if (other === undefined) throw new ScriptDivergedError()
+    cluster.raiseTerm(other, term)
+    if (asked === undefined && cluster.server(server).currentTerm === term - 1)
+      throw new MissingRequestError(server, other, term)
+    if (asked === undefined) cluster.startElection(server, (term - 1) as Term, [other])
+    else {
+      cluster.connect([server, other])
+      cluster.release(server, other)
+    }
+    cluster.runUntil(isThere)
+  }
+}
+
+/** Longer scripts are left as they are, because each attempt replays the whole run. */
+const MAX_MINIMIZED_SCRIPT_LENGTH = 30
+
+/** Long enough for all in-flight messages to arrive. */
+const SETTLE_MICROS = 1_000_000
+
+/**
+ * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
+ * with the same logs and the run still ends in the board's state.
+ */
+export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay): BoardReplay {
+  if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
+  const expected = [...checkpointStates(replay, replay.setup.script, board)]
+  const isSame = (script: readonly ScriptItem[]) => {
+    let i = 0
+    for (const state of checkpointStates(replay, script, board)) if (state !== expected[i++]) return false
+    return true
+  }
+  let { script } = replay.setup
+  for (let i = script.length - 1; i >= 0; i--)
+    for (const shorter of shorterScripts(script, i, board.length))
+      if (isSame(shorter)) {
+        script = shorter
+        break
+      }
+  if (script === replay.setup.script) return replay
+  const setup = { ...replay.setup, script }
+  const world = new World(setup)
+  advanceWorldTo(world, replay.end, null)
+  return { ...replay, setup, disks: captureDiskStates(world) }
+}
+
+/**
+ * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
+ */
+function* checkpointStates(
+  { setup, end, termEnds }: BoardReplay,
+  script: readonly ScriptItem[],
+  board: LogBoardState,
+): Generator<string> {
+  const world = new World({ ...setup, script })
+  const logs = () =>
+    world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
+  for (const { at, leaderTerm } of termEnds) {
+    advanceWorldTo(world, at, null)
+    const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
+    yield JSON.stringify([role, currentTerm, logs()])
+  }
+  for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
+    advanceWorldTo(world, at, null)
+    const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
+      up,
+      board[s]?.currentTerm === null || currentTerm,
+      board[s]?.votedFor === null || votedFor,
+    ])
+    yield JSON.stringify([given, logs()])
+  }
+}
+
+/** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
+function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
+  yield script.toSpliced(i, 1)
+  const one = groupsAfter((script[i] as ScriptItem).act, servers)
+  const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
+  const other = next < 0 ? null : groupsAfter((script[next] as ScriptItem).act, servers)
+  if (one === null || other === null) return
+  const both = one.flatMap((group) => other.map((also) => group.filter((id) => also.includes(id))))
+  for (const groups of [other, both.filter((group) => group.length > 0)]) {
+    const act: Intervention =
+      groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
+    yield script.toSpliced(next, 1).with(i, { ...(script[i] as ScriptItem), act })
+  }
+}
+
+/** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
+function groupsAfter(act: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
+  const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
+  if (act.kind === 'Heal') return [all]
+  if (act.kind !== 'Partition') return null
+  const rest = all.filter((id) => !act.groups.some((group) => group.includes(id)))
+  return rest.length === 0 ? act.groups : [...act.groups, rest]
+}

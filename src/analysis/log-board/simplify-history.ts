@@ -1,0 +1,99 @@
+import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
+import type { BoardHistory, LeaderTerm } from './history.ts'
+
+/**
+ * Returns an equivalent history that takes fewer interventions to replay. The backward search replicates
+ * entries as late as possible, which requires many partitions, so this replicates them as early as possible.
+ * It also swaps a leader with an up-to-date follower where that avoids reelecting the same server.
+ */
+export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory): BoardHistory {
+  // The rewrites below do not preserve votes.
+  if (board.some(({ votedFor }) => votedFor !== null)) return history
+  let best = history
+  for (const { term } of history)
+    for (let s = 0; s < board.length; s++) {
+      best = revalidate(board, withRecipient(best, term, serverId(s + 1))) ?? best
+    }
+  for (const [i, { leader, recipients }] of history.entries()) {
+    if (best[i + 1]?.leader !== leader) continue
+    for (const { server } of best[i]?.recipients ?? recipients) {
+      const other = revalidate(board, withLeader(best, i, server))
+      if (other === null) continue
+      best = other
+      break
+    }
+  }
+  return best
+}
+
+/** Gives `server` the entire log of the leader of `term`, and drops a later transfer that becomes redundant. */
+function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
+  const leaderTerm = history.find((one) => one.term === term)
+  if (leaderTerm === undefined || leaderTerm.leader === server) return null
+  if (leaderTerm.recipients.some((recipient) => recipient.server === server)) return null
+  const next = history.find(
+    (one) =>
+      one.term > term &&
+      (one.leader === server || one.recipients.some((recipient) => recipient.server === server)),
+  )
+  return history.map((one) => {
+    if (one === leaderTerm) return { ...one, recipients: [...one.recipients, { server, length: one.to }] }
+    if (one !== next) return one
+    return {
+      ...one,
+      recipients: one.recipients.filter(
+        (recipient) => recipient.server !== server || recipient.length !== leaderTerm.to,
+      ),
+    }
+  })
+}
+
+/** Swaps the leader of `history[i]` with a follower that receives its entire log. */
+function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHistory | null {
+  const leaderTerm = history[i] as LeaderTerm
+  if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
+  if (
+    !leaderTerm.recipients.some(
+      (recipient) => recipient.server === server && recipient.length === leaderTerm.to,
+    )
+  )
+    return null
+  const others = leaderTerm.recipients.filter((recipient) => recipient.server !== server)
+  const recipients = [...others, { server: leaderTerm.leader, length: leaderTerm.to }]
+  return history.map((one) => (one === leaderTerm ? { ...leaderTerm, leader: server, recipients } : one))
+}
+
+/**
+ * Recomputes the voters of a history. Returns `null` if it breaks a rule or does not end in the board's logs.
+ */
+function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHistory | null {
+  if (history === null) return null
+  let logs: readonly (readonly Term[])[] = board.map(() => [])
+  const checked: LeaderTerm[] = []
+  for (const leaderTerm of history) {
+    const { term, leader, from, to, recipients } = leaderTerm
+    const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
+    const base = logs[leader - 1] as readonly Term[]
+    const votes = logs.flatMap((log, s) =>
+      isLogEndUpToDate(getLogEnd(base), getLogEnd(log)) ? [serverId(s + 1)] : [],
+    )
+    const voters = votes.filter((id) => id !== leader && reachedTerm(id))
+    if (base.length !== from || !reachedTerm(leader) || (voters.length + 1) * 2 <= board.length) return null
+    const log = [...base, ...Array.from({ length: to - from }, () => term)]
+    const next = [...logs]
+    next[leader - 1] = log
+    for (const { server, length } of recipients) {
+      const taken = log.slice(0, length)
+      // Entries that the follower already has would not truncate its log.
+      if (!reachedTerm(server) || isPrefix(taken, logs[server - 1] as readonly Term[])) return null
+      next[server - 1] = taken
+    }
+    logs = next
+    checked.push({ ...leaderTerm, voters })
+  }
+  return logs.every((log, s) => `${log}` === `${board[s]?.log}`) ? checked : null
+}
+
+const isPrefix = (part: readonly Term[], log: readonly Term[]): boolean =>
+  part.length <= log.length && part.every((term, i) => term === log[i])

@@ -1,0 +1,181 @@
+import { serverId, type Term } from '../../../core/base/ids.ts'
+import { computeCommitStatuses } from '../analyze.ts'
+import type { LogBoardState } from '../board.ts'
+import { findBoardHistory } from '../history.ts'
+import {
+  boardKey,
+  enumerateLogs,
+  expectedCommitStatuses,
+  isMoreUpToDateLog,
+  possibleFollowerLogs,
+} from './boards.ts'
+
+interface ModelServer {
+  readonly log: string
+  readonly currentTerm: number
+  readonly votedFor: number | null
+  readonly role: 'follower' | 'candidate' | 'leader'
+  /** Whether the server has ever been a candidate, and so can receive replies. */
+  readonly hasAsked: boolean
+}
+
+/** The messages sent in one term. Any of them can still arrive. */
+interface TermMessages {
+  readonly leader: number | null
+  /** The leader's log. Any prefix of it may be in flight. */
+  readonly log: string
+  /** For each server, its log when it requested votes, or `null` if it was not a candidate. */
+  readonly asked: readonly (string | null)[]
+  readonly votes: readonly (readonly number[])[]
+  /** For each server, the highest index of this term that it stored while in this term. */
+  readonly stored: readonly number[]
+}
+
+interface State {
+  readonly servers: readonly ModelServer[]
+  readonly sent: readonly TermMessages[]
+  readonly committed: string
+}
+
+/**
+ * Yields every state reachable under the rules of Figure 2 when messages can be delayed, duplicated or lost.
+ * It is slower than the model behind `compareWithTermModel`, but includes votes.
+ */
+function* reachableStates(servers: number, maxEntries: number, lastTerm: number): Generator<State> {
+  const each = <T>(one: T) => Array.from({ length: servers }, () => one)
+  const initialServer: ModelServer = {
+    log: '',
+    currentTerm: 0,
+    votedFor: null,
+    role: 'follower',
+    hasAsked: false,
+  }
+  const silent: TermMessages = { leader: null, log: '', asked: each(null), votes: each([]), stored: each(0) }
+  const start = {
+    servers: each(initialServer),
+    sent: Array(lastTerm + 1).fill(silent) as TermMessages[],
+    committed: '',
+  }
+  const known = new Set([JSON.stringify(start)])
+  const todo: State[] = [start]
+  for (let state = todo.pop(); state !== undefined; state = todo.pop()) {
+    yield state
+    for (const next of successors(state, maxEntries, lastTerm)) {
+      // Messages from terms that every server has left can have no effect.
+      const earliest = Math.min(...next.servers.map((one) => one.currentTerm))
+      const made = { ...next, sent: next.sent.map((one, term) => (term < earliest ? silent : one)) }
+      const key = JSON.stringify(made)
+      if (!known.has(key)) todo.push(made)
+      known.add(key)
+    }
+  }
+}
+
+function* successors(state: State, maxEntries: number, lastTerm: number): Generator<State> {
+  const { servers } = state
+  for (const [i, one] of servers.entries()) {
+    const now = one.currentTerm
+    if (now < lastTerm) {
+      const asks = { ...one, currentTerm: now + 1, votedFor: i, role: 'candidate', hasAsked: true } as const
+      const next = withServer(state, i, asks)
+      const { asked, votes } = next.sent[now + 1] as TermMessages
+      yield withSent(next, now + 1, { asked: asked.with(i, one.log), votes: votes.with(i, [i]) })
+    }
+    for (const other of servers)
+      if (one.hasAsked && other.currentTerm > now) yield withServer(state, i, inTerm(one, other.currentTerm))
+    const { votes, stored } = state.sent[now] as TermMessages
+    if (one.role === 'candidate' && (votes[i] as readonly number[]).length * 2 > servers.length)
+      yield withSent(withServer(state, i, { ...one, role: 'leader' }), now, { leader: i, log: one.log })
+    if (one.role === 'leader' && one.log.length < maxEntries) {
+      const log = `${one.log}${now}`
+      const next = withServer(state, i, { ...one, log })
+      yield withSent(next, now, { log, stored: stored.with(i, log.length) })
+    }
+  }
+  for (const [term, { leader, log, asked, votes, stored }] of state.sent.entries())
+    for (const [i, server] of servers.entries()) {
+      if (server.currentTerm > term) continue
+      const one = inTerm(server, term)
+      for (const [candidate, its] of asked.entries()) {
+        if (its === null || candidate === i) continue
+        const isGranted = (one.votedFor ?? candidate) === candidate && !isMoreUpToDateLog(one.log, its)
+        if (!isGranted) yield withServer(state, i, one)
+        else {
+          const all = [...new Set([...(votes[candidate] as readonly number[]), i])].sort()
+          yield withSent(withServer(state, i, { ...one, votedFor: candidate }), term, {
+            votes: votes.with(candidate, all),
+          })
+        }
+      }
+      if (leader === null || leader === i) continue
+      for (const part of [one.log, ...possibleFollowerLogs(one.log, log)]) {
+        const next = withServer(state, i, { ...one, role: 'follower', log: part })
+        const length = part.endsWith(`${term}`) ? part.length : 0
+        yield withSent(next, term, { stored: stored.with(i, Math.max(length, stored[i] as number)) })
+      }
+    }
+}
+
+const inTerm = (one: ModelServer, term: number): ModelServer =>
+  one.currentTerm === term ? one : { ...one, currentTerm: term, votedFor: null, role: 'follower' }
+
+const withServer = (state: State, i: number, one: ModelServer): State => ({
+  ...state,
+  servers: state.servers.with(i, one),
+})
+
+function withSent(state: State, term: number, change: Partial<TermMessages>): State {
+  const sent = { ...(state.sent[term] as TermMessages), ...change }
+  const lengths = sent.stored.toSorted((a, b) => b - a)
+  // The median length is the longest prefix stored on a majority.
+  const common = sent.log.slice(0, lengths[Math.floor(lengths.length / 2)])
+  const committed = common.length > state.committed.length ? common : state.committed
+  return { ...state, sent: state.sent.with(term, sent), committed }
+}
+
+/**
+ * Compares `findBoardHistory` with an exhaustive message-level model on every board of the given size that
+ * specifies all terms and votes. Returns the keys of the boards on which they disagree.
+ */
+export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
+  const reached = new Map<string, Set<string>>()
+  for (const { servers: all, committed } of reachableStates(servers, maxEntries, lastTerm)) {
+    const key = boardKey(all.map(toBoardServer))
+    reached.set(key, (reached.get(key) ?? new Set()).add(committed))
+  }
+  const shown = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
+    Array.from({ length: lastTerm + 1 }, (_, currentTerm) => currentTerm)
+      .filter((currentTerm) => currentTerm >= Number(log.at(-1) ?? 0))
+      .flatMap((currentTerm) =>
+        [null, ...Array(currentTerm === 0 ? 0 : servers).keys()].map((votedFor) =>
+          toBoardServer({ log, currentTerm, votedFor }),
+        ),
+      ),
+  )
+  const wrong: string[] = []
+  for (let boards: LogBoardState[] = [[]], i = 0; i <= servers; i++) {
+    if (i < servers) boards = boards.flatMap((board) => shown.map((one) => [...board, one]))
+    else
+      for (const board of boards) {
+        const key = boardKey(board)
+        const expected = expectedCommitStatuses(
+          board.map(({ log }) => log.join('')),
+          reached.get(key),
+        )
+        const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
+        if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
+      }
+  }
+  return wrong
+}
+
+const toBoardServer = ({
+  log,
+  currentTerm,
+  votedFor,
+}: Pick<ModelServer, 'log' | 'currentTerm' | 'votedFor'>): LogBoardState[number] => ({
+  log: Array.from(log, Number) as Term[],
+  currentTerm: currentTerm as Term,
+  votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
+  up: true,
+})

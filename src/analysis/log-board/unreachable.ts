@@ -1,0 +1,131 @@
+import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import type { LogBoardCell, LogBoardState } from './board.ts'
+import type { ElectionObstacle } from './history.ts'
+import { findBoardHistory, findElectionObstacle, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
+import { canBeCandidate } from './votes.ts'
+
+/** Why no correct cluster can reach the logs on a board, with the two cells that show the conflict. */
+export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
+  | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
+  /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
+  | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
+  /** Log Matching: the cells have the same index and term but different preceding entries. */
+  | { readonly kind: 'EntriesBefore'; readonly term: Term }
+  /** Election Safety: a term starts at different indexes in two logs, so it must have had two leaders. */
+  | { readonly kind: 'TwoLeaders'; readonly term: Term }
+  /** The first server voted for the second, which voted for someone else or never reached the term. */
+  | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
+  /** The server's vote is inconsistent with the logs and the votes of the lower-numbered servers. */
+  | {
+      readonly kind: 'WrongVote'
+      readonly term: Term
+      readonly votedFor: ServerId | 'nobody'
+      /** Whether the server has entries, which could have made it reject a candidate. */
+      readonly hasEntries: boolean
+    }
+  /** The leader that wrote the first cell could not have been elected. The second cell shows one reason. */
+  | ({ readonly kind: 'NoMajority' } & ElectionObstacle)
+)
+
+/**
+ * Explains why `findBoardHistory` found no history for a board. Returns `null` if no reason can be proven
+ * because the cluster is too large for an exact search.
+ */
+export function findUnreachableReason(board: LogBoardState): UnreachableBoardReason | null {
+  return (
+    checkEachLog(board) ??
+    checkLogPairs(board) ??
+    checkCandidates(board) ??
+    checkElections(board) ??
+    checkVotes(board)
+  )
+}
+
+function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
+  for (const [s, { log, currentTerm }] of board.entries()) {
+    const server = serverId(s + 1)
+    for (const [i, term] of log.entries()) {
+      const cell = { server, index: i + 1 }
+      const before = log[i - 1]
+      if (before !== undefined && before > term)
+        return { kind: 'TermsFall', cells: [{ server, index: i }, cell], terms: [before, term] }
+      if (currentTerm !== null && term > currentTerm)
+        return { kind: 'TermAhead', cells: [cell, { server, index: 0 }], term, currentTerm }
+    }
+  }
+  return null
+}
+
+/** A term has one leader, so the term's entries must extend the same prefix in every log. */
+function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
+  for (const [s, { log }] of board.entries())
+    for (const [t, { log: other }] of board.slice(0, s).entries())
+      for (const [i, term] of log.entries()) {
+        const [mine, theirs] = [
+          { server: serverId(s + 1), index: i + 1 },
+          { server: serverId(t + 1), index: i + 1 },
+        ]
+        if (other[i] === term && other[i - 1] !== log[i - 1])
+          return { kind: 'EntriesBefore', cells: [theirs, mine], term }
+        const first = other.indexOf(term)
+        if (log[i - 1] !== term && first >= 0 && first !== i)
+          return { kind: 'TwoLeaders', cells: [{ ...theirs, index: first + 1 }, mine], term }
+      }
+  return null
+}
+
+function checkCandidates(board: LogBoardState): UnreachableBoardReason | null {
+  for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
+    if (term === null || votedFor === null || votedFor === 'nobody' || canBeCandidate(board, votedFor, term))
+      continue
+    const candidate = board[votedFor - 1]
+    const cells = [
+      { server: serverId(s + 1), index: 0 },
+      { server: votedFor, index: 0 },
+    ] as const
+    return {
+      kind: 'NoCandidate',
+      cells,
+      term,
+      votedFor: candidate?.currentTerm === term ? candidate.votedFor : null,
+    }
+  }
+  return null
+}
+
+function checkElections(board: LogBoardState): UnreachableBoardReason | null {
+  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
+  const obstacle = findElectionObstacle(board)
+  if (obstacle === null) return null
+  const { leader, from, newer, absent } = obstacle
+  const [first] = newer
+  const other =
+    first === undefined
+      ? { server: absent[0] ?? leader, index: 0 }
+      : { server: first.server, index: first.length }
+  return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
+}
+
+/** Finds the first conflicting vote. Assumes that the logs alone are reachable. */
+function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
+  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
+  const before = (end: number) => board.map((one, s) => (s < end ? one : { ...one, votedFor: null }))
+  const s = board.findIndex((_, s) => findBoardHistory(before(s + 1)) === null)
+  const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
+  if (term === null || votedFor === null) return null
+  const mine = { server: serverId(s + 1), index: 0 }
+  const isOther = votedFor !== 'nobody' && votedFor !== mine.server
+  const theirs = isOther ? { server: votedFor, index: 0 } : findEvidenceOfTerm(board, term, mine.server)
+  return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
+}
+
+/** Returns a cell on another server that shows `term` had a candidate: an entry of that term, or the server. */
+function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
+  const others = board
+    .map((one, s) => ({ ...one, server: serverId(s + 1) }))
+    .filter(({ server }) => server !== except)
+  const writer = others.find(({ log }) => log.includes(term))
+  if (writer !== undefined) return { server: writer.server, index: writer.log.indexOf(term) + 1 }
+  const rival = others.find(({ currentTerm }) => currentTerm === term) ?? others[0]
+  return rival === undefined ? null : { server: rival.server, index: 0 }
+}

@@ -1,0 +1,160 @@
+import {
+  isUnsafeVariantActive,
+  listActiveUnsafeVariants,
+  UNSAFE_RAFT_VARIANTS,
+} from '../../core/scenario/settings/unsafe-variants.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
+import type { SearchFindingKind } from './counterexample.ts'
+import type { SearchMoveKind } from './moves.ts'
+import { FAST_NETWORK_SETTINGS, type SearchFocus } from './plan.ts'
+
+/** Steers the counterexample search toward the consequences of one bug. */
+interface SearchHints {
+  readonly focus: SearchFocus
+  /**
+   * The violations that demonstrate real harm, rather than just the broken rule. `null` accepts any
+   * violation.
+   */
+  readonly symptoms: readonly SearchFindingKind[] | null
+  /** Safe settings that make the bug more likely to show. Most runs use them. */
+  readonly preferredSettings: readonly Partial<Settings>[]
+  /** Settings that rule out other causes of the same symptoms. */
+  readonly requiredSettings: Partial<Settings>
+  /** Faults outside Raft's failure model that are needed to trigger the bug. */
+  readonly extraFaults: readonly SearchMoveKind[]
+}
+
+/** A deliberate way to break Raft, with hints on how to search for a counterexample. */
+export interface SearchableBug extends SearchHints {
+  /** The identifier used on the command line. */
+  readonly name: string
+  /** A short label for display. */
+  readonly title: string
+  /** The settings that enable the bug. */
+  readonly settings: Partial<Settings>
+}
+
+const hints = (
+  focus: SearchFocus,
+  symptoms: SearchHints['symptoms'] = null,
+  more: Partial<SearchHints> = {},
+): SearchHints => ({
+  focus,
+  symptoms,
+  preferredSettings: [],
+  requiredSettings: {},
+  extraFaults: [],
+  ...more,
+})
+
+const TWO_LEADERS: readonly SearchFindingKind[] = ['ElectionSafety']
+const LOST_ENTRY: readonly SearchFindingKind[] = ['LeaderCompleteness', 'StateMachineSafety']
+const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchFindingKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
+const WRONG_RESPONSE: readonly SearchFindingKind[] = ['Linearizability']
+/** Without sessions, a duplicated write can break linearizability even if every rule is followed (§8). */
+const SESSIONS: Partial<Settings> = { sessions: true }
+
+/**
+ * The ID of the "no client sessions" variant. It is not a broken rule, since sessions are optional (Thesis
+ * §6.3).
+ */
+export const NO_SESSIONS_VARIANT_ID = 'no-sessions'
+
+/** Search hints by `UnsafeRaftVariant.id`. A variant that is not listed gets the `commitment` focus. */
+export const SEARCH_HINTS_BY_VARIANT: Readonly<Record<string, SearchHints>> = {
+  'vote-without-comparing': hints('commitment'),
+  'vote-twice': hints('votes', TWO_LEADERS),
+  'forget-vote': hints('votes', TWO_LEADERS),
+  'forget-term': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
+  'commit-old-terms': hints('commitment', LOST_ENTRY, { preferredSettings: [{ noOp: false }] }),
+  'truncate-always': hints('replication', LOST_ENTRY),
+  'skip-consistency-check': hints('commitment', ['LogMatching', ...LOST_ENTRY]),
+  'count-minority': hints('commitment', TWO_LEADERS_OR_LOST_ENTRY),
+  'apply-uncommitted': hints('commitment', ['StateMachineSafety']),
+  'read-before-own-entry': hints('reads', WRONG_RESPONSE, {
+    preferredSettings: [{ reads: 'readIndex' }, { noOp: false }],
+    requiredSettings: SESSIONS,
+  }),
+  'ignore-snapshot-boundary': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
+  'accept-stale-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
+  'keep-old-votes': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
+  'ignore-terms-in-replies': hints('reads', WRONG_RESPONSE, {
+    preferredSettings: [{ reads: 'readIndex' }],
+    requiredSettings: SESSIONS,
+  }),
+  'jump-between-configurations': hints('members'),
+  'change-before-own-entry': hints('members'),
+  'read-locally': hints('reads', WRONG_RESPONSE, { requiredSettings: SESSIONS }),
+  'drifting-clocks': hints('reads', WRONG_RESPONSE, {
+    preferredSettings: [FAST_NETWORK_SETTINGS],
+    requiredSettings: SESSIONS,
+    extraFaults: ['SetClock'],
+  }),
+  [NO_SESSIONS_VARIANT_ID]: hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
+}
+
+const FAULTY_DISKS: SearchableBug = {
+  name: 'faulty-disks',
+  title: 'Disks that forget',
+  settings: {},
+  ...hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
+}
+
+/** Every bug that the counterexample search can target: the unsafe Raft variants, plus disks that lose data. */
+export const SEARCHABLE_BUGS: readonly SearchableBug[] = [
+  ...UNSAFE_RAFT_VARIANTS.map(
+    ({ id, label, unsafeSettings }): SearchableBug => ({
+      name: id,
+      title: label,
+      settings: unsafeSettings,
+      ...(SEARCH_HINTS_BY_VARIANT[id] ?? hints('commitment')),
+    }),
+  ),
+  FAULTY_DISKS,
+]
+
+const FIGURE_3: readonly SearchFindingKind[] = [
+  'ElectionSafety',
+  'LeaderAppendOnly',
+  'LogMatching',
+  'LeaderCompleteness',
+  'StateMachineSafety',
+]
+
+/** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
+export const findBugByName = (name: string): SearchableBug | undefined =>
+  SEARCHABLE_BUGS.find((bug) => bug.name === name)
+
+const bugsNamed = (names: readonly string[]): SearchableBug[] =>
+  SEARCHABLE_BUGS.filter(({ name }) => names.includes(name))
+
+/** Returns the bugs that these settings enable without clock drift, including "no client sessions". */
+export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
+  bugsNamed(
+    UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
+      ({ id }) => id,
+    ),
+  )
+
+/**
+ * Returns the active bugs, except "no client sessions". `clocks` are the servers' clock rates (1000 is
+ * normal).
+ */
+export const listActiveBugs = (settings: Settings, clocks: readonly number[]): SearchableBug[] =>
+  bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))
+
+/** Returns the default settings with exactly these bugs, and the settings they require, enabled. */
+export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
+  Object.assign(
+    { ...DEFAULT_SETTINGS },
+    ...bugs.map(({ requiredSettings }) => requiredSettings),
+    ...bugs.map(({ settings }) => settings),
+  ) as Settings
+
+/** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */
+export function expectedViolationKinds(bugs: readonly SearchableBug[]): readonly SearchFindingKind[] | null {
+  const [only, ...others] = bugs
+  if (only === undefined || others.length === 0) return only?.symptoms ?? null
+  // With several bugs, accepting any violation would usually find a broken rule instead of its consequence.
+  return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3))]
+}

@@ -1,0 +1,308 @@
+import { unreachable } from '../../core/base/assert.ts'
+import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
+import type { ClientOperation } from '../../core/check/linearizability/client-operation.ts'
+import type { LinearizabilityEvidence } from '../../core/check/linearizability/evidence.ts'
+import type { SafetyViolation } from '../../core/check/properties.ts'
+import { isKeyValueCommand, isSamePayload } from '../../core/raft/commands.ts'
+import type { InvariantViolation } from '../../core/raft/facts.ts'
+import type { FactRecord } from '../../core/simulation/columns.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import type { SearchFinding } from './counterexample.ts'
+
+type FactPredicate = (fact: Fact) => boolean
+type Records = readonly FactRecord[]
+
+/**
+ * Returns the numbers of the earlier events that a violation conflicts with, such as the first leader's
+ * election or the commit of a lost entry. These are usually not among the violation's causes, but are needed
+ * to explain it. `all` must contain the run's facts up to and including the violation.
+ */
+export function findConflictingEvents(all: Records, finding: SearchFinding): number[] {
+  const records = all.filter(({ event }) => event <= finding.event)
+  const events = [...eventsForFinding(records, finding), ...brokenRuleEvents(records)]
+  return [...new Set(events)].filter((event) => event < finding.event)
+}
+
+function eventsForFinding(records: Records, { servers, violation }: SearchFinding): number[] {
+  if (violation !== null) return eventsForViolation(records, violation)
+  const found = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
+  const [server] = servers
+  if (found?.kind !== 'Impossible' || server === undefined) return []
+  return eventsForHalt(records, server, found.what)
+}
+
+function eventsForViolation(records: Records, violation: SafetyViolation): number[] {
+  const [server, other = server] = violation.servers
+  if (server === undefined || other === undefined) return []
+  const latest = (...wanted: readonly FactPredicate[]) =>
+    wanted.flatMap((matches) => findLastEvent(records, matches))
+  switch (violation.kind) {
+    case 'ElectionSafety':
+      return [
+        ...latest(leads(other, violation.term)),
+        ...membershipEvents(records, server),
+        ...membershipEvents(records, other),
+        ...bothVotes(records, server, other, violation.term),
+      ]
+    case 'OneVote':
+      return latest(votes(server, violation.was, violation.term))
+    case 'TermsRise':
+      return latest(enters(server, violation.was))
+    case 'CommitRises':
+      return latest(commits(server, violation.was))
+    case 'IndexOrder': {
+      const { lastApplied, commitIndex, lastLogIndex } = violation
+      if (commitIndex <= lastLogIndex) return latest(appends(server, lastApplied))
+      return latest(commits(server, commitIndex), shortens(server))
+    }
+    case 'LeaderAppendOnly':
+      return latest(leads(server, violation.term), appends(server, violation.index))
+    case 'LogMatching': {
+      const { index, differs } = violation
+      const before = differs === 'EntryBefore' ? [server, other].map((id) => appends(id, index - 1)) : []
+      return latest(appends(other, index), ...before)
+    }
+    case 'LogTermsRise':
+      return latest(appends(server, violation.index - 1))
+    case 'StateMachineSafety': {
+      const settled = latest(commits(other, violation.index))
+      // A server that applies uncommitted entries has no commit event, so use its append.
+      return settled.length > 0 ? settled : latest(appends(other, violation.index))
+    }
+    case 'LeaderCompleteness': {
+      const { index, entryTerm, found } = violation
+      const instead = found === null || found === entryTerm ? [] : appendEvents(records, index, found)
+      return [...commitEvents(records, index, entryTerm), ...instead, ...membershipEvents(records, server)]
+    }
+    case 'CommittedStays':
+      return commitEvents(records, violation.index, violation.term)
+    case 'StoreFollowsLog':
+      return latest(commits(server, violation.index))
+    case 'ExactlyOnce':
+      return latest((fact) => fact.kind === 'CommandAppended' && fact.index === violation.first)
+    case 'Linearizability':
+      return [...latest(leads(server)), ...operationEvents(records, violation.evidence)]
+    default:
+      return unreachable(violation)
+  }
+}
+
+function eventsForHalt(records: Records, server: ServerId, what: InvariantViolation): number[] {
+  const latest = (...wanted: readonly FactPredicate[]) =>
+    wanted.flatMap((matches) => findLastEvent(records, matches))
+  switch (what.kind) {
+    case 'TwoLeaders':
+      return [...latest(leads(what.other, what.term)), ...bothVotes(records, server, what.other, what.term)]
+    case 'LeaderOverwrites':
+      return latest(leads(server, what.term), appends(server, what.index))
+    case 'CommitMovesBack':
+      return latest(commits(server, what.from))
+    case 'VouchesForMore':
+      return latest(leads(server), appends(what.follower, what.vouched))
+    case 'ErasesCommitted':
+      return latest(commits(server, what.index), leads(what.leader))
+    case 'Contradiction':
+      return []
+    default:
+      return unreachable(what)
+  }
+}
+
+/** Returns the last matching event, as an array of zero or one event numbers. */
+function findLastEvent(records: Records, matches: FactPredicate): number[] {
+  const record = records.findLast(({ fact }) => matches(fact))
+  return record === undefined ? [] : [record.event]
+}
+
+/**
+ * Returns the last event that broke a rule. For an ignored snapshot boundary, also returns the snapshot's
+ * event.
+ */
+function brokenRuleEvents(records: Records): number[] {
+  const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
+  if (record?.fact.kind !== 'RuleBroken') return []
+  const { server, broken } = record.fact
+  if (broken !== 'ignoreSnapshotBoundary') return [record.event]
+  const before = records.filter(({ event }) => event <= record.event)
+  return [...findLastEvent(before, takesSnapshot(server)), record.event]
+}
+
+/**
+ * Returns the election, append and adoption behind a server's current configuration, if it has ever changed.
+ */
+function membershipEvents(records: Records, server: ServerId): number[] {
+  const record = records.findLast(({ fact }) => changesMembers(server)(fact))
+  if (record === undefined) return []
+  const own = records.findLast(
+    ({ event, fact }) => event <= record.event && fact.kind === 'ConfigurationAppended',
+  )
+  if (own?.fact.kind !== 'ConfigurationAppended') return [record.event]
+  return [...electionOf(records, own.fact.server, own.event), own.event, record.event]
+}
+
+/** Returns the events that appended and committed an entry, and the elections of the leaders involved. */
+function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
+  const record = records.findLast(({ fact }) => fact.kind === 'Committed' && covers(fact, index))
+  if (record?.fact.kind !== 'Committed') return appendEvents(records, index, term)
+  return [
+    ...appendEvents(records, index, term),
+    ...electionOf(records, record.fact.server, record.event),
+    record.event,
+  ]
+}
+
+/** Returns the event that created an entry, and the election of the leader that created it. */
+function appendEvents(records: Records, index: LogIndex, term: Term): number[] {
+  for (const { event, fact } of records) {
+    if (!isLeaderAppend(fact) || fact.index !== index) continue
+    const election = records.findLast((one) => one.event <= event && leads(fact.server, term)(one.fact))
+    if (election !== undefined) return [election.event, event]
+  }
+  return []
+}
+
+const LEADER_APPENDS = ['CommandAppended', 'NoOpAppended', 'ConfigurationAppended'] as const
+const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADER_APPENDS)[number] }> =>
+  LEADER_APPENDS.some((kind) => kind === fact.kind)
+
+/** Returns the server's last election win at or before event `before`. */
+const electionOf = (records: Records, server: ServerId, before: number): number[] =>
+  findLastEvent(
+    records.filter(({ event }) => event <= before),
+    leads(server),
+  )
+
+const covers = (fact: { readonly first: LogIndex; readonly last: LogIndex }, index: number): boolean =>
+  fact.first <= index && index <= fact.last
+
+const leads =
+  (server: ServerId, term?: Term): FactPredicate =>
+  (fact) =>
+    fact.kind === 'BecameLeader' && fact.server === server && (term === undefined || fact.term === term)
+
+const enters =
+  (server: ServerId, term: Term): FactPredicate =>
+  (fact) =>
+    (fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate') &&
+    fact.server === server &&
+    fact.term === term
+
+/** A candidate's vote for itself is implied by its `BecameCandidate` fact. */
+const votes =
+  (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
+  (fact) =>
+    voter === candidate
+      ? fact.kind === 'BecameCandidate' && fact.server === voter && fact.term === term
+      : fact.kind === 'VoteGranted' &&
+        fact.server === voter &&
+        fact.candidate === candidate &&
+        fact.term === term
+
+const appends =
+  (server: ServerId, index: number): FactPredicate =>
+  (fact) => {
+    switch (fact.kind) {
+      case 'EntriesAppended':
+        return fact.server === server && covers(fact, index)
+      case 'CommandAppended':
+      case 'NoOpAppended':
+      case 'ConfigurationAppended':
+        return fact.server === server && fact.index === index
+      case 'SnapshotInstalled':
+        return fact.server === server && fact.lastIncludedIndex >= index
+      default:
+        return false
+    }
+  }
+
+const commits =
+  (server: ServerId, index: number): FactPredicate =>
+  (fact) => {
+    switch (fact.kind) {
+      case 'Committed':
+      case 'CommitLearned':
+        return fact.server === server && covers(fact, index)
+      case 'SnapshotInstalled':
+        return fact.server === server && fact.lastIncludedIndex >= index
+      default:
+        return false
+    }
+  }
+
+const changesMembers =
+  (server: ServerId): FactPredicate =>
+  (fact) =>
+    (fact.kind === 'ConfigurationAppended' || fact.kind === 'ConfigurationAdopted') && fact.server === server
+
+const takesSnapshot =
+  (server: ServerId): FactPredicate =>
+  (fact) =>
+    (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') && fact.server === server
+
+const shortens =
+  (server: ServerId): FactPredicate =>
+  (fact) =>
+    (fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled') && fact.server === server
+
+/** Both votes of a server that voted for two leaders of one term. */
+function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term): number[] {
+  const votesFor = (candidate: ServerId): Map<ServerId, number> => {
+    const found = new Map<ServerId, number>()
+    for (const { event, fact } of records) {
+      if (fact.kind === 'BecameCandidate' && fact.server === candidate && fact.term === term)
+        found.set(candidate, event)
+      // With `keepOldVotes`, a vote from an earlier term may have been counted.
+      if (fact.kind === 'VoteGranted' && fact.candidate === candidate && fact.term <= term)
+        found.set(fact.server, event)
+    }
+    return found
+  }
+  const theirs = votesFor(other)
+  return [...votesFor(one)].flatMap(([voter, event]) => {
+    const twin = theirs.get(voter)
+    return twin === undefined ? [] : [twin, event]
+  })
+}
+
+/** The maximum number of responses, and of writes, used to explain a linearizability violation. */
+const MAX_OPERATIONS = 4
+
+/** Returns the responses and writes that a non-linearizable response conflicts with. */
+function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
+  const answers = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
+  const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)
+  return [
+    ...answers.flatMap((operation) => responseEvents(records, operation)),
+    ...writes.flatMap((write) => writeEvents(records, write)),
+  ]
+}
+
+/** Returns the event in which the client received its response, and the election of the server that sent it. */
+function responseEvents(records: Records, { client, answered }: ClientOperation): number[] {
+  if (answered === null) return []
+  const given = records.findLast(
+    ({ event, fact }) => event <= answered.event && isAnswer(fact) && fact.client === client,
+  )
+  const election =
+    given !== undefined && isAnswer(given.fact) ? electionOf(records, given.fact.server, given.event) : []
+  return [...election, answered.event]
+}
+
+const isAnswer = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' | 'ReadAnswered' }> =>
+  fact.kind === 'CommandAnswered' || fact.kind === 'ReadAnswered'
+
+const isWrite = ({ command }: ClientOperation): boolean => command.kind !== 'Get'
+
+/** Returns the event in which a leader appended the write, and that leader's election. */
+function writeEvents(records: Records, { client, command, invoked }: ClientOperation): number[] {
+  const record = records.find(
+    ({ event, fact }) =>
+      event >= invoked.event &&
+      fact.kind === 'CommandAppended' &&
+      fact.client === client &&
+      isKeyValueCommand(fact.command) &&
+      isSamePayload(fact.command, command),
+  )
+  if (record === undefined || !isLeaderAppend(record.fact)) return []
+  return [...electionOf(records, record.fact.server, record.event), record.event]
+}

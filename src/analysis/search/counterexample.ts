@@ -1,0 +1,159 @@
+import type { Micros, ServerId } from '../../core/base/ids.ts'
+import {
+  type CheckerNote,
+  type SafetyPropertyId,
+  type SafetyViolation,
+  violatesGuarantee,
+} from '../../core/check/properties.ts'
+import { RunChecker } from '../../core/check/run-checker.ts'
+import type { InvariantViolation } from '../../core/raft/facts.ts'
+import type { SimulationConfig } from '../../core/simulation/script.ts'
+import type { RunHalt } from '../../core/simulation/trace.ts'
+import { World } from '../../core/simulation/world.ts'
+
+/**
+ * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.
+ */
+export type SearchFindingKind = SafetyPropertyId | InvariantViolation['kind']
+
+/** Every `SearchFindingKind`. Written as a record so that a missing kind does not compile. */
+export const SEARCH_FINDING_KINDS = Object.keys({
+  ElectionSafety: true,
+  LeaderAppendOnly: true,
+  LogMatching: true,
+  LeaderCompleteness: true,
+  StateMachineSafety: true,
+  TermsRise: true,
+  OneVote: true,
+  CommitRises: true,
+  IndexOrder: true,
+  LogTermsRise: true,
+  StoreFollowsLog: true,
+  CommittedStays: true,
+  ExactlyOnce: true,
+  TwoLeaders: true,
+  LeaderOverwrites: true,
+  CommitMovesBack: true,
+  VouchesForMore: true,
+  ErasesCommitted: true,
+  Contradiction: true,
+  Linearizability: true,
+} satisfies Record<SearchFindingKind, true>) as SearchFindingKind[]
+
+/** Selects which violations count as a counterexample. */
+export interface ViolationFilter {
+  /** `null` accepts a violation of any property that the settings guarantee. */
+  readonly kinds: ReadonlySet<SearchFindingKind> | null
+  /**
+   * Whether to keep checking after a command without a session has been applied twice (§8). False when
+   * testing a broken rule, because later client errors could not be attributed to that rule.
+   */
+  readonly continueAfterDuplicate: boolean
+}
+
+/** The violation that a search found: its kind, when it occurred, and the servers involved. */
+export interface SearchFinding {
+  readonly kind: SearchFindingKind
+  readonly at: Micros
+  readonly event: number
+  readonly servers: readonly ServerId[]
+  /** The checker's report, or `null` if a server's own invariant check halted the run first. */
+  readonly violation: SafetyViolation | null
+}
+
+/** A simulation configuration that leads to a violation, together with that violation. */
+export interface Counterexample {
+  readonly setup: SimulationConfig
+  readonly finding: SearchFinding
+  /** Matches this kind of violation when the run is repeated or shrunk. */
+  readonly filter: ViolationFilter
+}
+
+/** Returns a filter that accepts only violations of the given kind. */
+export const violationFilterFor = (
+  kind: SearchFindingKind,
+  continueAfterDuplicate = true,
+): ViolationFilter => ({ kinds: new Set([kind]), continueAfterDuplicate })
+
+/** A simulation that is checked after every event and stops at the first violation that matches a filter. */
+export class CheckedSearchRun {
+  readonly world: World
+  finding: SearchFinding | null = null
+  private isOver = false
+  private readonly checker: RunChecker
+  private readonly filter: ViolationFilter
+
+  constructor(setup: SimulationConfig, filter: ViolationFilter) {
+    this.world = new World(setup)
+    this.filter = filter
+    this.checker = new RunChecker(this.world)
+    this.check()
+  }
+
+  /** Executes up to `events` events. Returns false once the run has ended. */
+  advance(events: number): boolean {
+    const { world } = this
+    const end = world.events + events
+    while (world.events < end && this.finding === null && !this.isOver) {
+      if (!world.advance()) return false
+      this.check()
+    }
+    return this.finding === null && !this.isOver
+  }
+
+  /** Executes up to `events` events, stopping at time `at` (µs). Returns false once the run has ended. */
+  advanceTo(at: number, events: number): boolean {
+    const end = this.world.events + events
+    while (this.world.events < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
+    return true
+  }
+
+  private check(): void {
+    const { world, checker } = this
+    const violation = checker.afterEvent(world)
+    if (violation !== null) this.record({ ...violation, violation })
+    // The app stops a run at a fatal violation, so it could not show anything found later.
+    this.isOver ||= violation !== null
+    if (world.halted !== null) this.recordHalt(world.halted)
+    if (checker.notes.length > 0) this.recordNotes(checker.notes)
+  }
+
+  private record({ kind, at, event, servers, violation }: SearchFinding): void {
+    if (this.finding !== null || this.filter.kinds?.has(kind) === false) return
+    this.finding = { kind, at, event, servers, violation }
+  }
+
+  private recordNotes(notes: readonly CheckerNote[]): void {
+    const { kinds, continueAfterDuplicate } = this.filter
+    for (const note of notes) {
+      if (note.kind === 'Untold') continue
+      if (kinds !== null || violatesGuarantee(note)) this.record({ ...note, violation: note })
+      if (!violatesGuarantee(note)) this.isOver ||= !continueAfterDuplicate
+    }
+  }
+
+  /** Only a failed invariant is a finding. Hitting the message limit is not. */
+  private recordHalt({ at, event, fact }: RunHalt): void {
+    if (fact.kind !== 'Impossible') return
+    const { server, what } = fact
+    this.record({ kind: what.kind, at, event, servers: [server], violation: null })
+  }
+}
+
+/**
+ * Runs `setup` for up to `maxEvents` events. Returns a counterexample if a violation matches `filter`, else
+ * `null`.
+ */
+export function reproduceViolation(
+  setup: SimulationConfig,
+  filter: ViolationFilter,
+  maxEvents: number,
+): Counterexample | null {
+  const run = new CheckedSearchRun(setup, filter)
+  run.advance(maxEvents)
+  const { finding, world } = run
+  if (finding === null) return null
+  // Drop the interventions that come after the violation.
+  const script = setup.script.slice(0, world.scriptDone)
+  return { setup: { ...setup, script }, finding, filter }
+}

@@ -1,0 +1,151 @@
+import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
+import type { LogEntry } from '../raft/log.ts'
+import { ReferenceKeyValueStore } from './reference-store.ts'
+
+/** The voters of a configuration. In joint consensus, a commit also needs a majority of `next` (§6). */
+export interface VoterSets {
+  readonly voters: readonly ServerId[]
+  readonly next: readonly ServerId[] | null
+}
+
+/** The earliest term in which an entry was considered committed, and the server that considered it so. */
+export interface CommitRecord {
+  readonly server: ServerId
+  readonly term: Term
+  /** The configuration whose majority committed the entry. */
+  readonly members: VoterSets
+}
+
+/** The entry that was first committed or applied at a log index, and the server that did so. */
+export interface CommittedLogSlot {
+  readonly entry: LogEntry
+  readonly server: ServerId
+  /** `null` if the entry has been applied but not committed. */
+  committed: CommitRecord | null
+}
+
+export interface CommittedLogCheckpoint {
+  readonly slots: number
+  readonly committed: number
+  readonly changes: number
+}
+
+/**
+ * The checker's record of every entry that any server has committed or applied, and the resulting key-value
+ * store.
+ */
+export class CommittedLog {
+  readonly store = new ReferenceKeyValueStore()
+  /** May have holes, because an imported trace need not show every entry. */
+  private readonly slots: (CommittedLogSlot | undefined)[] = []
+  private readonly applications = new AppliedCommands()
+  /** The indexes of the configuration entries. */
+  private readonly configurations: number[] = []
+  private lastCommitted = 0
+  /** The undo log for `commit`. */
+  private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
+
+  /** The highest index that any server has committed. */
+  get committed(): number {
+    return this.lastCommitted
+  }
+
+  /** Returns the slot at a log index, or `undefined` if nothing has been committed or applied there. */
+  at(index: number): CommittedLogSlot | undefined {
+    return this.slots[index - 1]
+  }
+
+  /**
+   * Records and applies an entry. If its command is applied a second time, returns the first index, else
+   * `null`.
+   */
+  add(slot: CommittedLogSlot): LogIndex | null {
+    const { entry } = slot
+    this.slots[entry.index - 1] = slot
+    if (slot.committed !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
+    if (entry.command.kind === 'Configuration') this.configurations.push(entry.index)
+    return this.store.apply(entry) ? this.applications.add(entry) : null
+  }
+
+  /** Returns the earlier index at which this entry's command was applied, or `null`. */
+  findEarlierApplication(entry: LogEntry): LogIndex | null {
+    const first = this.applications.firstOf(entry)
+    return first === null || first >= entry.index ? null : first
+  }
+
+  /** Returns the index of the last configuration entry at or before `index`, or 0 if there is none. */
+  lastConfigurationUpTo(index: number): number {
+    return this.configurations.findLast((other) => other <= index) ?? 0
+  }
+
+  /** Marks an applied entry as committed, or moves its commit to an earlier term. */
+  commit(slot: CommittedLogSlot, commitment: CommitRecord): void {
+    this.changes.push({ slot, was: slot.committed })
+    slot.committed = commitment
+    this.lastCommitted = Math.max(this.lastCommitted, slot.entry.index)
+  }
+
+  /** Returns the highest index committed in a term before `term`, or 0 if there is none. */
+  lastCommittedBefore(term: Term): number {
+    let index = this.lastCommitted
+    while (index > 0 && !isCommittedBeforeTerm(this.at(index)?.committed ?? null, term)) index--
+    return index
+  }
+
+  checkpoint(): CommittedLogCheckpoint {
+    return { slots: this.slots.length, committed: this.lastCommitted, changes: this.changes.length }
+  }
+
+  restore(checkpoint: CommittedLogCheckpoint): void {
+    for (const { slot, was } of this.changes.splice(checkpoint.changes).reverse()) slot.committed = was
+    this.lastCommitted = checkpoint.committed
+    while (this.slots.length > checkpoint.slots) {
+      const entry = this.slots.pop()?.entry
+      if (entry === undefined) continue
+      this.store.undo(entry)
+      this.applications.undo(entry)
+      if (entry.command.kind === 'Configuration') this.configurations.pop()
+    }
+  }
+}
+
+export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term): committed is CommitRecord {
+  return committed !== null && committed.term < term
+}
+
+/** Tracks the log index at which each client write was first applied, to detect duplicates (§8). */
+export class AppliedCommands {
+  /** Keyed by client, then by the command's serial number. */
+  private readonly first = new Map<ClientId, Map<number, LogIndex>>()
+
+  /** Records an applied entry. Returns the index at which its command was applied before, or `null`. */
+  add(entry: LogEntry): LogIndex | null {
+    const { request, index } = entry
+    if (request === null || !isWrite(entry)) return null
+    const ofClient = this.forClient(request.client)
+    const before = ofClient.get(request.serial)
+    if (before === undefined) ofClient.set(request.serial, index)
+    return before ?? null
+  }
+
+  firstOf({ request }: LogEntry): LogIndex | null {
+    return request === null ? null : (this.first.get(request.client)?.get(request.serial) ?? null)
+  }
+
+  undo(entry: LogEntry): void {
+    const { request, index } = entry
+    if (request !== null && this.firstOf(entry) === index)
+      this.forClient(request.client).delete(request.serial)
+  }
+
+  private forClient(client: ClientId): Map<number, LogIndex> {
+    const found = this.first.get(client)
+    if (found !== undefined) return found
+    const fresh = new Map<number, LogIndex>()
+    this.first.set(client, fresh)
+    return fresh
+  }
+}
+
+const isWrite = ({ command: { kind } }: LogEntry): boolean =>
+  kind === 'Put' || kind === 'Delete' || kind === 'CompareAndSet'

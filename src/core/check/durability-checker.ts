@@ -1,0 +1,178 @@
+import type { ServerId } from '../base/ids.ts'
+import type { LogEntry } from '../raft/log.ts'
+import type { Server } from '../raft/server.ts'
+import type { Host } from '../simulation/host.ts'
+import type { CommittedLog, VoterSets } from './committed-log.ts'
+import { countUnchangedEntries, logSliceHasEntry, type ObservedServerState } from './observed-state.ts'
+import type { ViolationReporter } from './properties.ts'
+
+/** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
+export class CommitDurabilityChecker {
+  /** The configuration under which the latest commit was counted. */
+  counted: VoterSets
+  readonly losses = new DiskLossHistory()
+  private readonly committedLog: CommittedLog
+  private readonly initialMembers: VoterSets
+  private readonly report: ViolationReporter
+
+  constructor(committedLog: CommittedLog, first: VoterSets, report: ViolationReporter) {
+    this.committedLog = committedLog
+    this.initialMembers = first
+    this.counted = first
+    this.report = report
+  }
+
+  /**
+   * Checks that newly committed entries are on a majority. `configurations` holds the indexes of the
+   * configuration entries in the server's log, and `before` is the one in effect before this event. Any of
+   * them from `before` on is accepted, since one event can both commit entries and start a membership change.
+   */
+  checkCommitted(
+    { id, log, commitIndex }: Server,
+    configurations: readonly number[],
+    before: number,
+    hosts: readonly Host[],
+  ): void {
+    const last = Math.min(log.length, commitIndex)
+    if (last <= this.committedLog.committed) return
+    if (last <= log.base) {
+      this.counted = this.membersAt(log, last)
+      return
+    }
+    const entry = log.buffer[last - 1 - log.base] as LogEntry
+    let lacking: readonly ServerId[] | null = null
+    for (const index of candidateConfigurations(configurations, before)) {
+      this.counted = this.membersAt(log, index)
+      lacking = findSetLackingMajority(this.counted, entry, hosts)
+      if (lacking === null) return
+    }
+    for (let index = this.committedLog.committed + 1; index <= last; index++) {
+      const there = log.buffer[index - 1 - log.base]
+      const without = there === undefined ? null : findSetLackingMajority(this.counted, there, hosts)
+      if (there !== undefined && without !== null) return this.reportMinority(id, there, without, hosts)
+    }
+  }
+
+  /**
+   * After a disk write or failure, checks that committed entries are still on a majority of the configuration
+   * that committed them, or of a committed configuration that replaced it.
+   */
+  checkDisk(host: Host, { written, losses }: ObservedServerState, hosts: readonly Host[]): void {
+    const { disk } = host
+    if (host.losses !== losses) this.losses.add(host.id, written, disk.log)
+    if (disk.log.length >= written.length && disk.log.buffer === written.buffer && host.losses === losses)
+      return
+    const { committed: lastCommitted } = this.committedLog
+    const unchanged = countUnchangedEntries(disk.log, written)
+    const last = Math.min(written.length, lastCommitted)
+    // A server with the latest membership change also has every entry before it.
+    const from = Math.max(unchanged + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
+    for (let index = from; index <= last; index++) {
+      const slot = this.committedLog.at(index)
+      if (slot === undefined) continue
+      const { entry, committed } = slot
+      const members = voterSetsOfEntry(entry) ?? committed?.members ?? this.initialMembers
+      const lacking = findSetLackingMajority(members, entry, hosts)
+      if (lacking !== null) return this.reportMinority(host.id, entry, lacking, hosts)
+    }
+  }
+
+  /**
+   * Returns the configuration at a log index, falling back to the last compacted one and then to the initial
+   * one.
+   */
+  private membersAt(log: Server['log'], index: number): VoterSets {
+    const own = index > log.base ? log.buffer[index - 1 - log.base] : undefined
+    const settled = this.committedLog.at(this.committedLog.lastConfigurationUpTo(Math.max(index, log.base)))
+    const entry = own ?? settled?.entry
+    return (entry === undefined ? null : voterSetsOfEntry(entry)) ?? this.initialMembers
+  }
+
+  private reportMinority(
+    server: ServerId,
+    entry: LogEntry,
+    voters: readonly ServerId[],
+    hosts: readonly Host[],
+  ): void {
+    const { index, term } = entry
+    const holders = voters.filter((id) => hasEntryOnDisk(hosts[id - 1], entry))
+    const outside = voters.some((id) => !holders.includes(id) && this.losses.has(id, entry))
+    this.report([server], { kind: 'CommittedStays', index, term, voters, holders, outside })
+  }
+}
+
+const INITIAL_CONFIGURATION: readonly number[] = [0]
+
+/**
+ * Returns the indexes of the configurations that may have been in effect during one event. 0 is the initial
+ * one.
+ */
+function candidateConfigurations(configurations: readonly number[], before: number): readonly number[] {
+  if (configurations.length === 0) return INITIAL_CONFIGURATION
+  const since = configurations.filter((index) => index >= before)
+  if (before === 0 || since.length === 0)
+    since.unshift(configurations.findLast((index) => index < before) ?? 0)
+  return since
+}
+
+/** Returns the voters of a configuration entry, or `null` for any other entry. */
+export function voterSetsOfEntry({ command }: LogEntry): VoterSets | null {
+  return command.kind === 'Configuration' ? command.configuration : null
+}
+
+/** Returns a voter set in which no majority has the entry on disk, or `null` if there is no such set. */
+export function findSetLackingMajority(
+  { voters, next }: VoterSets,
+  entry: LogEntry,
+  hosts: readonly Host[],
+): readonly ServerId[] | null {
+  if (!isMajority(voters, entry, hosts)) return voters
+  return next === null || isMajority(next, entry, hosts) ? null : next
+}
+
+function isMajority(voters: readonly ServerId[], entry: LogEntry, hosts: readonly Host[]): boolean {
+  let count = 0
+  for (const id of voters) if (hasEntryOnDisk(hosts[id - 1], entry)) count++
+  return 2 * count > voters.length
+}
+
+export const hasEntryOnDisk = (host: Host | undefined, entry: LogEntry): boolean =>
+  host !== undefined && logSliceHasEntry(host.disk.log, entry)
+
+/** The log on a disk before it failed, and the number of entries that survived. */
+interface DiskLoss extends Readonly<ObservedServerState['written']> {
+  readonly server: ServerId
+  readonly kept: number
+}
+
+/** Tracks the entries lost to disk failures, which are outside Raft's failure model. */
+export class DiskLossHistory {
+  private readonly all: DiskLoss[] = []
+
+  /** Records a disk failure, given the log before and after it. */
+  add(
+    server: ServerId,
+    had: ObservedServerState['written'],
+    log: Parameters<typeof countUnchangedEntries>[0],
+  ): void {
+    const kept = countUnchangedEntries(log, had)
+    if (kept < had.length) this.all.push({ server, kept, ...had })
+  }
+
+  /** Whether the server's disk lost this entry. */
+  has(server: ServerId, entry: LogEntry): boolean {
+    const { index } = entry
+    return this.all.some(
+      (lost) =>
+        lost.server === server && index > lost.kept && index <= lost.length && logSliceHasEntry(lost, entry),
+    )
+  }
+
+  checkpoint(): number {
+    return this.all.length
+  }
+
+  restore(checkpoint: number): void {
+    this.all.length = checkpoint
+  }
+}

@@ -1,0 +1,147 @@
+import { assert } from '../../base/assert.ts'
+import type { ClientId, Micros } from '../../base/ids.ts'
+import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import type { ClientOperation, OperationTimestamp } from './client-operation.ts'
+import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
+import { KeyLinearizations } from './key-linearizations.ts'
+
+/** A saved position of a `LinearizabilityChecker`, to be passed to its `restore` method. */
+export interface LinearizabilityCheckpoint {
+  readonly places: number
+  readonly operations: number
+  readonly answers: number
+  readonly open: readonly OpenOperation[]
+  readonly keys: ReadonlyMap<string, KeyLinearizations>
+  readonly evidence: LinearizabilityEvidence | null
+}
+
+type LinearizabilityVerdict =
+  | { readonly kind: 'yes' }
+  | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
+  /** The listed keys exceeded the search budget. All other keys are linearizable. */
+  | { readonly kind: 'unknown'; readonly keys: readonly string[] }
+
+/** An operation that is neither answered nor abandoned. */
+interface OpenOperation {
+  readonly client: ClientId | null
+  readonly serial: number
+  readonly id: number
+}
+
+interface MutableOperation extends Omit<ClientOperation, 'answered'> {
+  answered: ClientOperation['answered']
+}
+
+/**
+ * Checks linearizability online, as operations are invoked and answered. Keys are checked independently and
+ * irrelevant history is pruned, so the cost of an operation does not grow with the length of the run.
+ */
+export class LinearizabilityChecker {
+  private places = 0
+  /** In invocation order. An operation's ID is its index here. */
+  private readonly operations: MutableOperation[] = []
+  /** The IDs of the answered operations, in response order. */
+  private readonly answers: number[] = []
+  private open: OpenOperation[] = []
+  /** Shared with checkpoints and copied on write. */
+  private keys = new Map<string, KeyLinearizations>()
+  private areKeysShared = false
+  private evidence: LinearizabilityEvidence | null = null
+
+  /** Records the first transmission of a command. `client` is `null` for a command in the initial logs. */
+  invoke(client: ClientId | null, serial: number, command: KeyValueCommand, event: number, at: Micros): void {
+    const id = this.operations.length
+    const invoked = this.nextTimestamp(event, at)
+    this.open.push({ client, serial, id })
+    this.operations.push({ client, serial, command, invoked, answered: null })
+    this.set(command.key, this.statesOf(command.key).invoke(id, command, invoked.place))
+  }
+
+  /** Records a response. Returns evidence if this is the first violation in the history, otherwise `null`. */
+  answer(
+    client: ClientId,
+    serial: number,
+    result: CommandResult,
+    event: number,
+    at: Micros,
+  ): LinearizabilityEvidence | null {
+    const id = this.close(client, serial)
+    const operation = this.operations[id] as MutableOperation
+    const { key } = operation.command
+    const timestamp = this.nextTimestamp(event, at)
+    operation.answered = { place: timestamp.place, event, at, result }
+    this.answers.push(id)
+    const before = this.statesOf(key)
+    const after = before.answer(id, result, timestamp.place)
+    this.set(key, after)
+    if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
+    const ofKey = this.operations.filter(({ command }) => command.key === key).map((one) => ({ ...one }))
+    const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ClientOperation
+    this.evidence = buildLinearizabilityEvidence(ofKey, last, after.verdict.possible)
+    return this.evidence
+  }
+
+  /** Records that an operation will never be answered, because its client gave up or lost its session. */
+  abandon(client: ClientId | null, serial: number): void {
+    const id = this.close(client, serial)
+    const { key } = (this.operations[id] as MutableOperation).command
+    this.set(key, this.statesOf(key).abandon(id))
+  }
+
+  verdict(): LinearizabilityVerdict {
+    if (this.evidence !== null) return { kind: 'no', evidence: this.evidence }
+    const keys = [...this.keys].flatMap(([key, { verdict }]) => (verdict.kind === 'unknown' ? [key] : []))
+    return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
+  }
+
+  /** False once the check of this key has exceeded its search budget. */
+  isDecidable(key: string): boolean {
+    return this.statesOf(key).verdict.kind !== 'unknown'
+  }
+
+  checkpoint(): LinearizabilityCheckpoint {
+    this.areKeysShared = true
+    return {
+      places: this.places,
+      operations: this.operations.length,
+      answers: this.answers.length,
+      open: this.open.slice(),
+      keys: this.keys,
+      evidence: this.evidence,
+    }
+  }
+
+  /** Rolls back to an earlier checkpoint. */
+  restore({ places, operations, answers, open, keys, evidence }: LinearizabilityCheckpoint): void {
+    assert(places <= this.places, 'the mark was made earlier')
+    for (const id of this.answers.splice(answers)) (this.operations[id] as MutableOperation).answered = null
+    this.operations.length = operations
+    this.places = places
+    this.open = open.slice()
+    this.keys = new Map(keys)
+    this.areKeysShared = false
+    this.evidence = evidence
+  }
+
+  private set(key: string, states: KeyLinearizations): void {
+    if (this.areKeysShared) this.keys = new Map(this.keys)
+    this.areKeysShared = false
+    this.keys.set(key, states)
+  }
+
+  private nextTimestamp(event: number, at: Micros): OperationTimestamp {
+    return { place: this.places++, event, at }
+  }
+
+  private statesOf(key: string): KeyLinearizations {
+    return this.keys.get(key) ?? KeyLinearizations.start
+  }
+
+  private close(client: ClientId | null, serial: number): number {
+    const place = this.open.findIndex((one) => one.client === client && one.serial === serial)
+    const found = this.open[place]
+    assert(found !== undefined, 'what is answered has been asked')
+    this.open.splice(place, 1)
+    return found.id
+  }
+}

@@ -1,0 +1,252 @@
+import {
+  type ClientOperation,
+  getRegisterEffect,
+  IMPOSSIBLE_REGISTER_VALUE,
+  type RegisterValue,
+} from './client-operation.ts'
+import { KeyLinearizations } from './key-linearizations.ts'
+import { findLinearization, type InitialRegisterValue, type RegisterOperation } from './wing-gong.ts'
+
+/** A small set of client operations on one key that shows that the history is not linearizable. */
+export interface LinearizabilityEvidence {
+  readonly key: string
+  /** The first get or compare-and-set whose response no valid order explains. */
+  readonly operation: ClientOperation
+  /** The value that the response reported. */
+  readonly found: RegisterValue
+  /** The values that the key could have held during the operation. Empty if they were not computed. */
+  readonly possible: readonly RegisterValue[]
+  /** The last write of `found` invoked before the response, or `null` if there was none. */
+  readonly source: ClientOperation | null
+  /**
+   * The conflicting operations, including `operation`, in invocation order. They conflict whether or not any
+   * other operations took effect.
+   */
+  readonly operations: readonly ClientOperation[]
+  /** The values that the key may have held when `operations` began. */
+  readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
+}
+
+/** The step budgets for one linearization search and for the whole shrinking process. */
+const MAX_STEPS = 20_000
+const MAX_TOTAL_STEPS = 100_000
+
+/**
+ * Reduces one key's non-linearizable history to a small conflicting set. `last` is the first operation whose
+ * response cannot be explained, and `possible` lists the values it could have returned.
+ *
+ * Operations are never simply removed, because dropping a write would make a valid read look wrong. Unneeded
+ * operations become optional instead, so a conflict among the rest is also a conflict in the full history.
+ */
+export function buildLinearizabilityEvidence(
+  operations: readonly ClientOperation[],
+  last: ClientOperation,
+  possible: readonly RegisterValue[],
+): LinearizabilityEvidence {
+  const { key } = last.command
+  const known = truncateOperationHistory(operations, last)
+  const { needs } = getRegisterEffect(last.command, last.answered?.result ?? null)
+  const found = needs === IMPOSSIBLE_REGISTER_VALUE || needs === undefined ? null : needs
+  const writes = known.filter(({ command }) => command.kind !== 'Get')
+  const source = writes.findLast(
+    (write) => write !== last && getRegisterEffect(write.command, null).sets === found,
+  )
+  const { core, place, values } = new EvidenceShrinker(known, last).run()
+  const before = { place, values }
+  return { key, operation: last, found, possible, source: source ?? null, operations: core, before }
+}
+
+/**
+ * Returns the history as it stood when `last` was answered, in invocation order. Later responses are removed.
+ */
+export function truncateOperationHistory(
+  operations: readonly ClientOperation[],
+  last: ClientOperation,
+): ClientOperation[] {
+  const end = last.answered?.place ?? Infinity
+  return operations
+    .filter(({ invoked }) => invoked.place < end)
+    .map((one) => (one.answered !== null && one.answered.place > end ? { ...one, answered: null } : one))
+    .sort((a, b) => a.invoked.place - b.invoked.place)
+}
+
+interface Contradiction {
+  readonly core: readonly ClientOperation[]
+  readonly place: number
+  readonly values: readonly RegisterValue[] | 'any'
+}
+
+/**
+ * Tests whether a subset of a history (`core`) is non-linearizable, given that the key holds one of `values`
+ * at `place` and that every other write after that point is optional.
+ */
+export class ContradictionTester {
+  private readonly required: ReadonlyMap<ClientOperation, RegisterOperation>
+  private readonly optional: readonly {
+    readonly operation: ClientOperation
+    readonly step: RegisterOperation
+    readonly until: number
+  }[]
+
+  constructor(operations: readonly ClientOperation[]) {
+    this.required = new Map(operations.map((operation) => [operation, stepOf(operation)]))
+    this.optional = [...this.required].flatMap(([operation, step]) => {
+      if (step.sets === undefined) return []
+      return [{ operation, step: { ...step, answered: Infinity }, until: step.answered }]
+    })
+  }
+
+  isWrite(operation: ClientOperation): boolean {
+    return this.required.get(operation)?.sets !== undefined
+  }
+
+  has(
+    { core, place, values }: Contradiction,
+    maxSteps = MAX_STEPS,
+  ): { readonly is: boolean; readonly steps: number } {
+    const held = new Set(core)
+    const required = core.map((one) => this.required.get(one) as RegisterOperation)
+    const end = required.reduce((latest, { answered }) => Math.max(latest, answered), 0)
+    const writes = this.optional.filter(
+      ({ operation, step, until }) => until > place && step.invoked < end && !held.has(operation),
+    )
+    const steps = [
+      ...required,
+      ...relevantWrites(
+        required,
+        writes.map(({ step }) => step),
+      ),
+    ]
+    const named = new Set<InitialRegisterValue>(
+      steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])),
+    )
+    const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
+    return { is: result.kind === 'no', steps: result.steps }
+  }
+}
+
+function stepOf({ command, invoked, answered }: ClientOperation): RegisterOperation {
+  const effect = getRegisterEffect(command, answered?.result ?? null)
+  return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
+}
+
+/** An optional write matters only if another operation needs its value, directly or transitively. */
+function relevantWrites(
+  required: readonly RegisterOperation[],
+  writes: readonly RegisterOperation[],
+): RegisterOperation[] {
+  const needed = new Set(required.map(({ needs }) => needs))
+  let useful: RegisterOperation[] = []
+  for (;;) {
+    const more = writes.filter(({ sets }) => needed.has(sets))
+    if (more.length === useful.length) return useful
+    useful = more
+    for (const { needs } of useful) needed.add(needs)
+  }
+}
+
+class EvidenceShrinker {
+  private readonly known: readonly ClientOperation[]
+  private readonly last: ClientOperation
+  private readonly contradictions: ContradictionTester
+  private stepsLeft = MAX_TOTAL_STEPS
+
+  constructor(known: readonly ClientOperation[], last: ClientOperation) {
+    this.known = known
+    this.contradictions = new ContradictionTester(known)
+    this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ClientOperation
+  }
+
+  /**
+   * Finds a short conflicting suffix, preferably without other reads, then removes unneeded operations from
+   * it.
+   */
+  run(): Contradiction {
+    const from = this.unwritten() ??
+      this.findSuffix('any', 'writes') ??
+      this.findSuffix('any', 'all') ??
+      this.findSuffix('known', 'all') ?? { core: this.answeredSince(0, 'all'), place: 0, values: [null] }
+    const { place, values } = from
+    let { core } = from
+    for (let size = 1 << 9; size >= 1; size >>= 1) {
+      for (let i = 0; i < core.length; i += size) {
+        const fewer = core.filter((one, j) => j < i || j >= i + size || one === this.last)
+        if (fewer.length === core.length || !this.holds({ core: fewer, place, values })) continue
+        core = fewer
+        i -= size
+      }
+    }
+    if (values !== 'any') return { core, place, values }
+    // Operations before the first remaining one could have left any value.
+    return { core, place: Math.min(...core.map(({ invoked }) => invoked.place)), values }
+  }
+
+  /** A read of a value that was never written is a contradiction on its own. */
+  private unwritten(): Contradiction | null {
+    const from = { core: [this.last], place: 0, values: [null] }
+    return this.holds(from) ? from : null
+  }
+
+  private findSuffix(values: 'any' | 'known', what: 'writes' | 'all'): Contradiction | null {
+    const { known, last } = this
+    const end = known.indexOf(last)
+    for (let size = 1; ; size *= 2) {
+      const index = Math.max(0, end - size + 1)
+      const place = known[index]?.invoked.place ?? 0
+      const there = values === 'any' ? values : this.valuesAt(place)
+      if (there === null) return null
+      const core = this.answeredSince(place, what)
+      if (this.holds({ core, place, values: there })) return { core, place, values: there }
+      if (index === 0) return null
+    }
+  }
+
+  private answeredSince(place: number, what: 'writes' | 'all'): ClientOperation[] {
+    return this.known.filter((one) => {
+      if (one.answered === null || one.invoked.place < place) return false
+      return what === 'all' || one === this.last || this.contradictions.isWrite(one)
+    })
+  }
+
+  private holds(contradiction: Contradiction): boolean {
+    if (this.stepsLeft <= 0) return false
+    const { is, steps } = this.contradictions.has(contradiction, Math.min(this.stepsLeft, MAX_STEPS))
+    // Also charge for scanning the history, which takes time even if the search ends immediately.
+    this.stepsLeft -= steps + this.known.length / 10
+    return is
+  }
+
+  private valuesAt(place: number): readonly RegisterValue[] | null {
+    return replayKeyOperations(this.known, false, place).states.values()
+  }
+}
+
+/**
+ * Replays one key's operations up to position `place`. Returns the remaining linearizations and the first
+ * operation that has none, if any. With `lookahead`, results are supplied at invocation, which prunes the
+ * search.
+ */
+export function replayKeyOperations(
+  operations: readonly ClientOperation[],
+  lookahead: boolean,
+  place = Infinity,
+): { readonly states: KeyLinearizations; readonly wrong: ClientOperation | null } {
+  const points = operations.flatMap(({ invoked, answered }, id) =>
+    [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
+  )
+  points.sort((a, b) => a.place - b.place)
+  let states = KeyLinearizations.start
+  for (const point of points) {
+    if (point.place >= place) break
+    const operation = operations[point.id] as ClientOperation
+    const { command, invoked, answered } = operation
+    if (point.place === invoked.place) {
+      const result = lookahead && answered !== null ? answered.result : null
+      states = states.invoke(point.id, command, invoked.place, result)
+      // An operation that is never answered can be abandoned immediately.
+      if (answered === null) states = states.abandon(point.id)
+    } else if (answered !== null) states = states.answer(point.id, answered.result, answered.place)
+    if (states.verdict.kind === 'no') return { states, wrong: operation }
+  }
+  return { states, wrong: null }
+}

@@ -1,0 +1,467 @@
+import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import {
+  getRegisterEffect,
+  IMPOSSIBLE_REGISTER_VALUE,
+  type RegisterEffect,
+  type RegisterValue,
+} from './client-operation.ts'
+
+const START: Possibility = { state: null, taken: [], held: [], overwrittenAt: -1 }
+/** With more possibilities than this, the verdict becomes `unknown`. */
+const MAX_POSSIBILITIES = 200
+/** Whether a key's history is linearizable so far. */
+type KeyVerdict =
+  | { readonly kind: 'yes' }
+  /** The latest response is the first invalid one. `possible` lists the values that would have been valid. */
+  | { readonly kind: 'no'; readonly possible: readonly RegisterValue[] }
+  | { readonly kind: 'unknown' }
+
+/**
+ * An immutable set of the possible linearizations of one key's history, advanced by each invocation and
+ * response.
+ *
+ * Uses just-in-time linearization (Lowe 2017, "Testing for linearizability"): an operation takes effect only
+ * when a response requires it. In addition, reads and immediately overwritten writes are placed retroactively
+ * instead of being enumerated.
+ */
+export class KeyLinearizations {
+  readonly verdict: KeyVerdict
+  private readonly pending: readonly PendingOperation[]
+  /** Writes that will never be answered. Newest first, so that the more flexible older ones are used last. */
+  private readonly abandoned: readonly PendingOperation[]
+  private readonly possibilities: readonly Possibility[]
+
+  private constructor(
+    verdict: KeyVerdict,
+    pending: readonly PendingOperation[],
+    abandoned: readonly PendingOperation[],
+    possibilities: readonly Possibility[],
+  ) {
+    this.verdict = verdict
+    this.pending = pending
+    this.abandoned = abandoned
+    this.possibilities = possibilities
+  }
+
+  static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
+
+  /**
+   * Returns the key's possible values if pending operations took effect only where required, or `null` if
+   * unknown.
+   */
+  values(): readonly RegisterValue[] | null {
+    if (this.verdict.kind !== 'yes') return null
+    return [...new Set(this.possibilities.map(({ state }) => state))]
+  }
+
+  /** Adds a pending operation. Passing its future `result` reduces the number of possibilities to track. */
+  invoke(
+    id: number,
+    command: KeyValueCommand,
+    invoked: number,
+    result: CommandResult | null = null,
+  ): KeyLinearizations {
+    if (this.verdict.kind !== 'yes') return this
+    const fresh = {
+      id,
+      command,
+      invoked,
+      effect: getRegisterEffect(command, result),
+      foreseen: result !== null,
+    }
+    return new KeyLinearizations(this.verdict, [...this.pending, fresh], this.abandoned, this.possibilities)
+  }
+
+  /** Records that an operation will never be answered. */
+  abandon(id: number): KeyLinearizations {
+    if (this.verdict.kind !== 'yes') return this
+    const gone = this.pending.find((other) => other.id === id)
+    const pending = this.pending.filter((other) => other.id !== id)
+    if (gone === undefined) return this
+    const writes = gone.effect.sets !== undefined
+    const abandoned = writes
+      ? [gone, ...this.abandoned].sort((a, b) => b.invoked - a.invoked)
+      : this.abandoned
+    return new KeyLinearizations(
+      this.verdict,
+      pending,
+      abandoned,
+      prune(this.possibilities, pending, abandoned),
+    )
+  }
+
+  answer(id: number, result: CommandResult, now: number): KeyLinearizations {
+    const answered = this.pending.find((other) => other.id === id)
+    if (this.verdict.kind !== 'yes' || answered === undefined) return this
+    const { pending, abandoned } = this
+    const effect = getRegisterEffect(answered.command, result)
+    if (pending.length === 1 && abandoned.length === 0) {
+      const alone = this.answerWithoutConcurrency(answered, effect)
+      if (alone !== null) return alone
+    }
+    const search = new ExtensionSearch(pending, abandoned, { ...answered, effect, foreseen: true }, now)
+    const next: Possibility[] = []
+    for (const from of this.possibilities) search.explain(from, effect, next)
+    const left = pending.filter((other) => other.id !== id)
+    if (search.tried > MAX_ATTEMPTS) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
+    if (next.length === 0) {
+      const all = new ExtensionSearch(pending, abandoned, answered, now)
+      return new KeyLinearizations({ kind: 'no', possible: all.possible(this.possibilities) }, [], [], [])
+    }
+    const kept = prune(next, left, abandoned)
+    if (kept.length > MAX_POSSIBILITIES) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
+    return new KeyLinearizations(this.verdict, left, abandoned, kept)
+  }
+
+  /** A fast path for the common case of no concurrent operations. Returns `null` if it does not apply. */
+  private answerWithoutConcurrency(
+    { invoked }: PendingOperation,
+    { needs, sets }: RegisterEffect,
+  ): KeyLinearizations | null {
+    const [only] = this.possibilities
+    if (only === undefined || this.possibilities.length > 1 || only.taken.length > 0) return null
+    if ((needs !== undefined && needs !== only.state) || (sets !== undefined && invoked < only.overwrittenAt))
+      return null
+    return new KeyLinearizations(
+      this.verdict,
+      [],
+      [],
+      [{ ...START, state: sets === undefined ? only.state : sets }],
+    )
+  }
+}
+
+/** Normalizes the possibilities and removes those that another one subsumes. */
+function prune(
+  candidates: readonly Possibility[],
+  pending: readonly PendingOperation[],
+  abandoned: readonly PendingOperation[],
+): readonly Possibility[] {
+  const normalize = createNormalizer(pending, abandoned)
+  const [only] = candidates
+  if (candidates.length === 1 && only !== undefined) return [normalize(only)]
+  const groups = new Map<string, Possibility[]>()
+  for (const candidate of candidates) {
+    const normalized = normalize(candidate)
+    const owed = candidate.taken.filter((id) => pending.some((other) => other.id === id))
+    const key = JSON.stringify([candidate.state, owed])
+    const group = groups.get(key) ?? []
+    groups.set(key, group)
+    if (group.some((other) => subsumes(other, normalized))) continue
+    const better = group.filter((other) => !subsumes(normalized, other))
+    group.splice(0, group.length, ...better, normalized)
+    if (groups.size > MAX_POSSIBILITIES) break
+  }
+  return [...groups.values()].flat()
+}
+
+/** Returns a function that strips the details that no pending or abandoned operation can observe. */
+function createNormalizer(
+  pending: readonly PendingOperation[],
+  abandoned: readonly PendingOperation[],
+): (candidate: Possibility) => Possibility {
+  const readers = pending.filter(isReader)
+  const sought = readers.some(mayFindAnything) ? null : new Set(readers.map(({ effect }) => effect.needs))
+  const oldest = pending[0]?.invoked ?? Infinity
+  return (candidate) => {
+    const held = candidate.held.flatMap(({ value, until }) => {
+      if (sought !== null && !sought.has(value)) return []
+      const since = latestBefore(until, readers)
+      return since === -1 ? [] : [{ value, until: since }]
+    })
+    const latest = Math.max(
+      latestBefore(candidate.overwrittenAt, pending),
+      latestBefore(candidate.overwrittenAt, abandoned),
+    )
+    return { ...candidate, held, overwrittenAt: candidate.overwrittenAt > oldest ? latest : -1 }
+  }
+}
+
+/** Rounds `place` down to just after the preceding invocation, or to −1 if there is none. */
+function latestBefore(place: number, operations: readonly PendingOperation[]): number {
+  let latest = -1
+  for (const { invoked } of operations) if (invoked < place && invoked + 0.5 > latest) latest = invoked + 0.5
+  return latest
+}
+
+function subsumes(a: Possibility, b: Possibility): boolean {
+  return (
+    a.overwrittenAt >= b.overwrittenAt &&
+    a.taken.every((id) => b.taken.includes(id)) &&
+    b.held.every(({ value, until }) => a.held.some((other) => other.value === value && other.until >= until))
+  )
+}
+
+/** An operation that has been invoked but not answered. */
+export interface PendingOperation {
+  readonly id: number
+  readonly command: KeyValueCommand
+  readonly invoked: number
+  readonly effect: RegisterEffect
+  /** Whether `effect` is based on a response that was supplied in advance. */
+  readonly foreseen: boolean
+}
+
+/** A value that the key held up to position `until`. */
+interface PastValue {
+  readonly value: RegisterValue
+  readonly until: number
+}
+
+/** A summary of one linearization that explains all responses so far. */
+export interface Possibility {
+  readonly state: RegisterValue
+  /** The IDs of the unanswered operations that have already taken effect. */
+  readonly taken: readonly number[]
+  /** The earlier values that pending reads may have observed. */
+  readonly held: readonly PastValue[]
+  /** When a put or delete last took effect. Any write pending then may have taken effect just before it. */
+  readonly overwrittenAt: number
+}
+
+/** The search budget for one response. */
+export const MAX_ATTEMPTS = 3000
+
+/**
+ * Extends a `Possibility` in every way that explains a new response. A "swap" is a successful
+ * compare-and-set.
+ */
+export class ExtensionSearch {
+  tried = 0
+  private readonly answered: PendingOperation
+  private readonly now: number
+  private readonly writes: readonly PendingOperation[]
+  private readonly swaps: readonly PendingOperation[]
+  private readonly abandoned: ReadonlySet<number>
+
+  constructor(
+    pending: readonly PendingOperation[],
+    abandoned: readonly PendingOperation[],
+    answered: PendingOperation,
+    now: number,
+  ) {
+    this.answered = answered
+    this.now = now
+    const rest = pending.filter(({ id }) => id !== answered.id)
+    const others = [...rest, ...relevantAbandoned(abandoned, [...rest, answered])]
+    this.writes = others.filter(({ effect }) => effect.needs === undefined && effect.sets !== undefined)
+    this.swaps = others.filter(({ effect }) => effect.needs !== undefined && effect.sets !== undefined)
+    this.abandoned = new Set(abandoned.map((other) => other.id))
+  }
+
+  explain(from: Possibility, { needs, sets }: RegisterEffect, into: Possibility[]): void {
+    this.tried++
+    if (needs === IMPOSSIBLE_REGISTER_VALUE || this.tried > MAX_ATTEMPTS) return
+    const isTaken = from.taken.includes(this.answered.id)
+    if (sets === undefined) {
+      if (!isTaken) this.explainRead(from, needs as RegisterValue, into)
+    } else if (isTaken) into.push(withoutTaken(from, this.answered.id))
+    else if (needs === undefined) this.explainWrite(from, sets, into)
+    else this.explainSwap(from, needs, sets, into)
+  }
+
+  /** Returns every value that the answered operation could validly have observed. */
+  possible(possibilities: readonly Possibility[]): RegisterValue[] {
+    const { command } = this.answered
+    const values = possibilities.flatMap((from) => [from.state, ...from.held.map(({ value }) => value)])
+    for (const { effect } of [...this.writes, ...this.swaps]) values.push(effect.sets as RegisterValue)
+    if (command.kind === 'CompareAndSet') values.push(command.expected)
+    return [...new Set(values)].filter((value) => {
+      this.tried = 0
+      const candidates: Possibility[] = []
+      const effect = getRegisterEffect(command, answerOf(command, value))
+      for (const from of possibilities) this.explain(from, effect, candidates)
+      return candidates.length > 0
+    })
+  }
+
+  private explainRead(from: Possibility, value: RegisterValue, into: Possibility[]): void {
+    const { invoked } = this.answered
+    const saw = (candidate: Possibility) =>
+      candidate.held.some((held) => held.value === value && held.until > invoked)
+    if (from.state === value || saw(from)) {
+      into.push(from)
+      return
+    }
+    for (const candidate of this.hiddenWrites(from, value))
+      for (const after of this.expandSwaps(candidate, from.overwrittenAt))
+        into.push(...[overwritten(after, from)].filter(saw))
+    into.push(...this.pathsTo(from, value))
+  }
+
+  private explainWrite(from: Possibility, value: RegisterValue, into: Possibility[]): void {
+    const { overwrittenAt } = from
+    if (this.answered.invoked < overwrittenAt)
+      for (const candidate of this.expandSwaps({ ...from, state: value }, overwrittenAt))
+        into.push(overwritten(candidate, from))
+    for (const candidate of this.expandSwaps(from, this.now))
+      into.push(this.apply(candidate, null, value, true, this.now))
+  }
+
+  private explainSwap(
+    from: Possibility,
+    needs: RegisterValue,
+    sets: RegisterValue,
+    into: Possibility[],
+  ): void {
+    const { now } = this
+    const { overwrittenAt } = from
+    for (const candidate of this.pathsTo(from, needs))
+      into.push(this.apply(candidate, null, sets, false, now))
+    for (const candidate of this.hiddenWrites(from, needs)) {
+      for (const before of this.expandSwaps(candidate, overwrittenAt)) {
+        if (before.state !== needs) continue
+        const after = this.apply(before, null, sets, false, overwrittenAt)
+        for (const last of this.expandSwaps(after, overwrittenAt)) into.push(overwritten(last, from))
+      }
+    }
+  }
+
+  /** Returns every extension of `from` in which the key now holds `value`. */
+  private pathsTo(from: Possibility, value: RegisterValue): Possibility[] {
+    const candidates: Possibility[] = []
+    for (const candidate of this.expandSwaps(from, this.now)) {
+      if (candidate.state === value) candidates.push(candidate)
+      for (const { id, effect } of this.enablingWrites(candidate, this.now, value)) {
+        const written = this.apply(candidate, id, effect.sets as RegisterValue, true, this.now)
+        candidates.push(...this.expandSwaps(written, this.now).filter(({ state }) => state === value))
+      }
+    }
+    return candidates
+  }
+
+  /**
+   * Places a pending write just before the last overwrite, if the answered operation was pending at that
+   * time.
+   */
+  private hiddenWrites(from: Possibility, value: RegisterValue): Possibility[] {
+    if (this.answered.invoked > from.overwrittenAt) return []
+    return this.enablingWrites(from, from.overwrittenAt, value).map(({ id, effect }) => ({
+      ...withTaken(from, id),
+      state: effect.sets as RegisterValue,
+    }))
+  }
+
+  /** Returns the available writes that produce `value` or a value that some compare-and-set expects. */
+  private enablingWrites(from: Possibility, before: number, value: RegisterValue): PendingOperation[] {
+    const found = this.writes.filter(
+      ({ effect }) => effect.sets === value || this.swaps.some((swap) => swap.effect.needs === effect.sets),
+    )
+    return this.available(found, from, before)
+  }
+
+  /**
+   * Returns `from` and everything reachable from it by chaining compare-and-sets at position `at`. Plain
+   * writes before them are skipped, because they can be placed retroactively.
+   */
+  private expandSwaps(from: Possibility, at: number): Possibility[] {
+    if (this.swaps.length === 0) return [from]
+    const found = [from]
+    const known = new Set<string>()
+    for (let i = 0; i < found.length && this.tried <= MAX_ATTEMPTS; i++) {
+      const candidate = found[i] as Possibility
+      for (const swap of this.available(this.swaps, candidate, at)) {
+        if (candidate.state !== swap.effect.needs) continue
+        this.tried++
+        const after = this.apply(candidate, swap.id, swap.effect.sets as RegisterValue, false, at)
+        const key = JSON.stringify(after)
+        if (!known.has(key)) found.push(after)
+        known.add(key)
+      }
+    }
+    return found
+  }
+
+  /**
+   * Returns the unused operations invoked before `before`. Among equivalent abandoned ones, keeps only the
+   * newest.
+   */
+  private available(
+    among: readonly PendingOperation[],
+    { taken }: Possibility,
+    before: number,
+  ): PendingOperation[] {
+    const found = among.filter(({ id, invoked }) => invoked < before && !taken.includes(id))
+    return found.filter(
+      (one, i) =>
+        !this.abandoned.has(one.id) ||
+        !found.some(
+          (other, j) => j < i && this.abandoned.has(other.id) && isSameEffect(one.effect, other.effect),
+        ),
+    )
+  }
+
+  private apply(
+    from: Possibility,
+    id: number | null,
+    state: RegisterValue,
+    overwrites: boolean,
+    at: number,
+  ): Possibility {
+    const { taken } = id === null ? from : withTaken(from, id)
+    return {
+      ...withPastValue(from, from.state, at),
+      state,
+      taken,
+      overwrittenAt: overwrites ? at : from.overwrittenAt,
+    }
+  }
+}
+
+/** Records the candidate's value as visible just before the last overwrite, and restores the current value. */
+function overwritten(candidate: Possibility, { state, overwrittenAt }: Possibility): Possibility {
+  return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
+}
+
+/**
+ * Returns the abandoned operations that can matter: puts, deletes, and compare-and-sets whose value is
+ * needed.
+ */
+function relevantAbandoned(
+  abandoned: readonly PendingOperation[],
+  pending: readonly PendingOperation[],
+): PendingOperation[] {
+  const isSwap = ({ effect }: PendingOperation) => effect.needs !== undefined
+  let useful = abandoned.filter((one) => !isSwap(one))
+  if (useful.length === abandoned.length || pending.some(mayFindAnything)) return [...abandoned]
+  const needed = new Set(pending.map(({ effect }) => effect.needs))
+  for (;;) {
+    const more = abandoned.filter((one) => !isSwap(one) || needed.has(one.effect.sets))
+    if (more.length === useful.length) return useful
+    useful = more
+    for (const { effect } of useful) needed.add(effect.needs)
+  }
+}
+
+export const isReader = ({ command, effect }: PendingOperation): boolean =>
+  effect.sets === undefined || command.kind === 'CompareAndSet'
+
+export const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
+
+/** Returns the result that a command gets when its key holds `value`. */
+function answerOf(command: KeyValueCommand, value: RegisterValue): CommandResult {
+  if (command.kind === 'Get') return { kind: 'Found', value }
+  if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
+  return { kind: 'Mismatch', value }
+}
+
+const isSameEffect = (a: RegisterEffect, b: RegisterEffect): boolean =>
+  a.needs === b.needs && a.sets === b.sets
+
+function withTaken(from: Possibility, id: number): Possibility {
+  return { ...from, taken: [...from.taken, id].sort((a, b) => a - b) }
+}
+
+function withoutTaken(from: Possibility, id: number): Possibility {
+  return { ...from, taken: from.taken.filter((other) => other !== id) }
+}
+
+function withPastValue(from: Possibility, value: RegisterValue, until: number): Possibility {
+  const before = from.held.find((other) => other.value === value)
+  if (before !== undefined && before.until >= until) return from
+  const others = from.held.filter((other) => other !== before)
+  // Keep the values sorted so that equal possibilities serialize identically.
+  const after = others.findIndex((other) => (other.value ?? '') > (value ?? ''))
+  const at = after === -1 ? others.length : after
+  return { ...from, held: [...others.slice(0, at), { value, until }, ...others.slice(at)] }
+}

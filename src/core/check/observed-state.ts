@@ -1,0 +1,181 @@
+import { unreachable } from '../base/assert.ts'
+import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base/ids.ts'
+import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { Log, LogEntry } from '../raft/log.ts'
+import type { PersistentState, Role } from '../raft/server.ts'
+import type { Host } from '../simulation/host.ts'
+
+/** The checker's copy of a server's state as of the previous event, used to detect what has changed. */
+export interface ObservedServerState {
+  up: boolean
+  role: Role
+  currentTerm: Term
+  votedFor: ServerId | null
+  buffer: readonly LogEntry[]
+  /** The number of entries compacted into the snapshot. */
+  base: number
+  length: number
+  /** The indexes of the configuration entries in the log. */
+  configurations: number[]
+  /** The log on disk. */
+  written: { buffer: readonly LogEntry[]; base: number; length: number }
+  /** The number of disk failures so far. */
+  losses: number
+  /** Compared by identity to detect a completed write. */
+  disk: PersistentState | null
+  durableTerm: Term
+  durableVote: ServerId | null
+  commitIndex: LogIndex
+  lastApplied: LogIndex
+}
+
+/**
+ * Returns the observed state of a server that has not been checked yet: a follower in term 0 with an empty
+ * log.
+ */
+export const createObservedState = (): ObservedServerState => ({
+  up: true,
+  role: 'follower',
+  currentTerm: term(0),
+  votedFor: null,
+  buffer: [],
+  base: 0,
+  length: 0,
+  configurations: [],
+  written: { buffer: [], base: 0, length: 0 },
+  losses: 0,
+  disk: null,
+  durableTerm: term(0),
+  durableVote: null,
+  commitIndex: logIndex(0),
+  lastApplied: logIndex(0),
+})
+
+/** Whether a host is unchanged since it was last observed, so that its checks can be skipped. */
+export function matchesObservedState({ server, up, disk }: Host, seen: ObservedServerState): boolean {
+  const { log } = server
+  return (
+    server.currentTerm === seen.currentTerm &&
+    server.role === seen.role &&
+    log.length === seen.length &&
+    server.commitIndex === seen.commitIndex &&
+    server.lastApplied === seen.lastApplied &&
+    server.votedFor === seen.votedFor &&
+    log.buffer === seen.buffer &&
+    disk === seen.disk &&
+    up === seen.up
+  )
+}
+
+/** Returns the state that must survive a crash: the server's, or the disk's while a write is in progress. */
+export const getDurableState = ({ server, disk, writing }: Host): PersistentState =>
+  writing.content === null ? server : disk
+
+/** Copies a host's current state into `seen`. */
+export function updateObservedState(seen: ObservedServerState, host: Host): void {
+  const { server, up, losses, disk } = host
+  const durable = getDurableState(host)
+  seen.up = up
+  seen.role = server.role
+  seen.currentTerm = server.currentTerm
+  seen.votedFor = server.votedFor
+  seen.buffer = server.log.buffer
+  seen.base = server.log.base
+  seen.length = server.log.length
+  seen.written.buffer = disk.log.buffer
+  seen.written.base = disk.log.base
+  seen.written.length = disk.log.length
+  seen.losses = losses
+  seen.disk = disk
+  seen.durableTerm = durable.currentTerm
+  seen.durableVote = durable.votedFor
+  seen.commitIndex = server.commitIndex
+  seen.lastApplied = server.lastApplied
+}
+
+/**
+ * Returns the length of the log prefix that is unchanged since `seen`. Logs that share a buffer agree
+ * wherever they overlap (see `Log`). Compacted entries count as unchanged, since snapshots are checked
+ * separately.
+ */
+export function countUnchangedEntries(
+  { buffer, base, length }: Log,
+  seen: Pick<ObservedServerState, 'buffer' | 'base' | 'length'>,
+): number {
+  const max = Math.min(length, seen.length)
+  if (buffer === seen.buffer && base === seen.base) return max
+  let unchanged = Math.min(length, Math.max(base, seen.base))
+  while (
+    unchanged < max &&
+    areEntriesEqual(buffer[unchanged - base] as LogEntry, seen.buffer[unchanged - seen.base] as LogEntry)
+  )
+    unchanged++
+  return unchanged
+}
+
+/** Whether two log entries have the same index, term, command and client request. */
+export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
+  if (a === b) return true
+  return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
+}
+
+/** A log of `length` entries. The first `base` are compacted, and `buffer` starts with the rest. */
+interface LogSlice {
+  readonly buffer: readonly LogEntry[]
+  readonly base: number
+  readonly length: number
+}
+
+/**
+ * Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked
+ * separately.
+ */
+export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
+  const { index } = entry
+  return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as LogEntry, entry))
+}
+
+/** Whether two entries carry the same command from the same client request, ignoring index and term. */
+export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
+  if (a === b) return true
+  const requestA = a.request
+  const requestB = b.request
+  return (
+    requestA?.client === requestB?.client &&
+    requestA?.serial === requestB?.serial &&
+    requestA?.session === requestB?.session &&
+    samePayload(a.command, b.command)
+  )
+}
+
+/** Deliberately duplicates the comparison in core/raft, so that a bug there cannot hide from the checker. */
+function samePayload(a: EntryPayload, b: EntryPayload): boolean {
+  if (a === b) return true
+  if (a.kind === 'NoOp') return b.kind === 'NoOp'
+  if (a.kind === 'OpenSession') return b.kind === 'OpenSession' && a.most === b.most
+  if (a.kind === 'Configuration') return b.kind === 'Configuration' && sameMembers(a, b)
+  if (a.kind === 'Recorded') return b.kind === 'Recorded' && a.text === b.text
+  return isKeyValueCommand(b) && sameCommand(a, b)
+}
+
+type ConfigurationPayload = Extract<EntryPayload, { kind: 'Configuration' }>
+
+const sameMembers = (
+  { configuration: a }: ConfigurationPayload,
+  { configuration: b }: ConfigurationPayload,
+): boolean => a.voters.join() === b.voters.join() && a.next?.join() === b.next?.join()
+
+function sameCommand(a: KeyValueCommand, b: KeyValueCommand): boolean {
+  if (a.key !== b.key) return false
+  switch (a.kind) {
+    case 'Put':
+      return b.kind === 'Put' && a.value === b.value
+    case 'Get':
+    case 'Delete':
+      return b.kind === a.kind
+    case 'CompareAndSet':
+      return b.kind === 'CompareAndSet' && a.expected === b.expected && a.value === b.value
+    default:
+      return unreachable(a)
+  }
+}

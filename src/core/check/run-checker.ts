@@ -1,0 +1,162 @@
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { Client, ClientOperation } from '../simulation/clients.ts'
+import type { World } from '../simulation/world.ts'
+import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'
+import type { CheckerNote, SafetyViolation } from './properties.ts'
+import { SafetyChecker, type SafetyCheckpoint } from './safety-checker.ts'
+
+/** A saved position of a `RunChecker`, to be passed to its `restore` method. */
+export interface RunCheckerCheckpoint {
+  readonly servers: SafetyCheckpoint
+  readonly clients: LinearizabilityCheckpoint
+}
+
+/**
+ * Checks a simulated run after every event: the safety properties on the servers, and linearizability on the
+ * clients.
+ */
+export class RunChecker {
+  /** A violation in the initial state, or `null`. */
+  readonly initialViolation: SafetyViolation | null
+  /** The non-fatal findings of the last event. */
+  notes: readonly CheckerNote[] = []
+  private readonly servers: SafetyChecker
+  private readonly clients: ClientChecker
+
+  constructor(world: World) {
+    this.servers = new SafetyChecker(world)
+    this.clients = new ClientChecker(world)
+    this.initialViolation = this.servers.initialViolation
+  }
+
+  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
+  afterEvent(world: World): SafetyViolation | null {
+    const violation = this.servers.afterEvent(world)
+    const { notes } = this.servers
+    const seen = this.clients.afterEvent(world)
+    this.notes = seen.length === 0 ? notes : [...notes, ...seen]
+    return violation
+  }
+
+  /** Take a checkpoint together with each snapshot of the world. */
+  checkpoint(): RunCheckerCheckpoint {
+    return { servers: this.servers.checkpoint(), clients: this.clients.checkpoint() }
+  }
+
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
+  restore({ servers, clients }: RunCheckerCheckpoint, world: World): void {
+    this.notes = []
+    this.servers.restore(servers, world)
+    this.clients.restore(clients, world)
+  }
+}
+
+/** A client's state as of the previous event. */
+interface ObservedClient {
+  lastSerial: number
+  /** The serial number of the last completed operation, or 0 if there is none. */
+  lastDone: number
+}
+
+/** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
+export class ClientChecker {
+  /** Keys already reported as undecided. */
+  private undecidedKeys: readonly string[] = []
+  private readonly checker = new LinearizabilityChecker()
+  private seen: readonly ObservedClient[]
+
+  constructor(world: World) {
+    this.seen = world.clients.map(() => ({ lastSerial: 0, lastDone: 0 }))
+    this.recordInitialLogs(world)
+  }
+
+  /** Call after every event. Returns any new violations and newly undecided keys. */
+  afterEvent(world: World): readonly CheckerNote[] {
+    let notes = NONE
+    for (let i = 0; i < world.clients.length; i++) {
+      const client = world.clients[i] as Client
+      const seen = this.seen[i] as ObservedClient
+      if (client.lastSerial > seen.lastSerial) this.recordInvocations(client, seen, world)
+      if (lastDoneOf(client) !== seen.lastDone)
+        notes = [...notes, ...this.recordCompletions(client, seen, world)]
+    }
+    return notes
+  }
+
+  checkpoint(): LinearizabilityCheckpoint {
+    return this.checker.checkpoint()
+  }
+
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
+  restore(checkpoint: LinearizabilityCheckpoint, world: World): void {
+    this.checker.restore(checkpoint)
+    this.undecidedKeys = this.stillUndecided()
+    this.seen = world.clients.map((client) => ({
+      lastSerial: client.lastSerial,
+      lastDone: lastDoneOf(client),
+    }))
+  }
+
+  /** Treats commands in the initial logs as abandoned operations, which may or may not take effect. */
+  private recordInitialLogs({ setup: { initial }, now }: World): void {
+    const known = new Set<string>()
+    let serial = 0
+    for (const { log } of initial ?? [])
+      for (const [i, { term, command }] of log.entries()) {
+        const name = `${i} ${term}`
+        if (known.has(name)) continue
+        known.add(name)
+        this.checker.invoke(null, ++serial, command, -1, now)
+        this.checker.abandon(null, serial)
+      }
+  }
+
+  private recordInvocations(client: Client, seen: ObservedClient, { event, now }: World): void {
+    for (const { serial, command } of client.open)
+      if (serial > seen.lastSerial && isKeyValueCommand(command))
+        this.checker.invoke(client.id, serial, command, event, now)
+    seen.lastSerial = client.lastSerial
+  }
+
+  private recordCompletions(client: Client, seen: ObservedClient, world: World): CheckerNote[] {
+    const { done } = client
+    const from = done.findLastIndex(({ serial }) => serial === seen.lastDone) + 1
+    seen.lastDone = lastDoneOf(client)
+    const notes: CheckerNote[] = []
+    for (let i = from; i < done.length; i++) {
+      const operation = done[i] as ClientOperation
+      const { serial, command, result, state } = operation
+      if (!isKeyValueCommand(command)) continue
+      if (state !== 'answered' || result === null) this.checker.abandon(client.id, serial)
+      else notes.push(...this.answer(client, operation, command, world))
+    }
+    return notes
+  }
+
+  private answer(
+    client: Client,
+    operation: ClientOperation,
+    { key }: KeyValueCommand,
+    { event, now: at }: World,
+  ): CheckerNote[] {
+    const { serial, result } = operation
+    if (result === null) return []
+    // The client records the responding server as leader (§8), while `operation.server` may be a later retry.
+    const server = client.leader ?? operation.server
+    const evidence = this.checker.answer(client.id, serial, result, event, at)
+    if (evidence !== null) return [{ kind: 'Linearizability', at, event, servers: [server], evidence }]
+    if (this.checker.isDecidable(key) || this.undecidedKeys.includes(key)) return []
+    this.undecidedKeys = [...this.undecidedKeys, key]
+    return [{ kind: 'Untold', at, event, key }]
+  }
+
+  private stillUndecided(): readonly string[] {
+    return this.undecidedKeys.filter((key) => !this.checker.isDecidable(key))
+  }
+}
+
+const NONE: readonly CheckerNote[] = []
+
+/** This is a hot path and `done` is usually empty, so it avoids a slow out-of-bounds read. */
+const lastDoneOf = ({ done }: Client): number =>
+  done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

@@ -1,0 +1,380 @@
+import { assert } from '../base/assert.ts'
+import { logIndex, type ServerId, serverId, type Term, term } from '../base/ids.ts'
+import type { LogEntry } from '../raft/log.ts'
+import type { Server } from '../raft/server.ts'
+import type { Host } from '../simulation/host.ts'
+import type { World } from '../simulation/world.ts'
+import { CommittedLog, type CommittedLogCheckpoint } from './committed-log.ts'
+import { CommitDurabilityChecker } from './durability-checker.ts'
+import { LeaderChecker } from './leader-checker.ts'
+import {
+  areEntriesEqual,
+  countUnchangedEntries,
+  createObservedState,
+  getDurableState,
+  haveSameEntryContent,
+  matchesObservedState,
+  type ObservedServerState,
+  updateObservedState,
+} from './observed-state.ts'
+import {
+  NON_FATAL_PROPERTIES,
+  type SafetyViolation,
+  type ViolationDetails,
+  type ViolationReporter,
+} from './properties.ts'
+import { StoreChecker } from './store-checker.ts'
+
+/** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
+export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
+  readonly hosts: readonly Host[]
+  readonly setup: { readonly servers: number }
+}
+
+/** A saved position of a `SafetyChecker`, to be passed to its `restore` method. */
+export interface SafetyCheckpoint {
+  readonly events: number
+  readonly entries: number
+  readonly votes: number
+  readonly leaders: number
+  readonly losses: number
+  readonly committedLog: CommittedLogCheckpoint
+}
+
+/**
+ * Checks Raft's safety properties (Figure 3) and supporting invariants after every event. It reads only
+ * server state, never facts or messages, and compares it with everything seen since the start of the run. The
+ * cost is proportional to what the event changed.
+ */
+export class SafetyChecker {
+  /** A violation in the initial state, or `null`. `afterEvent` also returns it for the first event. */
+  readonly initialViolation: SafetyViolation | null
+  private readonly firstEvents: number
+  private readonly entries = new LogEntryHistory()
+  private readonly votes = new VoteHistory()
+  private readonly committedLog = new CommittedLog()
+  private readonly leaders: LeaderChecker
+  private readonly durability: CommitDurabilityChecker
+  private readonly stores: StoreChecker
+  private seen: ObservedServerState[]
+  private world: CheckableWorld
+  private found: SafetyViolation | null = null
+  /** The non-fatal violations of the last event. Each kind is reported only once per run. */
+  notes: readonly SafetyViolation[] = NONE
+  /** The event at which each non-fatal violation first occurred, by `deduplicationKey`. */
+  private readonly firstViolatedAt = new Map<string, number>()
+
+  constructor(world: CheckableWorld) {
+    this.world = world
+    const voters = Array.from({ length: world.setup.servers }, (_, i) => serverId(i + 1))
+    const report: ViolationReporter = (servers, details) => this.report(servers, details)
+    this.leaders = new LeaderChecker(this.committedLog, report)
+    this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
+    this.stores = new StoreChecker(this.committedLog, report)
+    this.firstEvents = world.events
+    this.seen = world.hosts.map(createObservedState)
+    this.initialViolation = this.checkAllHosts(world)
+  }
+
+  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
+  afterEvent(world: CheckableWorld): SafetyViolation | null {
+    const found = this.checkAllHosts(world)
+    if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
+    return found
+  }
+
+  /** Take a checkpoint together with each snapshot of the world. */
+  checkpoint(): SafetyCheckpoint {
+    const { entries, votes, leaders, committedLog, durability } = this
+    return {
+      events: this.world.events,
+      entries: entries.checkpoint(),
+      votes: votes.checkpoint(),
+      leaders: leaders.history.checkpoint(),
+      losses: durability.losses.checkpoint(),
+      committedLog: committedLog.checkpoint(),
+    }
+  }
+
+  /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
+  restore(checkpoint: SafetyCheckpoint, world: CheckableWorld): void {
+    assert(world.events === checkpoint.events, 'the world is where the mark was made')
+    this.world = world
+    this.entries.restore(checkpoint.entries)
+    this.votes.restore(checkpoint.votes)
+    this.leaders.history.restore(checkpoint.leaders)
+    this.durability.losses.restore(checkpoint.losses)
+    this.committedLog.restore(checkpoint.committedLog)
+    this.notes = NONE
+    for (const [key, event] of this.firstViolatedAt)
+      if (event >= checkpoint.events) this.firstViolatedAt.delete(key)
+    this.seen = world.hosts.map((host) => {
+      const seen = createObservedState()
+      updateObservedState(seen, host)
+      seen.configurations = configurationsIn(host.server)
+      return seen
+    })
+  }
+
+  private checkAllHosts(world: CheckableWorld): SafetyViolation | null {
+    this.world = world
+    this.found = null
+    this.notes = NONE
+    const { hosts } = world
+    for (let i = 0; i < hosts.length; i++) {
+      const host = hosts[i] as Host
+      let seen = this.seen[i]
+      if (seen === undefined) {
+        // A membership change has added this server.
+        seen = createObservedState()
+        this.seen.push(seen)
+      }
+      if (matchesObservedState(host, seen)) continue
+      this.checkHost(host, seen)
+      updateObservedState(seen, host)
+    }
+    return this.found
+  }
+
+  private checkHost(host: Host, seen: ObservedServerState): void {
+    const { server } = host
+    const { hosts } = this.world
+    this.durability.checkDisk(host, seen, hosts)
+    // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
+    if (host.losses !== seen.losses) Object.assign(seen, createObservedState())
+    const unchanged = countUnchangedEntries(server.log, seen)
+    const configuration = seen.configurations.at(-1) ?? 0
+    this.checkTermAndVote(host, seen)
+    this.leaders.check(server, seen, unchanged)
+    while ((seen.configurations.at(-1) ?? 0) > unchanged) seen.configurations.pop()
+    this.checkEntries(server, unchanged, seen.configurations)
+    this.checkIndexes(host, seen)
+    this.durability.checkCommitted(server, seen.configurations, configuration, hosts)
+    this.checkStateMachineSafety(server, Math.min(unchanged, Math.max(seen.commitIndex, seen.lastApplied)))
+    this.leaders.checkCommitted(server, Math.min(unchanged, seen.commitIndex), this.durability.counted)
+    if (server.lastApplied > seen.lastApplied) this.stores.check(server, seen.lastApplied)
+  }
+
+  /** Keeps only the first fatal violation of an event, since later ones may just be its consequences. */
+  private report(servers: readonly ServerId[], details: ViolationDetails): void {
+    const { now, event } = this.world
+    if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
+      this.found ??= { at: now, event, servers, ...details }
+      return
+    }
+    const key = deduplicationKey(details)
+    if (!this.firstViolatedAt.has(key)) {
+      this.firstViolatedAt.set(key, event)
+      this.notes = [...this.notes, { at: now, event, servers, ...details }]
+    }
+  }
+
+  /** The term and the vote must survive a crash once they have been written to disk (§5.1, §5.2). */
+  private checkTermAndVote(host: Host, seen: ObservedServerState): void {
+    const { server, up } = host
+    const { id, currentTerm, votedFor } = server
+    const crashed = seen.up && !up
+    const minTerm = crashed ? seen.durableTerm : seen.currentTerm
+    const was = crashed ? seen.durableVote : seen.votedFor
+    if (currentTerm < minTerm) this.report([id], { kind: 'TermsRise', was: minTerm, term: currentTerm })
+    // The server may be reentering a term in which it has already voted.
+    const given = currentTerm === minTerm ? was : this.votes.of(host, currentTerm)
+    if (given !== null && votedFor !== given)
+      this.report([id], { kind: 'OneVote', term: currentTerm, was: given, votedFor })
+    const { currentTerm: term, votedFor: vote } = getDurableState(host)
+    if (vote !== null && (vote !== seen.durableVote || term !== seen.durableTerm))
+      this.votes.add(host, term, vote)
+  }
+
+  /** Checks Log Matching and term order for the entries after the unchanged prefix. */
+  private checkEntries(server: Server, unchanged: number, configurations: number[]): void {
+    const { id, log, currentTerm } = server
+    let before = termBefore(server, unchanged)
+    for (let i = Math.max(unchanged, log.base); i < log.length; i++) {
+      const entry = log.buffer[i - log.base] as LogEntry
+      const { index } = entry
+      assert(index === i + 1, 'an entry lies at its index')
+      const known = this.entries.find(entry)
+      if (known === null) this.entries.add({ entry, before, server: id })
+      else if (differ(known.before, before) || !haveSameEntryContent(known.entry, entry)) {
+        const differs = differ(known.before, before) ? 'EntryBefore' : 'Command'
+        this.report([id, known.server], { kind: 'LogMatching', term: entry.term, index, differs })
+      }
+      if (entry.term < before || entry.term > currentTerm)
+        this.report([id], { kind: 'LogTermsRise', index, term: entry.term, before, currentTerm })
+      before = entry.term
+      if (entry.command.kind === 'Configuration') configurations.push(index)
+    }
+  }
+
+  private checkIndexes(host: Host, seen: ObservedServerState): void {
+    const { id, commitIndex, lastApplied, log } = host.server
+    // Both indexes are volatile (Figure 2), so a crash may reset them.
+    if (host.up && commitIndex < seen.commitIndex)
+      this.report([id], { kind: 'CommitRises', was: seen.commitIndex, index: commitIndex })
+    if (host.up && lastApplied < seen.lastApplied)
+      this.report([id], { kind: 'CommitRises', was: seen.lastApplied, index: lastApplied })
+    if (lastApplied <= commitIndex && commitIndex <= log.length) return
+    const lastLogIndex = logIndex(log.length)
+    this.report([id], { kind: 'IndexOrder', lastApplied, commitIndex, lastLogIndex })
+  }
+
+  /** Checks and records the entries after index `known` that the server has committed or applied. */
+  private checkStateMachineSafety(server: Server, known: number): void {
+    const { id, currentTerm, commitIndex, log } = server
+    const last = Math.min(log.length, Math.max(commitIndex, server.lastApplied))
+    this.checkSnapshotBoundary(server)
+    for (let index = Math.max(known, log.base) + 1; index <= last; index++) {
+      const entry = log.buffer[index - 1 - log.base] as LogEntry
+      const slot = this.committedLog.at(index)
+      if (slot === undefined) {
+        const { counted: members } = this.durability
+        const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
+        const first = this.committedLog.add({ entry, server: id, committed })
+        if (first !== null) this.stores.reportDuplicate(id, entry, first)
+      } else if (!areEntriesEqual(slot.entry, entry)) {
+        const theirs = slot.entry.term
+        const at = logIndex(index)
+        this.report([id, slot.server], { kind: 'StateMachineSafety', index: at, mine: entry.term, theirs })
+      }
+    }
+  }
+
+  /** A snapshot must end with the entry that was committed at its last index (§7). */
+  private checkSnapshotBoundary({ id, snapshot }: Server): void {
+    if (snapshot === null) return
+    const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
+    const slot = this.committedLog.at(index)
+    if (slot === undefined || slot.entry.term === mine) return
+    this.report([id, slot.server], { kind: 'StateMachineSafety', index, mine, theirs: slot.entry.term })
+  }
+}
+
+const NONE: readonly SafetyViolation[] = []
+
+/** Returns the indexes of the configuration entries in a server's log. */
+function configurationsIn({ log }: Server): number[] {
+  const found: number[] = []
+  for (let i = 0; i < log.length - log.base; i++)
+    if (log.buffer[i]?.command.kind === 'Configuration') found.push(log.base + i + 1)
+  return found
+}
+
+/** Non-fatal violations with the same key are reported only once. */
+function deduplicationKey(details: ViolationDetails): string {
+  switch (details.kind) {
+    case 'ExactlyOnce':
+      return `${details.kind} ${details.promised}`
+    case 'CommittedStays':
+      return `${details.kind} ${details.outside}`
+    default:
+      return details.kind
+  }
+}
+
+/** Whether two terms are known to differ. In an imported trace, an unknown preceding term is recorded as 0. */
+const differ = (before: Term, other: Term): boolean => before !== other && before !== 0 && other !== 0
+
+/** Returns the term of the last unchanged entry, or 0 if there is none. */
+function termBefore({ log }: Server, unchanged: number): Term {
+  if (unchanged === 0 && log.base === 0) return term(0)
+  return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as LogEntry).term
+}
+
+/** An entry that has appeared in some server's log. */
+export interface KnownEntry {
+  readonly entry: LogEntry
+  /** The term of the preceding entry. */
+  readonly before: Term
+  /** The first server on which the entry was seen. */
+  readonly server: ServerId
+}
+
+interface EntryNode extends KnownEntry {
+  readonly earlier: EntryNode | null
+}
+
+/**
+ * Every entry ever seen, by index and term. If each (index, term) always has the same command and the same
+ * preceding term, Log Matching follows by induction (§5.3).
+ */
+export class LogEntryHistory {
+  /** For each log index, a linked list of the entries seen there, newest first. */
+  private readonly byIndex: (EntryNode | null)[] = [null]
+  /** The log indexes in insertion order, for rollback. */
+  private readonly added: number[] = []
+
+  find(entry: LogEntry): KnownEntry | null {
+    let known = this.byIndex[entry.index] ?? null
+    while (known !== null && known.entry.term !== entry.term) known = known.earlier
+    return known
+  }
+
+  add({ entry, before, server }: KnownEntry): void {
+    const { index } = entry
+    while (this.byIndex.length <= index) this.byIndex.push(null)
+    this.byIndex[index] = { entry, before, server, earlier: this.byIndex[index] ?? null }
+    this.added.push(index)
+  }
+
+  checkpoint(): number {
+    return this.added.length
+  }
+
+  restore(checkpoint: number): void {
+    while (this.added.length > checkpoint) {
+      const index = this.added.pop() as number
+      this.byIndex[index] = this.byIndex[index]?.earlier ?? null
+    }
+  }
+}
+
+/**
+ * Every vote that has reached a disk, and so must survive a crash. Stored in parallel arrays of numbers,
+ * because a leaderless run accumulates many votes.
+ */
+export class VoteHistory {
+  /** In the order in which the votes were cast. */
+  private readonly voters: number[] = []
+  private readonly terms: Term[] = []
+  private readonly votes: ServerId[] = []
+  /** Each voter's highest term. Most lookups are for a later term and need no scan. */
+  private latest = new Map<number, Term>()
+
+  /** Records a vote, unless the server has already voted in that term. */
+  add(host: Host, term: Term, votedFor: ServerId): void {
+    if (this.of(host, term) !== null) return
+    this.voters.push(voterKey(host))
+    this.terms.push(term)
+    this.votes.push(votedFor)
+    this.noteLatest(this.votes.length - 1)
+  }
+
+  /** Returns the server's vote in `term`, or `null` if it cast none. */
+  of(host: Host, term: Term): ServerId | null {
+    const voter = voterKey(host)
+    if (term > (this.latest.get(voter) ?? 0)) return null
+    for (let i = this.votes.length - 1; i >= 0; i--)
+      if (this.terms[i] === term && this.voters[i] === voter) return this.votes[i] as ServerId
+    return null
+  }
+
+  checkpoint(): number {
+    return this.votes.length
+  }
+
+  restore(checkpoint: number): void {
+    for (const list of [this.voters, this.terms, this.votes]) list.length = checkpoint
+    this.latest = new Map()
+    for (let i = 0; i < checkpoint; i++) this.noteLatest(i)
+  }
+
+  private noteLatest(i: number): void {
+    const voter = this.voters[i] as number
+    const term = this.terms[i] as Term
+    if (term > (this.latest.get(voter) ?? 0)) this.latest.set(voter, term)
+  }
+}
+
+/** A server counts as a new voter after a disk failure, so lost votes are not held against it. */
+const voterKey = ({ id, losses }: Host): number => 16 * losses + id

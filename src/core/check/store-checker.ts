@@ -1,0 +1,64 @@
+import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import type { LogEntry } from '../raft/log.ts'
+import type { Server } from '../raft/server.ts'
+import type { CommittedLog } from './committed-log.ts'
+import type { ViolationReporter } from './properties.ts'
+import { valueAfterCommand } from './reference-store.ts'
+
+/**
+ * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once
+ * (§8).
+ */
+export class StoreChecker {
+  private readonly committedLog: CommittedLog
+  private readonly report: ViolationReporter
+
+  constructor(committedLog: CommittedLog, report: ViolationReporter) {
+    this.committedLog = committedLog
+    this.report = report
+  }
+
+  /**
+   * Checks the store's size and the keys touched after index `from`. Checks every key if a snapshot was
+   * loaded.
+   */
+  check(server: Server, from: LogIndex): void {
+    const { id, log, lastApplied, store } = server
+    const last = logIndex(Math.min(lastApplied, log.length))
+    if (from < log.base) for (const key of store.keys()) this.checkKey(server, key, last)
+    for (let i = Math.max(from - log.base, 0); i < last - log.base; i++) {
+      const entry = log.buffer[i] as LogEntry
+      const { command } = entry
+      if (isKeyValueCommand(command) && !this.checkKey(server, command.key, last))
+        this.checkDuplicate(server, entry, command)
+    }
+    if (store.size !== this.committedLog.store.sizeAt(last))
+      this.report([id], { kind: 'StoreFollowsLog', index: last, key: null, expected: null, found: null })
+  }
+
+  /** Reports that an entry reapplied the command first applied at index `first`. */
+  reportDuplicate(server: ServerId, { index, command, request }: LogEntry, first: LogIndex): void {
+    if (request === null || !isKeyValueCommand(command)) return
+    const { client, session } = request
+    this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
+  }
+
+  /** Reports a wrong value for `key`, and returns whether the value is correct. */
+  private checkKey({ id, store }: Server, key: string, index: LogIndex): boolean {
+    const expected = this.committedLog.store.valueAt(key, index)
+    const found = store.get(key) ?? null
+    if (found !== expected) this.report([id], { kind: 'StoreFollowsLog', index, key, expected, found })
+    return found === expected
+  }
+
+  /**
+   * Checks whether a wrong value comes from reapplying a command that its session had recorded (Thesis §6.3).
+   */
+  private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
+    const first = this.committedLog.findEarlierApplication(entry)
+    const before = this.committedLog.store.valueAt(command.key, entry.index - 1)
+    if (first !== null && valueAfterCommand(command, before) === (store.get(command.key) ?? null))
+      this.reportDuplicate(id, entry, first)
+  }
+}

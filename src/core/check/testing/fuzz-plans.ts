@@ -1,0 +1,204 @@
+import fc from 'fast-check'
+import type { Micros } from '../../base/ids.ts'
+import type { KeyValueCommand } from '../../raft/commands.ts'
+import { BREAKABLE_RULES, type BreakableRule } from '../../raft/settings.ts'
+import type { Intervention } from '../../simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
+import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/test-kit.ts'
+import type { FuzzMove, FuzzPlan } from './fuzz-run.ts'
+
+const between = (min: number, max: number) => fc.integer({ min: min, max: max })
+const time = (min: number, max: number) => between(min, max) as fc.Arbitrary<Micros>
+const links = (latency: number, chance: fc.Arbitrary<number>) => ({
+  latencyMin: time(0, latency),
+  latencyMax: time(0, latency),
+  loss: chance,
+  duplicate: chance,
+  reorder: chance,
+})
+
+type RuleArbitraries = Record<BreakableRule, fc.Arbitrary<boolean>>
+
+const small = fc.oneof({ weight: 2, arbitrary: fc.constant(0) }, between(0, 100_000))
+const large = fc.oneof(small, between(0, 1_000_000))
+const goodLinks = links(40_000, small)
+const badLinks = links(2_000_000, large)
+
+/** Every combination of the extensions beyond §5, with no rule broken. */
+const features = {
+  ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as RuleArbitraries),
+  noOp: fc.boolean(),
+  preVote: fc.boolean(),
+  checkQuorum: fc.boolean(),
+  snapshotAt: fc.oneof(fc.constant(0), between(1, 8)),
+  snapshotChunk: fc.oneof(fc.constant(0), between(1, 60)),
+  membership: fc.constantFrom('single' as const, 'joint' as const),
+  changeAfterOwnEntry: fc.constant(true),
+  catchUp: fc.boolean(),
+  sessions: fc.boolean(),
+  mostSessions: between(1, 3),
+  reads: fc.constantFrom('log' as const, 'readIndex' as const, 'lease' as const, 'local' as const),
+  batchDelay: fc.oneof(fc.constant(0 as Micros), time(1, 50_000)),
+  pipeline: fc.oneof(fc.constant(0), between(1, 6)),
+  parallelWrite: fc.boolean(),
+  diskLatency: fc.oneof(fc.constant(0 as Micros), time(1, 30_000)),
+}
+
+/** Settings that a user might choose. */
+const realistic = {
+  ...features,
+  electionTimeoutMin: time(100_000, 200_000),
+  electionTimeoutMax: time(150_000, 400_000),
+  heartbeatInterval: time(20_000, 80_000),
+  rpcTimeout: time(30_000, 150_000),
+  maxEntries: fc.oneof(between(1, 3), between(1, 20)),
+  backUp: fc.constantFrom('term' as const, 'one' as const),
+  ...goodLinks,
+  clientRate: between(0, 60),
+  clientTimeout: time(50_000, 500_000),
+  clientBackoff: time(10_000, 100_000),
+  clientPatience: time(500_000, 10_000_000),
+}
+
+/** Extreme settings, such as those that cause endless elections or floods of heartbeats. */
+const adversarial = {
+  ...realistic,
+  electionTimeoutMin: time(1, 300_000),
+  electionTimeoutMax: time(1, 2_000_000),
+  heartbeatInterval: time(1, 1_000_000),
+  rpcTimeout: time(1, 1_000_000),
+  ...badLinks,
+  clientRate: between(0, 2000),
+  clientTimeout: time(1, 1_000_000),
+  clientBackoff: time(1, 1_000_000),
+  clientPatience: time(1, 10_000_000),
+}
+
+/** Membership settings that include the unsafe variants. */
+const unsafe = {
+  membership: fc.constantFrom('single' as const, 'joint' as const, 'jump' as const, 'jump' as const),
+  changeAfterOwnEntry: fc.boolean(),
+}
+
+/** The unsafe membership settings, plus a one-in-six chance of breaking each rule. */
+const broken = {
+  ...unsafe,
+  ...(Object.fromEntries(
+    BREAKABLE_RULES.map((rule) => [rule, between(0, 5).map((n) => n === 0)]),
+  ) as RuleArbitraries),
+}
+
+type Overrides = Partial<typeof unsafe & RuleArbitraries>
+
+/**
+ * Returns arbitraries for partial settings (`some`, for changes) and complete settings (`all`, for the
+ * start).
+ */
+function settingsWith(overrides: Overrides) {
+  const some = fc.oneof(
+    { weight: 3, arbitrary: fc.record({ ...realistic, ...overrides }, { requiredKeys: [] }) },
+    fc.record({ ...adversarial, ...overrides }, { requiredKeys: [] }),
+  ) as fc.Arbitrary<Partial<Settings>>
+  const all: fc.Arbitrary<Settings> = fc.oneof(
+    {
+      weight: 4,
+      arbitrary: fc.record(overrides).map((drawn): Settings => ({ ...DEFAULT_SETTINGS, ...drawn })),
+    },
+    { weight: 4, arbitrary: fc.record({ ...realistic, ...overrides }) },
+    fc.record({ ...adversarial, ...overrides }),
+  )
+  return { some, all }
+}
+
+const key = fc.constantFrom('x', 'y', 'z', '')
+const value = fc.constantFrom('1', '2', '')
+const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
+  fc.record({ kind: fc.constant('Put' as const), key, value }),
+  fc.record({ kind: fc.constant('Get' as const), key }),
+  fc.record({ kind: fc.constant('Delete' as const), key }),
+  fc.record({ kind: fc.constant('CompareAndSet' as const), key, expected: value, value }),
+)
+
+/** The relative frequency of each intervention. Unlisted kinds get `DEFAULT_WEIGHT`. */
+const WEIGHTS: Weights = {
+  Command: 30,
+  Transfer: 5,
+  ChangeMembers: 8,
+  SetDisk: 3,
+  RestartWithout: 0,
+  TimeOut: 16,
+  Crash: 8,
+  Restart: 12,
+  Isolate: 8,
+  Partition: 6,
+  Cut: 4,
+  Mend: 4,
+  Heal: 12,
+  Pause: 3,
+  Resume: 6,
+  Drop: 6,
+  Delay: 8,
+  Duplicate: 6,
+  Deliver: 6,
+  Heartbeat: 3,
+  Retry: 2,
+  SetClock: 2,
+  ClientTimeOut: 2,
+  Change: 1,
+  SetLink: 2,
+}
+const CRASHES: readonly Intervention['kind'][] = [
+  'TimeOut',
+  'TimeOut',
+  'Crash',
+  'Restart',
+  'Restart',
+  'Duplicate',
+  'Deliver',
+  'Delay',
+  'Command',
+]
+type Weights = Readonly<Partial<Record<Intervention['kind'], number>>>
+const DEFAULT_WEIGHT = 4
+
+function plansWith(overrides: Overrides, weights: Weights): fc.Arbitrary<FuzzPlan> {
+  const settings = settingsWith(overrides)
+  const kinds = ALL_INTERVENTION_KINDS.flatMap((kind) =>
+    Array<typeof kind>(weights[kind] ?? DEFAULT_WEIGHT).fill(kind),
+  )
+  const move: fc.Arbitrary<FuzzMove> = fc.record({
+    gap: fc.oneof(between(0, 8), between(0, 80)),
+    kind: fc.constantFrom(...kinds),
+    a: fc.nat(1000),
+    b: fc.nat(1000),
+    c: fc.nat(1000),
+    command,
+    settings: settings.some,
+    link: fc.option(fc.oneof(fc.record(goodLinks), fc.record(badLinks))),
+  })
+  return fc.record({
+    seed: fc.nat(4294967295),
+    servers: fc.constantFrom(1, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7),
+    settings: settings.all,
+    before: fc.oneof(fc.constant(0), between(1, 1500)),
+    moves: fc.array(move, { maxLength: 120, size: 'max' }),
+    after: between(0, 400),
+  })
+}
+
+/** Generates plans with only the faults and settings under which Raft's safety properties must hold. */
+export const safeFuzzPlans = plansWith({}, WEIGHTS)
+/** Generates plans in which a small cluster with slow disks crashes often, losing its unwritten state. */
+export const crashFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
+  const diskLatency = (20_000 + (plan.seed % 20_000)) as Micros
+  const moves = plan.moves.slice(0, 60).map((move): FuzzMove => {
+    const kind = CRASHES[(move.a + move.b) % CRASHES.length] ?? 'Crash'
+    return { ...move, gap: move.gap % 10, kind }
+  })
+  const settings = { ...plan.settings, diskLatency }
+  return { ...plan, servers: Math.min(3, plan.servers), settings, before: 0, moves, after: 50 }
+})
+/** Generates plans that include disk failures and unsafe membership changes. */
+export const unsafeFuzzPlans = plansWith(unsafe, { ...WEIGHTS, RestartWithout: 8, ChangeMembers: 16 })
+/** Generates plans in which random Raft rules are broken. */
+export const brokenRuleFuzzPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })

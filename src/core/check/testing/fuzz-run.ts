@@ -1,0 +1,223 @@
+import { type Micros, type ServerId, serverId } from '../../base/ids.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../../raft/commands.ts'
+import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '../../simulation/clients.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  MessageId,
+  ScriptItem,
+  SimulationConfig,
+} from '../../simulation/script.ts'
+import type { LinkSettings, Settings } from '../../simulation/settings.ts'
+import { buildIntervention } from '../../simulation/testing/test-kit.ts'
+import type { SimulationObserver } from '../../simulation/trace.ts'
+import { World } from '../../simulation/world.ts'
+import type { CheckerNote, SafetyViolation } from '../properties.ts'
+import { RunChecker } from '../run-checker.ts'
+
+/**
+ * An intervention to apply after `gap` more events. The random numbers `a`, `b` and `c` pick its targets
+ * then.
+ */
+export interface FuzzMove {
+  readonly gap: number
+  readonly kind: Intervention['kind']
+  readonly a: number
+  readonly b: number
+  readonly c: number
+  readonly command: KeyValueCommand
+  readonly settings: Partial<Settings>
+  readonly link: LinkSettings | null
+}
+
+/** The input to one fuzz test run: a cluster and a sequence of random interventions. */
+export interface FuzzPlan {
+  readonly seed: number
+  readonly servers: number
+  readonly settings: Settings
+  /** The length, in events, of a preliminary run that produces the initial disks. 0 starts with empty disks. */
+  readonly before: number
+  readonly moves: readonly FuzzMove[]
+  /** How many events to run after the last move. */
+  readonly after: number
+}
+
+/**
+ * A checked simulation for fuzz tests. Interventions are added as it runs, so they can target the current
+ * state.
+ */
+export class FuzzRun {
+  readonly setup: SimulationConfig
+  readonly world: World
+  /** The first fatal violation, if any. */
+  broken: SafetyViolation | null = null
+  private readonly script: ScriptItem[] = []
+  private readonly checker: RunChecker
+  private readonly mayBreak: boolean
+  /** True once the run has used a feature that does not guarantee linearizability. */
+  private mayBeNonLinearizable = false
+  private leased = false
+  private drifted = false
+
+  /** With `mayBreak`, violations are recorded instead of thrown, and only an exception fails the run. */
+  constructor({ seed, servers, settings, before }: FuzzPlan, mayBreak = false) {
+    this.mayBreak = mayBreak
+    const initial = before === 0 ? null : disksAfter(before, { seed: seed ^ 1, servers, settings })
+    this.setup = { seed, servers, settings, initial, script: this.script }
+    this.world = new World(this.setup)
+    this.checker = new RunChecker(this.world)
+    this.recordViolation(this.checker.initialViolation)
+  }
+
+  run(events: number): void {
+    const { world } = this
+    const goal = world.events + events
+    try {
+      while (world.events < goal && world.advance()) this.check()
+    } catch (error) {
+      this.fail(error instanceof Error ? error.message : error)
+    }
+    if (world.halted !== null && !this.hitMessageLimit() && !this.mayBreak) this.fail(world.halted)
+  }
+
+  private check(): void {
+    const { world, checker } = this
+    if (this.broken !== null) return
+    this.recordViolation(checker.afterEvent(world))
+    const { reads } = world.settings
+    this.leased ||= reads === 'lease'
+    this.mayBeNonLinearizable ||= reads === 'local' || (this.leased && this.drifted)
+    for (const note of checker.notes) if (!this.isExcused(note) && !this.mayBreak) this.fail(note)
+  }
+
+  /**
+   * Whether a note is expected. Linearizability is not guaranteed after a duplicate command without a session
+   * (§8), with local reads (Thesis §6.4), or with leases and drifting clocks (Thesis §6.4.1).
+   */
+  private isExcused(note: CheckerNote): boolean {
+    if (note.kind === 'ExactlyOnce') {
+      this.mayBeNonLinearizable = true
+      return !note.promised
+    }
+    return note.kind === 'Untold' || (note.kind === 'Linearizability' && this.mayBeNonLinearizable)
+  }
+
+  private recordViolation(violation: SafetyViolation | null): void {
+    if (violation !== null && !this.mayBreak) this.fail(violation)
+    this.broken = violation
+  }
+
+  /** Whether the run halted because too many messages were in flight, which is not a violation. */
+  hitMessageLimit(): boolean {
+    return this.world.halted?.fact.kind === 'TooManyMessages'
+  }
+
+  /** Appends an intervention to the script at the current position and executes it. */
+  intervene(act: Intervention): void {
+    if (this.world.halted !== null) return
+    this.drifted ||= act.kind === 'SetClock' && act.rate !== 1000
+    this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+    this.run(1)
+  }
+
+  fail(why: unknown): never {
+    throw new Error(`${JSON.stringify(why)}\nin the run of ${JSON.stringify(this.setup)}`)
+  }
+}
+
+function disksAfter(
+  events: number,
+  setup: Pick<SimulationConfig, 'seed' | 'servers' | 'settings'>,
+): InitialServerState[] {
+  // Initial logs can contain only client commands.
+  const settings = { ...setup.settings, noOp: false, sessions: false, snapshotAt: 0 }
+  const world = new World({ ...setup, settings, initial: null, script: [] })
+  while (world.events < events && world.advance());
+  return world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
+    currentTerm,
+    votedFor,
+    log: log.buffer
+      .slice(0, log.length)
+      .flatMap(({ term, command }) => (isKeyValueCommand(command) ? [{ term, command }] : [])),
+  }))
+}
+
+interface FuzzOptions {
+  readonly mayBreak?: boolean
+  /** Creates an observer to attach to the world. */
+  readonly trace?: (world: World) => SimulationObserver
+}
+
+/**
+ * Executes a fuzz plan and returns the finished run.
+ * @throws Error on a safety violation, unless `mayBreak` is set. The message includes the reproducing script.
+ */
+export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOptions = {}): FuzzRun {
+  const trial = new FuzzRun(plan, mayBreak)
+  if (trace !== undefined) trial.world.observer = trace(trial.world)
+  for (const move of plan.moves) {
+    trial.run(move.gap)
+    const act = resolveMove(move, trial.world)
+    if (act !== undefined) trial.intervene(act)
+  }
+  trial.run(plan.after)
+  return trial
+}
+
+function resolveMove(
+  { kind, a, b, c, command, settings, link }: FuzzMove,
+  world: World,
+): Intervention | undefined {
+  const server = pick(world, kind, a)
+  const peer = serverId((b % world.hosts.length) + 1)
+  const client = a % 2 === 0 ? MANUAL_CLIENT_ID : WORKLOAD_CLIENT_ID
+  const { open } = world.client(client)
+  const servers = [server, peer]
+  const members = membershipChange(world, servers, c)
+  return buildIntervention(kind, {
+    server: () => servers.shift(),
+    anyServer: () => (b % 2 === 0 ? null : server),
+    servers: () => members.shift(),
+    groups: () => (c % 4 === 0 ? [[server]] : groupsOf(world, a)),
+    client: () => client,
+    serial: () => open[b % Math.max(1, open.length)]?.serial ?? 1,
+    command: () => command,
+    message: () => messageOf(world, b),
+    time: () => (c * (c % 2 === 0 ? 100 : 2000)) as Micros,
+    clockRate: () => (b % 3 === 0 ? 1 + c * 20 : 500 + c),
+    diskLatency: () => (c % 4 === 0 ? null : ((c * 40) as Micros)),
+    storage: () => (c % 2 === 0 ? 'vote' : 'disk'),
+    settings: () => settings,
+    linkSettings: () => link,
+  })
+}
+
+/** Returns the servers to add and the servers to remove. */
+function membershipChange({ hosts }: World, servers: readonly ServerId[], c: number): ServerId[][] {
+  const next = serverId(Math.min(9, hosts.length + 1))
+  const some = [...new Set([...servers, next])]
+  const adds = some.filter((_, i) => ((c >> i) & 1) === 1)
+  return [adds, some.filter((id) => !adds.includes(id) && id <= hosts.length)]
+}
+
+function groupsOf({ hosts }: World, a: number): ServerId[][] {
+  const groups: ServerId[][] = [[], [], []]
+  for (const { id } of hosts) groups[(a >> (id - 1)) % 2]?.push(id)
+  return groups
+}
+
+/** Picks a server to which the intervention applies. If it applies to all, picks a leader half the time. */
+function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
+  const fit = world.hosts.filter(({ up, paused, server }) => {
+    if (kind === 'Restart') return !up
+    if (kind === 'Resume') return paused
+    return a % 2 === 0 && server.role === 'leader'
+  })
+  const among = fit.length > 0 ? fit : world.hosts
+  return among[(a >> 1) % among.length]?.id ?? serverId(1)
+}
+
+function messageOf(world: World, b: number): MessageId | undefined {
+  const flights = world.network.flights.all()
+  return flights[b % Math.max(1, flights.length)]?.name
+}

@@ -1,0 +1,259 @@
+import { assert } from '../../base/assert.ts'
+import { revealInvisibleChars } from '../../base/visible.ts'
+import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
+
+/** Validates values of type `T` and converts them to and from the binary link format. */
+export interface Codec<T> {
+  /** Returns the first problem in an untrusted value, or `null` if it is a valid `T`. */
+  validate(value: unknown): ValidationIssue | null
+  write(writer: ByteWriter, value: T): void
+  /**
+   * Decodes a value, which the caller must still validate.
+   * @throws DecodeError if the bytes are malformed.
+   */
+  read(reader: ByteReader): unknown
+  referencedServers(value: T): readonly number[]
+}
+
+/** Creates a codec for integers from `min` to `max` inclusive, encoded as unsigned varints. */
+export const integerCodec = <T extends number>(min: number, max: number): Codec<T> => ({
+  validate(value) {
+    const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
+    return isValid ? null : createValidationIssue(`must be a whole number from ${min} to ${max}`)
+  },
+  write: (writer, value) => void writer.varint(value),
+  read: (reader) => reader.varint(),
+  referencedServers: () => [],
+})
+
+/** Creates a codec for times from `min` to `max` µs. Whole milliseconds take fewer bytes. */
+export const microsCodec = <T extends number>(min: number, max: number): Codec<T> => ({
+  ...integerCodec(min, max),
+  write: (writer, value) => void writer.time(value),
+  read: (reader) => reader.time(),
+})
+
+/** Validates a boolean and encodes it as one byte. */
+export const booleanCodec: Codec<boolean> = {
+  validate: (value) => (typeof value === 'boolean' ? null : createValidationIssue('must be true or false')),
+  write: (writer, value) => void writer.varint(value ? 1 : 0),
+  read: (reader) => reader.varint() === 1,
+  referencedServers: () => [],
+}
+
+/**
+ * Creates a codec for strings that satisfy `isValid`. `rule` is the error text, such as "must not be empty".
+ */
+export const stringCodec = (isValid: (value: string) => boolean, rule: string): Codec<string> => ({
+  validate: (value) => (typeof value === 'string' && isValid(value) ? null : createValidationIssue(rule)),
+  write: (writer, value) => void writer.text(value),
+  read: (reader) => reader.text(),
+  referencedServers: () => [],
+})
+
+/** Creates a codec for one of a fixed list of strings. Links store the index, so never reorder `options`. */
+export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => ({
+  validate: (value) =>
+    options.some((option) => option === value)
+      ? null
+      : createValidationIssue(`must be one of ${options.join(', ')}`),
+  write: (writer, value) => void writer.varint(options.indexOf(value)),
+  read: (reader) => options[reader.varint()] ?? throwNewerVersion(),
+  referencedServers: () => [],
+})
+
+/** Extends a codec to accept `null`, using one extra byte. */
+export const nullableCodec = <T>(codec: Codec<T>): Codec<T | null> => ({
+  validate: (value) => (value === null ? null : codec.validate(value)),
+  write(writer, value) {
+    writer.varint(value === null ? 0 : 1)
+    if (value !== null) codec.write(writer, value)
+  },
+  read: (reader) => (reader.varint() === 0 ? null : codec.read(reader)),
+  referencedServers: (value) => (value === null ? [] : codec.referencedServers(value)),
+})
+
+/** Extends an integer codec to accept `null` without an extra byte: `null` is stored as 0, and n as n + 1. */
+export const nullableIntegerCodec = <T extends number>(codec: Codec<T>): Codec<T | null> => ({
+  ...nullableCodec(codec),
+  write: (writer, value) => void writer.varint(value === null ? 0 : value + 1),
+  read(reader) {
+    const value = reader.varint()
+    return value === 0 ? null : value - 1
+  },
+})
+
+/** Creates a codec for arrays of up to `maxLength` items, encoded with a length prefix. */
+export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly T[]> => ({
+  validate(value) {
+    if (!Array.isArray(value)) return createValidationIssue('must be a list')
+    if (value.length > maxLength) return createValidationIssue(`must have at most ${maxLength} items`)
+    for (const [i, one] of value.entries()) {
+      const found = item.validate(one)
+      if (found !== null) return nestIssue(i, found)
+    }
+    return null
+  },
+  write(writer, values) {
+    writer.varint(values.length)
+    for (const value of values) item.write(writer, value)
+  },
+  read(reader) {
+    const values: unknown[] = []
+    for (let left = reader.varint(); left > 0; left--) values.push(item.read(reader))
+    return values
+  },
+  referencedServers: (values) => values.flatMap((value) => item.referencedServers(value)),
+})
+
+/** A codec for each field of the object type `T`. */
+export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
+
+/**
+ * Creates a codec for objects with exactly these fields. Links store them in order, so never reorder
+ * `fields`.
+ */
+export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
+  const all = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
+  return {
+    validate: (value) => validateFields(value, fields, Object.keys(fields)),
+    write(writer, value) {
+      for (const [name, codec] of all) codec.write(writer, value[name])
+    },
+    read: (reader) => Object.fromEntries(all.map(([name, codec]) => [name, codec.read(reader)])),
+    referencedServers: (value) => all.flatMap(([name, codec]) => codec.referencedServers(value[name])),
+  }
+}
+
+/**
+ * Validates an object whose keys must all be in `fields` and include `required`. Returns the first issue, or
+ * `null`.
+ */
+export function validateFields<T>(
+  value: unknown,
+  fields: FieldCodecs<T>,
+  required: readonly string[],
+): ValidationIssue | null {
+  if (!isJsonObject(value)) return createValidationIssue('must be an object')
+  const missing = required.find((name) => !Object.hasOwn(value, name))
+  if (missing !== undefined) return nestIssue(missing, createValidationIssue('is missing'))
+  for (const [name, inner] of Object.entries(value)) {
+    if (!Object.hasOwn(fields, name))
+      return createValidationIssue(`has a field that is not known, ${quoted(name)}`)
+    const found = fields[name as keyof T].validate(inner)
+    if (found !== null) return nestIssue(name, found)
+  }
+  return null
+}
+
+/** Whether a value is an object other than `null` or an array. */
+export const isJsonObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+type Tagged = { readonly kind: string }
+type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
+
+/**
+ * The numeric tag and field codecs of each variant of a union. Tags are stored in links and must never be
+ * reused.
+ */
+export type UnionVariantCodecs<T extends Tagged> = {
+  readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
+}
+
+export interface UnionCodec<T> extends Codec<T> {
+  /** Decodes a variant whose tag has already been read. */
+  readFields(number: number, reader: ByteReader): unknown
+}
+
+/**
+ * Creates a codec for a union discriminated by `kind`. `typeName` appears in error messages. `legacyKinds`
+ * lists older encodings that are still read but no longer written.
+ */
+export function taggedUnionCodec<T extends Tagged>(
+  typeName: string,
+  kinds: UnionVariantCodecs<T>,
+  legacyKinds: Partial<UnionVariantCodecs<T>> = {},
+): UnionCodec<T> {
+  const listed = (some: object) =>
+    Object.entries(some).map(([kind, [number, fields]]) => ({
+      kind,
+      number,
+      codec: objectCodec<object>(fields),
+    }))
+  const [now, before] = [listed(kinds), listed(legacyKinds)]
+  const byKind = new Map(now.map((one) => [one.kind, one]))
+  const byNumber = new Map([...now, ...before].map((one) => [one.number, one]))
+  assert(byNumber.size === now.length + before.length, `no number of a kind of ${typeName} is used twice`)
+  const known = ({ kind }: T) => {
+    const one = byKind.get(kind)
+    assert(one !== undefined, `there is the ${typeName} ${kind}`)
+    return one
+  }
+  const readFields = (number: number, reader: ByteReader) => {
+    const { kind, codec } = byNumber.get(number) ?? throwNewerVersion()
+    return { kind, ...(codec.read(reader) as object) }
+  }
+  return {
+    validate(value) {
+      if (!isJsonObject(value)) return createValidationIssue('must be an object')
+      const { kind, ...fields } = value
+      if (typeof kind !== 'string')
+        return nestIssue('kind', createValidationIssue(`must name a kind of ${typeName}`))
+      const one = byKind.get(kind)
+      return one === undefined
+        ? nestIssue('kind', createValidationIssue(`there is no ${typeName} ${quoted(kind)}`))
+        : one.codec.validate(fields)
+    },
+    write(writer, value) {
+      const { number, codec } = known(value)
+      codec.write(writer.varint(number), value)
+    },
+    read: (reader) => readFields(reader.varint(), reader),
+    readFields,
+    referencedServers: (value) => known(value).codec.referencedServers(value),
+  }
+}
+
+/** An unknown tag must have been written by a later version. */
+function throwNewerVersion(): never {
+  throw new DecodeError('newer')
+}
+
+/** A problem in untrusted input: the path to the invalid field, and a message such as "must be a list". */
+export interface ValidationIssue {
+  readonly path: readonly (string | number)[]
+  readonly text: string
+}
+
+/** Creates an issue about the validated value itself, so its path is empty. */
+export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
+
+/** Prepends a field name or array index to an issue's path. */
+export const nestIssue = (location: string | number, { path, text }: ValidationIssue): ValidationIssue => ({
+  path: [location, ...path],
+  text,
+})
+
+/** Quotes untrusted text for an error message, truncating it and escaping invisible characters. */
+export const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
+
+/** Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." */
+export function formatValidationIssue({ path, text }: ValidationIssue): string {
+  const [location, rest] = splitLocation(path)
+  const field = rest.map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`)).join('')
+  const about = field.replace(/^\./, '')
+  const colon = text.startsWith('there is') ? ':' : ''
+  if (location === '') return `${about || 'It'}${colon} ${text}.`
+  return `${location}${about === '' ? ' ' : `: ${about}${colon} `}${text}.`
+}
+
+function splitLocation(path: ValidationIssue['path']): [place: string, rest: ValidationIssue['path']] {
+  const [list, i, inner, j] = path
+  if (typeof i !== 'number') return ['', path]
+  if (list === 'script') return [`Script line ${i + 1}`, path.slice(2)]
+  if (list === 'stops') return [`Stop ${i + 1}`, path.slice(2)]
+  if (inner === 'log' && typeof j === 'number')
+    return [`Initial log of S${i + 1}, entry ${j + 1}`, path.slice(4)]
+  return [`Initial state of S${i + 1}`, path.slice(2)]
+}

@@ -1,0 +1,213 @@
+import {
+  type ClientId,
+  isServer,
+  MAX_MESSAGE_COPIES,
+  MAX_SERVERS,
+  type Micros,
+  type NodeId,
+  type ServerId,
+} from '../base/ids.ts'
+import { revealInvisibleChars } from '../base/visible.ts'
+import type { KeyValueCommand } from '../raft/commands.ts'
+import {
+  INTERVENTION_SCHEMAS,
+  type Intervention,
+  type InterventionFieldTypes,
+  type MessageId,
+} from '../simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type LinkSettings, type Settings } from '../simulation/settings.ts'
+import { DecodeError } from './encoding/bytes.ts'
+import {
+  arrayCodec,
+  booleanCodec,
+  type Codec,
+  createValidationIssue,
+  enumCodec,
+  type FieldCodecs,
+  integerCodec,
+  microsCodec,
+  nullableCodec,
+  nullableIntegerCodec,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+  type UnionVariantCodecs,
+  validateFields,
+} from './encoding/codec.ts'
+import { diffSettings, type SettingDefinition } from './settings/definition.ts'
+import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings/table.ts'
+
+const settingCodecs = Object.fromEntries(
+  SETTING_DEFINITIONS.map((row) => [row.key, codecForSetting(row)]),
+) as FieldCodecs<Settings>
+
+function codecForSetting(row: SettingDefinition): Codec<never> {
+  if (row.kind === 'switch') return booleanCodec
+  if (row.kind === 'choice') return enumCodec(row.choices.map(({ value }) => value))
+  return row.kind === 'time' ? microsCodec(row.min, row.max) : integerCodec(row.min, row.max)
+}
+
+/** Encodes a subset of the settings as a count followed by tag-value pairs. */
+export const partialSettingsCodec: Codec<Partial<Settings>> = {
+  validate: (value) => validateFields(value, settingCodecs, []),
+  write(writer, settings) {
+    const given = SETTING_DEFINITIONS.filter(({ key }) => settings[key] !== undefined)
+    writer.varint(given.length)
+    for (const { number, key } of given)
+      (settingCodecs[key] as Codec<unknown>).write(writer.varint(number), settings[key])
+  },
+  read(reader) {
+    const settings: Record<string, unknown> = {}
+    for (let left = reader.varint(); left > 0; left--) {
+      const number = reader.varint()
+      const row = SETTING_DEFINITIONS.find((one) => one.number === number)
+      if (row === undefined) throw new DecodeError('newer')
+      settings[row.key] = settingCodecs[row.key].read(reader)
+    }
+    return settings
+  },
+  referencedServers: () => [],
+}
+
+/** Validates a complete `Settings` object and encodes only the values that differ from the §5 defaults. */
+export const settingsCodec: Codec<Settings> = {
+  validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
+  write: (writer, settings) =>
+    partialSettingsCodec.write(writer, diffSettings(BASIC_CLUSTER_SETTINGS, settings)),
+  read: (reader) => ({
+    ...BASIC_CLUSTER_SETTINGS,
+    ...(partialSettingsCodec.read(reader) as Partial<Settings>),
+  }),
+  referencedServers: () => [],
+}
+
+const linkSettingCodecs = Object.fromEntries(
+  LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
+) as FieldCodecs<LinkSettings>
+
+/** Encodes the network settings that override the defaults for one server-to-server link. */
+export const linkSettingsCodec: Codec<LinkSettings> = {
+  ...(partialSettingsCodec as Codec<LinkSettings>),
+  validate: (value) => validateFields(value, linkSettingCodecs, LINK_SETTING_KEYS),
+}
+
+const MAX_COUNT = 1_000_000_000
+const MAX_WORD_LENGTH = 16
+
+export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
+export const countCodec = integerCodec<number>(0, MAX_COUNT)
+export const serverIdCodec: Codec<ServerId> = {
+  ...integerCodec(1, MAX_SERVERS),
+  referencedServers: (id) => [id],
+}
+
+/** Counts code points rather than UTF-16 units, so that a simple emoji is one character. */
+const isWord = (value: string): boolean =>
+  [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
+const key = stringCodec(
+  (value) => isWord(value) && value.trim() !== '',
+  `must be 1 to ${MAX_WORD_LENGTH} visible characters`,
+)
+const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
+
+export const commandCodec = taggedUnionCodec<KeyValueCommand>('command', {
+  Put: [1, { key, value }],
+  Get: [2, { key }],
+  Delete: [3, { key }],
+  CompareAndSet: [4, { key, expected: value, value }],
+})
+
+const address: Codec<NodeId> = {
+  ...integerCodec(1, 16),
+  validate: (id) =>
+    Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
+      ? null
+      : createValidationIssue('must be a server, 1 to 9, or a client, 11 to 16'),
+}
+
+/** The original encoding of message IDs, which is still read from old links. */
+export const legacyMessageIdCodec: Codec<MessageId> = {
+  ...objectCodec<MessageId>({
+    from: address,
+    to: address,
+    n: integerCodec(1, MAX_COUNT),
+    copy: integerCodec(0, MAX_MESSAGE_COPIES),
+  }),
+  referencedServers: ({ from, to }) => [...new Set([from, to])].filter((id) => isServer(id as NodeId)),
+}
+
+/**
+ * Encodes a message ID with sender and receiver in one byte. The low bit of the next varint marks a
+ * duplicate.
+ */
+export const messageIdCodec: Codec<MessageId> = {
+  ...legacyMessageIdCodec,
+  write(to, { from: sender, to: receiver, n, copy }) {
+    to.byte((sender - 1) * 16 + receiver - 1).varint(n * 2 + (copy > 0 ? 1 : 0))
+    if (copy > 0) to.varint(copy)
+  },
+  read(from) {
+    const ends = from.byte()
+    const head = from.varint()
+    const copy = head % 2 === 1 ? from.varint() : 0
+    return { from: (ends >> 4) + 1, to: (ends & 15) + 1, n: Math.floor(head / 2), copy }
+  },
+}
+
+const FIELDS: { readonly [Type in keyof InterventionFieldTypes]: Codec<InterventionFieldTypes[Type]> } = {
+  server: serverIdCodec,
+  anyServer: nullableIntegerCodec(serverIdCodec),
+  servers: arrayCodec(serverIdCodec, MAX_SERVERS),
+  groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
+  client: integerCodec<ClientId>(11, 12),
+  serial: integerCodec(1, MAX_COUNT),
+  command: commandCodec,
+  message: messageIdCodec,
+  time: timestampCodec,
+  clockRate: integerCodec(100, 10_000),
+  diskLatency: nullableIntegerCodec(integerCodec<Micros>(0, 10_000_000)),
+  storage: enumCodec(['vote', 'disk']),
+  settings: partialSettingsCodec,
+  linkSettings: nullableCodec(linkSettingsCodec),
+}
+
+const kinds = Object.fromEntries(
+  Object.entries(INTERVENTION_SCHEMAS).map(([kind, [number, fields]]) => {
+    const parts = Object.entries(fields).map(([name, type]) => [name, FIELDS[type]])
+    return [kind, [number, Object.fromEntries(parts)]]
+  }),
+) as unknown as UnionVariantCodecs<Intervention>
+
+const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
+  Drop: [15, { message: legacyMessageIdCodec }],
+  Delay: [16, { message: legacyMessageIdCodec, by: timestampCodec }],
+  Duplicate: [17, { message: legacyMessageIdCodec }],
+  Deliver: [18, { message: legacyMessageIdCodec }],
+})
+
+/**
+ * These kinds pack the kind and the server into one tag, starting at 32. Their regular tags appear only in
+ * old links.
+ */
+const ON_SERVER = ['Crash', 'Restart', 'Pause', 'Resume', 'TimeOut', 'Heartbeat', 'Isolate'] as const
+const FIRST_ON_SERVER = 32
+
+type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
+const isOnServer = (act: Intervention): act is OnServer => ON_SERVER.some((kind) => kind === act.kind)
+
+/** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTIONS`. */
+export const interventionCodec: Codec<Intervention> = {
+  ...anyKind,
+  write(to, act) {
+    if (!isOnServer(act)) anyKind.write(to, act)
+    else to.varint(FIRST_ON_SERVER + ON_SERVER.indexOf(act.kind) * MAX_SERVERS + act.server - 1)
+  },
+  read(from) {
+    const number = from.varint()
+    const offset = number - FIRST_ON_SERVER
+    const kind = ON_SERVER[Math.floor(offset / MAX_SERVERS)]
+    return kind === undefined
+      ? anyKind.readFields(number, from)
+      : { kind, server: (offset % MAX_SERVERS) + 1 }
+  },
+}

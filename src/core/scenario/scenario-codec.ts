@@ -1,0 +1,245 @@
+import { type LogIndex, MAX_SERVERS, type ServerId, type Term } from '../base/ids.ts'
+import { revealInvisibleChars } from '../base/visible.ts'
+import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
+import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
+import {
+  arrayCodec,
+  type Codec,
+  enumCodec,
+  type FieldCodecs,
+  integerCodec,
+  nullableCodec,
+  nullableIntegerCodec,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+} from './encoding/codec.ts'
+import {
+  commandCodec,
+  countCodec,
+  interventionCodec,
+  legacyMessageIdCodec,
+  messageIdCodec,
+  serverIdCodec,
+  settingsCodec,
+  timestampCodec,
+} from './intervention-codec.ts'
+import {
+  ENGINE_VERSION,
+  MAX_SCENARIO_NAME_LENGTH,
+  MAX_SCRIPT_LENGTH,
+  SCENARIO_FORMAT_DEFAULTS,
+  type Scenario,
+  type ScenarioSelection,
+  type ScenarioViewState,
+} from './scenario.ts'
+import {
+  type HighlightTarget,
+  MAX_HIGHLIGHT_TARGETS,
+  MAX_QUESTION_OPTIONS,
+  MAX_STEP_NOTES_LENGTH,
+  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEPS,
+  type TourQuestion,
+  type TourStep,
+} from './tour-step.ts'
+
+/**
+ * A scenario is encoded as tagged fields in any order, omitting those with default values. Give a new field a
+ * new tag, and never change an existing tag or default.
+ */
+const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
+  engine: 1,
+  seed: 2,
+  servers: 3,
+  name: 4,
+  settings: 5,
+  initial: 6,
+  script: 7,
+  view: 8,
+  stops: 10,
+}
+const STATE_HASH_TAG = 9
+const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
+
+/** Links without an engine version were created by version 1. */
+const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAULTS }
+
+/**
+ * Encodes a scenario in the binary link format. `stateHash` is the world's hash at `scenario.view`, or
+ * `null`.
+ */
+export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null): Uint8Array<ArrayBuffer> {
+  const writer = new ByteWriter()
+  for (const name of FIELD_NAMES) {
+    if (JSON.stringify(scenario[name]) === JSON.stringify(OMITTED_VALUES[name])) continue
+    const codec = SCENARIO_FIELD_CODECS[name] as Codec<unknown>
+    codec.write(writer.varint(FIELD_TAGS[name]), scenario[name])
+  }
+  if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
+  return writer.toBytes()
+}
+
+/**
+ * Decodes the binary link format. The caller must still validate the scenario.
+ * @throws DecodeError if the bytes are malformed or come from a newer version.
+ */
+export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; stateHash: number | null } {
+  const reader = new ByteReader(bytes)
+  const scenario: Record<string, unknown> = { ...OMITTED_VALUES }
+  let stateHash: number | null = null
+  while (!reader.atEnd) {
+    const number = reader.varint()
+    const name = FIELD_NAMES.find((one) => FIELD_TAGS[one] === number)
+    if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
+    else if (number === STATE_HASH_TAG) stateHash = reader.uint32()
+    else throw new DecodeError('newer')
+  }
+  return { scenario, stateHash }
+}
+
+/** Accepts printable text and line breaks, but no invisible or bidirectional control characters. */
+const visibleText = (maxLength: number) =>
+  stringCodec(
+    (value) =>
+      value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
+    `must be a text of at most ${maxLength} visible characters`,
+  )
+const stepText = visibleText(MAX_STEP_TEXT_LENGTH)
+
+/**
+ * Speaker notes are private, so they take no bytes in a link. Encoding them would also break existing links.
+ */
+const notes: Codec<string> = { ...visibleText(MAX_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
+
+const target = taggedUnionCodec<HighlightTarget>('target', {
+  server: [1, { server: serverIdCodec }],
+  entry: [
+    2,
+    { server: nullableIntegerCodec(serverIdCodec), index: integerCodec<LogIndex>(1, 1_000_000_000) },
+  ],
+  link: [3, { from: serverIdCodec, to: serverIdCodec }],
+  message: [4, { message: messageIdCodec }],
+})
+
+const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
+const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
+
+const question = taggedUnionCodec<TourQuestion>('question', {
+  choice: [
+    1,
+    { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
+  ],
+  servers: [2, { text: stepText, right: servers, reply: stepText }],
+  winners: [3, { text: stepText, reply: stepText }],
+  number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
+  'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],
+  do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }],
+})
+
+export const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
+  objectCodec<TourStep>({
+    at: timestampCodec,
+    skip: nullableIntegerCodec(countCodec),
+    text: stepText,
+    targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
+    shows: arrayCodec(enumCodec(['logs', 'timeline', 'clients']), 3),
+    question: nullableCodec(question),
+    notes,
+  }),
+  MAX_TOUR_STEPS,
+)
+
+const MAX_TERM = 1_000_000
+const MAX_INITIAL_ENTRIES = 1000
+
+const engine: Codec<number> = {
+  ...integerCodec(1, ENGINE_VERSION),
+  read(reader) {
+    const value = reader.varint()
+    if (value > ENGINE_VERSION) throw new DecodeError('newer')
+    return value
+  },
+}
+
+const name = stringCodec(
+  (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
+  `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
+)
+
+const seed: Codec<number> = {
+  ...integerCodec(0, 0xffff_ffff),
+  write: (writer, value) => void writer.uint32(value),
+  read: (reader) => reader.uint32(),
+}
+
+const logs = arrayCodec(
+  objectCodec<InitialServerState>({
+    currentTerm: integerCodec<Term>(0, MAX_TERM),
+    votedFor: nullableIntegerCodec(serverIdCodec),
+    log: arrayCodec(
+      objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: commandCodec }),
+      MAX_INITIAL_ENTRIES,
+    ),
+  }),
+  MAX_SERVERS,
+)
+
+/** Times are delta-encoded. The low bit of each delta indicates whether a nonzero `skip` follows. */
+const script: Codec<readonly ScriptItem[]> = {
+  ...arrayCodec(
+    objectCodec<ScriptItem>({ at: timestampCodec, skip: countCodec, act: interventionCodec }),
+    MAX_SCRIPT_LENGTH,
+  ),
+  write(writer, items) {
+    writer.varint(items.length)
+    let last = 0
+    for (const { at, skip, act } of items) {
+      writer.varint((at - last) * 2 + (skip > 0 ? 1 : 0))
+      if (skip > 0) writer.varint(skip)
+      interventionCodec.write(writer, act)
+      last = at
+    }
+  },
+  read(reader) {
+    const items: unknown[] = []
+    let at = 0
+    for (let left = reader.varint(); left > 0; left--) {
+      const head = reader.varint()
+      at += Math.floor(head / 2)
+      items.push({ at, skip: head % 2 === 1 ? reader.varint() : 0, act: interventionCodec.read(reader) })
+    }
+    return items
+  },
+}
+
+const selection = taggedUnionCodec<ScenarioSelection>(
+  'selection',
+  { server: [1, { server: serverIdCodec }], message: [3, { message: messageIdCodec }] },
+  { message: [2, { message: legacyMessageIdCodec }] },
+)
+
+const view = objectCodec<ScenarioViewState>({
+  at: timestampCodec,
+  skip: nullableIntegerCodec(countCodec),
+  selection: nullableCodec(selection),
+  slowdown: nullableIntegerCodec(integerCodec(1, 10_000)),
+})
+
+/** The validation rules and binary encoding of each field of a `Scenario`. */
+export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
+  engine,
+  name,
+  seed,
+  servers: integerCodec(1, MAX_SERVERS),
+  settings: settingsCodec,
+  // Links omit this field when it is `null`, so it needs no presence byte.
+  initial: {
+    ...nullableCodec(logs),
+    write: (writer, value) => logs.write(writer, value ?? []),
+    read: logs.read,
+  },
+  script,
+  view,
+  stops: tourStepsCodec,
+}

@@ -1,0 +1,72 @@
+import type { PaperSection } from '../../raft/facts.ts'
+import type { Settings } from '../../simulation/settings.ts'
+
+/** The name of a simulation setting, such as `heartbeatInterval`. */
+export type SettingKey = keyof Settings
+/** The heading under which a setting appears in the settings panel. */
+export type SettingGroup =
+  | 'Timing'
+  | 'Network'
+  | 'Clients'
+  | 'Elections'
+  | 'Log compaction'
+  | 'Membership'
+  | 'Sessions'
+  | 'Reads'
+  | 'Performance'
+  | 'Disks'
+  | 'Rules you can break'
+
+type KeyOf<Value> = { [Key in SettingKey]: Settings[Key] extends Value ? Key : never }[SettingKey]
+
+interface BaseDefinition {
+  /** The setting's tag in links. Never change or reuse it. */
+  readonly number: number
+  readonly label: string
+  readonly unit: string
+  readonly group: SettingGroup
+  /** A one-line description for the user. */
+  readonly about: string
+  /**
+   * The section of the paper or thesis that covers the setting, or `null` if it is not part of the protocol.
+   */
+  readonly rule: PaperSection | null
+}
+
+interface NumericDefinition extends BaseDefinition {
+  readonly min: number
+  readonly max: number
+  /** The amount by which the increment and decrement buttons change the value. */
+  readonly step: number
+}
+
+/** Describes one simulation setting: its label, type, valid range and tag in links. */
+export type SettingDefinition =
+  /** Stored in microseconds and displayed in milliseconds. */
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'time' })
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'count' })
+  /** Stored in parts per million and displayed as a percentage. */
+  | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'chance' })
+  | SwitchSettingDefinition
+  | ChoiceSettingDefinition
+
+/** The definition of an on/off setting. */
+export interface SwitchSettingDefinition extends BaseDefinition {
+  readonly key: KeyOf<boolean>
+  readonly kind: 'switch'
+}
+
+interface ChoiceSettingDefinition extends BaseDefinition {
+  readonly key: KeyOf<string>
+  readonly kind: 'choice'
+  /** Links store the index of a choice, so never reorder these. */
+  readonly choices: readonly { readonly value: string; readonly label: string }[]
+}
+
+/** Returns only those `settings` whose values differ from `baseline`. */
+export function diffSettings(baseline: Settings, settings: Settings): Partial<Settings> {
+  const names = (Object.keys(settings) as (keyof Settings)[]).filter(
+    (name) => settings[name] !== baseline[name],
+  )
+  return Object.fromEntries(names.map((name) => [name, settings[name]]))
+}

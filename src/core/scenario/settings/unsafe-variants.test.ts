@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../../simulation/settings.ts'
+import { getSettingDefinition } from './table.ts'
+import { isUnsafeVariantActive, listActiveUnsafeVariants, UNSAFE_RAFT_VARIANTS } from './unsafe-variants.ts'
+
+const EQUAL_CLOCKS = [1000, 1000, 1000]
+const DRIFTING_CLOCKS = [1000, 900, 1000]
+const activeIds = (settings: object, clocks: readonly number[] = EQUAL_CLOCKS) =>
+  listActiveUnsafeVariants({ ...DEFAULT_SETTINGS, ...settings }, clocks).map(({ id }) => id)
+
+describe('unsafe Raft variants', () => {
+  it('have stable command-line IDs', () => {
+    expect(UNSAFE_RAFT_VARIANTS.map(({ id }) => id)).toEqual([
+      'vote-without-comparing',
+      'vote-twice',
+      'forget-vote',
+      'forget-term',
+      'commit-old-terms',
+      'truncate-always',
+      'skip-consistency-check',
+      'count-minority',
+      'apply-uncommitted',
+      'read-before-own-entry',
+      'ignore-snapshot-boundary',
+      'accept-stale-snapshot',
+      'keep-old-votes',
+      'ignore-terms-in-replies',
+      'jump-between-configurations',
+      'change-before-own-entry',
+      'read-locally',
+      'drifting-clocks',
+      'no-sessions',
+    ])
+  })
+
+  it.each(UNSAFE_RAFT_VARIANTS)('$id is enabled and disabled by its settings', (variant) => {
+    expect(
+      isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...variant.unsafeSettings }, DRIFTING_CLOCKS),
+    ).toBe(true)
+    expect(
+      isUnsafeVariantActive(
+        variant,
+        { ...DEFAULT_SETTINGS, ...variant.unsafeSettings, ...variant.safeSettings },
+        DRIFTING_CLOCKS,
+      ),
+    ).toBe(false)
+    expect(Object.keys(variant.safeSettings)).toEqual([variant.key])
+    expect(getSettingDefinition(variant.key).key).toBe(variant.key)
+    expect(variant.about).toMatch(/\.$/)
+  })
+
+  it('are listed only while active', () => {
+    expect(activeIds({})).toEqual([])
+    expect(activeIds({ voteTwice: true, reads: 'local' })).toEqual(['vote-twice', 'read-locally'])
+    expect(activeIds({ reads: 'lease' })).toEqual([])
+    expect(activeIds({ reads: 'lease' }, DRIFTING_CLOCKS)).toEqual(['drifting-clocks'])
+    expect(activeIds({ membership: 'joint', changeAfterOwnEntry: false })).toEqual([])
+    expect(listActiveUnsafeVariants(BASIC_CLUSTER_SETTINGS, EQUAL_CLOCKS)).toEqual([])
+  })
+})

@@ -1,0 +1,127 @@
+import type { PaperSection } from '../../raft/facts.ts'
+import { BREAKABLE_RULES } from '../../raft/settings.ts'
+import type { Settings } from '../../simulation/settings.ts'
+import type { SettingKey } from './definition.ts'
+import { BREAKABLE_RULE_SETTINGS } from './table.ts'
+
+/** A deliberate deviation from Raft that the user can enable to see which guarantee breaks. */
+export interface UnsafeRaftVariant {
+  /** The identifier used on the command line. Never change it. */
+  readonly id: string
+  /** The setting that controls the variant. */
+  readonly key: SettingKey
+  readonly label: string
+  /** A one-line description of what goes wrong. */
+  readonly about: string
+  /** The section of the paper or thesis that forbids the variant or covers the affected feature. */
+  readonly rule: PaperSection
+  /** The settings that enable the variant. */
+  readonly unsafeSettings: Partial<Settings>
+  /** The settings that disable it. */
+  readonly safeSettings: Partial<Settings>
+  /** Set if the variant is unsafe only when the servers' clocks run at different rates. */
+  readonly needsClockDrift?: true
+}
+
+/** Variants that are unsafe values of ordinary settings, rather than dedicated switches. */
+const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
+  {
+    id: 'jump-between-configurations',
+    key: 'membership',
+    label: 'Jump between configurations',
+    about: 'All members change at once. The old and the new members can each form a majority of their own.',
+    rule: '§6',
+    unsafeSettings: { membership: 'jump' },
+    safeSettings: { membership: 'single' },
+  },
+  {
+    id: 'change-before-own-entry',
+    key: 'changeAfterOwnEntry',
+    label: 'Change members before the first commit',
+    about:
+      'A new leader’s change and an older one can rely on majorities that do not overlap (found in 2015).',
+    rule: 'D 4.1',
+    unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
+    safeSettings: { changeAfterOwnEntry: true },
+  },
+  {
+    id: 'read-locally',
+    key: 'reads',
+    label: 'Answer reads locally',
+    about:
+      'A leader answers without asking the others. If it has been deposed, or was just elected, the value can be old.',
+    rule: 'D 6.4',
+    unsafeSettings: { reads: 'local' },
+    safeSettings: { reads: 'log' },
+  },
+  {
+    id: 'drifting-clocks',
+    key: 'reads',
+    label: 'Lease with drifting clocks',
+    about: 'On a slow clock, a lease lasts too long. To see it, give one server a clock of its own.',
+    rule: 'D 6.4.1',
+    unsafeSettings: { reads: 'lease' },
+    safeSettings: { reads: 'log' },
+    needsClockDrift: true,
+  },
+  {
+    id: 'no-sessions',
+    key: 'sessions',
+    label: 'No client sessions',
+    about: 'A command whose answer is lost is sent again, and can be applied twice.',
+    rule: '§8',
+    unsafeSettings: { sessions: false },
+    safeSettings: { sessions: true },
+  },
+]
+
+/** All unsafe variants: the breakable rules, followed by the unsafe membership, read and session settings. */
+export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
+  ...BREAKABLE_RULE_SETTINGS.map(({ key, label, about, rule }): UnsafeRaftVariant => {
+    const id = key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+    return { id, key, label, about, rule, unsafeSettings: { [key]: true }, safeSettings: { [key]: false } }
+  }),
+  ...UNSAFE_EXTENSIONS,
+]
+
+/** Whether the settings enable a variant. `clocks` are the servers' clock rates (1000 is normal). */
+export function isUnsafeVariantActive(
+  { key, unsafeSettings, needsClockDrift }: UnsafeRaftVariant,
+  settings: Settings,
+  clocks: readonly number[],
+): boolean {
+  const keys = Object.keys(unsafeSettings) as SettingKey[]
+  if (keys.some((one) => settings[one] !== unsafeSettings[one])) return false
+  return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
+}
+
+/**
+ * Returns the unsafe variants that these settings and clock rates enable. Omits "no client sessions", because
+ * sessions are an optional extension that the paper's figures do not use.
+ */
+export const listActiveUnsafeVariants = (
+  settings: Settings,
+  clocks: readonly number[],
+): readonly UnsafeRaftVariant[] =>
+  UNSAFE_RAFT_VARIANTS.filter(
+    (variant) => variant.key !== 'sessions' && isUnsafeVariantActive(variant, settings, clocks),
+  )
+
+/**
+ * Returns the settings whose values break Raft's guarantees. `clocks` are the servers' clock rates (1000 is
+ * normal).
+ */
+export function findUnsafeSettingKeys(
+  settings: Settings,
+  clocks: readonly number[] = [],
+): (keyof Settings)[] {
+  const { membership, changeAfterOwnEntry, reads } = settings
+  const found: (keyof Settings)[] = BREAKABLE_RULES.filter((rule) => settings[rule])
+  if (membership === 'jump') found.push('membership')
+  // Joint consensus does not need this rule: every leader needs a majority of the old members too.
+  if (membership === 'single' && !changeAfterOwnEntry) found.push('changeAfterOwnEntry')
+  if (reads === 'local' || (reads === 'lease' && differ(clocks))) found.push('reads')
+  return found
+}
+
+const differ = (clocks: readonly number[]): boolean => Math.min(...clocks) < Math.max(...clocks)

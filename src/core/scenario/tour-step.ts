@@ -1,0 +1,94 @@
+import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
+import type { Intervention, MessageId } from '../simulation/script.ts'
+
+/** The maximum number of steps in one scenario's tour. */
+export const MAX_TOUR_STEPS = 100
+/** The maximum number of options in a multiple-choice question. */
+export const MAX_QUESTION_OPTIONS = 9
+/** The maximum number of elements that one tour step can highlight. */
+export const MAX_HIGHLIGHT_TARGETS = 50
+/** The maximum length of a tour step's text, question or reply, in UTF-16 code units. */
+export const MAX_STEP_TEXT_LENGTH = 600
+/** The maximum length of a tour step's speaker notes, in UTF-16 code units. */
+export const MAX_STEP_NOTES_LENGTH = 2000
+
+/** A server, log entry, link or message that a tour step highlights while everything else is dimmed. */
+export type HighlightTarget =
+  | { readonly kind: 'server'; readonly server: ServerId }
+  /** An entry in one server's log, or in every log if `server` is `null`. */
+  | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
+  | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
+  | { readonly kind: 'message'; readonly message: MessageId }
+
+/** A panel that a tour step can show next to the stage. */
+export type TourPanelId = 'logs' | 'timeline' | 'clients'
+
+/** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
+export type TourQuestion =
+  | {
+      readonly kind: 'choice'
+      readonly text: string
+      readonly options: readonly { readonly text: string; readonly reply: string }[]
+      /** The index of the correct option, or `null` for an open question. */
+      readonly right: number | null
+    }
+  | {
+      readonly kind: 'servers'
+      readonly text: string
+      readonly right: readonly ServerId[]
+      readonly reply: string
+    }
+  /** Asks which servers can win an election now. The answer is computed by simulating each election. */
+  | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
+  | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
+  /** Asks what an intervention would change. A second run shows the answer side by side, up to `until`. */
+  | {
+      readonly kind: 'what if'
+      readonly text: string
+      readonly act: Intervention
+      readonly until: Micros
+      readonly reply: string
+    }
+  /** Asks the user to click a button or a server, after which the script performs the action. */
+  | {
+      readonly kind: 'do'
+      readonly text: string
+      /** The button's label. */
+      readonly button: string
+      /** A server that can be clicked instead of the button, or `null`. */
+      readonly server: ServerId | null
+    }
+
+/**
+ * One step of a guided tour: a position at which playback pauses, with text, highlights and an optional
+ * question.
+ */
+export interface TourStep {
+  readonly at: Micros
+  /** How many of the events at exactly `at` have been executed, or `null` for all of them. */
+  readonly skip: number | null
+  /** Plain text in which `**double asterisks**` mark bold. */
+  readonly text: string
+  readonly targets: readonly HighlightTarget[]
+  readonly shows: readonly TourPanelId[]
+  readonly question: TourQuestion | null
+  /** Speaker notes. They are stored in files but not in links. */
+  readonly notes: string
+}
+
+/** Builds the targets that highlight the given servers in a tour step. */
+export const highlightServers = (...ids: readonly number[]): readonly HighlightTarget[] =>
+  ids.map((id) => ({ kind: 'server', server: serverId(id) }))
+
+/** Builds the targets that highlight a log index on the given servers, or on all servers if none are given. */
+export const highlightEntry = (index: number, ...on: readonly number[]): readonly HighlightTarget[] =>
+  on.length === 0
+    ? [{ kind: 'entry', server: null, index: logIndex(index) }]
+    : on.map((id) => ({ kind: 'entry', server: serverId(id), index: logIndex(index) }))
+
+/**
+ * Builds the target that highlights the nth message between two nodes. Clients C1 and C2 are nodes 11 and 12.
+ */
+export const highlightMessage = (from: number, to: number, n: number): readonly HighlightTarget[] => [
+  { kind: 'message', message: { from, to, n, copy: 0 } },
+]
