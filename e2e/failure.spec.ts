@@ -211,7 +211,7 @@ test.describe('a part of the page that cannot be loaded', () => {
   test.use({ expected: /404|dynamically imported|lazy|Dialog/ })
 
   test('leaves the rest at work', async ({ page }) => {
-    await page.route('**/assets/PictureDialog-*.js', (route) => route.fulfill({ status: 404 }))
+    await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
     await open(page)
     await page.getByRole('button', { name: 'Share link' }).click()
     await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name: 'Picture' }).click()

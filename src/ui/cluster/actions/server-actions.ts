@@ -156,7 +156,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
-  return frame.end === null ? all : all.map((action) => ({ ...action, whyNot: 'The run has ended.' }))
+  return frame.end === null ? all : all.map((action) => ({ ...action, disabledReason: 'The run has ended.' }))
 }
 
 /**
